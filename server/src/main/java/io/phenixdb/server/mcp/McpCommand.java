@@ -1,13 +1,11 @@
 package io.phenixdb.server.mcp;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpSyncServer;
-import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
 import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
-import io.modelcontextprotocol.spec.ProtocolVersions;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -92,7 +90,7 @@ public final class McpCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     PrintWriter err = spec.commandLine().getErr();
     if (rows < 1 || timeoutSeconds < 1) {
       err.println("phenix: --rows and --timeout must be at least 1");
@@ -113,39 +111,22 @@ public final class McpCommand implements Callable<Integer> {
       Notes kept = notes ? Notes.in(open, reading) : null;
       serve(new Tools(reading, kept));
       return 0;
-    } catch (SQLException e) {
+    } catch (SQLException | IOException e) {
       err.println("phenix: " + e.getMessage());
       return 1;
     }
   }
 
-  /** Messages are the same in these versions, of which the library names the first alone. */
-  private static final class Pipes extends StdioServerTransportProvider {
-    Pipes(McpJsonMapper mapper, InputStream in, OutputStream out) {
-      super(mapper, in, out);
-    }
-
-    @Override
-    public List<String> protocolVersions() {
-      return List.of(
-          ProtocolVersions.MCP_2024_11_05,
-          ProtocolVersions.MCP_2025_03_26,
-          ProtocolVersions.MCP_2025_06_18,
-          ProtocolVersions.MCP_2025_11_25);
-    }
-  }
-
-  private void serve(Tools tools) throws InterruptedException {
-    McpJsonMapper mapper = new JacksonMcpJsonMapper(new ObjectMapper());
-    EndedInput input = new EndedInput(in);
+  private void serve(Tools tools) throws IOException {
+    LineTransport lines = new LineTransport(new JacksonMcpJsonMapper(new ObjectMapper()), out);
     McpSyncServer server =
-        McpServer.sync(new Pipes(mapper, input, out))
+        McpServer.sync(lines)
             .serverInfo("phenixdb", version)
             .instructions(INSTRUCTIONS)
             .capabilities(ServerCapabilities.builder().tools(false).build())
             .tools(tools.all())
             .build();
-    input.awaitEnd();
+    lines.serve(in);
     server.closeGracefully();
   }
 }

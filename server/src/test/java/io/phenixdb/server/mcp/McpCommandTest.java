@@ -17,8 +17,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -160,6 +162,34 @@ class McpCommandTest {
     query("SELECT set_config('default_transaction_read_only', 'off', false)");
     assertEquals("25006", refusal("INSERT INTO city VALUES (9, '', '') RETURNING id"));
     assertEquals("{\"columns\":[\"n\"],\"rows\":[[3]]}", query("SELECT COUNT(*) AS n FROM city"));
+  }
+
+  @Test
+  void callsThatDoNotWaitForEachOtherAreAllAnsweredAlsoWhenTheInputEnds() throws IOException {
+    Set<Integer> open = new HashSet<>();
+    for (int i = 0; i < 100; i++) {
+      open.add(++lastId);
+      Map<String, Object> call = Map.of("name", "query", "arguments", Map.of("sql", "VALUES 1"));
+      send(Map.of("jsonrpc", "2.0", "id", lastId, "method", "tools/call", "params", call));
+    }
+    to.close();
+    while (!open.isEmpty()) {
+      JsonNode answer = MAPPER.readTree(from.readLine());
+      assertTrue(open.remove(answer.path("id").asInt()), answer.toString());
+      assertFalse(answer.at("/result/isError").asBoolean(true), answer.toString());
+    }
+  }
+
+  @Test
+  void aLineThatIsNoMessageIsRefusedAndTheNextOneAnswered() throws IOException {
+    to.write("\n{\"jsonrpc\": \n[1]\n");
+    to.flush();
+    for (int line = 0; line < 2; line++) {
+      JsonNode answer = MAPPER.readTree(from.readLine());
+      assertEquals(-32_700, answer.at("/error/code").asInt(), answer.toString());
+      assertTrue(answer.path("id").isNull(), answer.toString());
+    }
+    assertTrue(query("VALUES 1").contains("[[1]]"));
   }
 
   @Test
