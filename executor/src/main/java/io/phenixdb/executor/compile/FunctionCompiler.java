@@ -23,6 +23,7 @@ import io.phenixdb.executor.function.number.DoubleFunction;
 import io.phenixdb.executor.function.number.IntegerArithmetic;
 import io.phenixdb.executor.function.number.NegateEvaluator;
 import io.phenixdb.executor.function.number.NumberFunctions;
+import io.phenixdb.executor.function.series.SeriesFunctions;
 import io.phenixdb.executor.function.text.EncodingFunctions;
 import io.phenixdb.executor.function.text.PatternFunctions;
 import io.phenixdb.executor.function.text.SearchFunctions;
@@ -44,6 +45,7 @@ import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.builtin.TextFunction;
+import io.phenixdb.planner.builtin.TimeSeriesFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.builtin.VectorFunction;
 import io.phenixdb.storage.type.DataType;
@@ -74,6 +76,7 @@ final class FunctionCompiler {
       }
       case VectorFunction vector -> VectorFunctions.of(vector, arguments, type);
       case SearchFunction search -> call(search, SearchFunctions.of(search), arguments, type);
+      case TimeSeriesFunction series -> call(series, SeriesFunctions.of(series), arguments, type);
       case NumberFunction number -> call(number, NumberFunctions.of(number), arguments, type);
       case TextFunction text -> call(text, TextFunctions.of(text), texts(text, arguments), type);
       case PatternFunction pattern -> call(pattern, PatternFunctions.of(pattern), arguments, type);

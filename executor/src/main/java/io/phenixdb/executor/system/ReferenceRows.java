@@ -15,6 +15,7 @@ import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.builtin.TextFunction;
+import io.phenixdb.planner.builtin.TimeSeriesFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.builtin.VectorFunction;
 import io.phenixdb.planner.expression.AggregateFunction;
@@ -33,7 +34,7 @@ final class ReferenceRows {
   private ReferenceRows() {}
 
   private static final List<String> TABLE_FUNCTIONS =
-      List.of("generate_series", "pagerank", "spread_activation", "unnest");
+      List.of("forecast", "generate_series", "pagerank", "spread_activation", "unnest");
 
   static void functions(Reading reading, RowSink sink) {
     for (ScalarFunction function : ScalarFunction.all()) {
@@ -57,7 +58,12 @@ final class ReferenceRows {
       case DatetimeFunction _ -> "TIMEDATE";
       case SessionFunction _, CatalogFunction _ -> "SYSTEM";
       case VectorFunction _ -> "VECTOR";
-      case LogicOperator _, ValueFunction _, ArrayFunction _, JsonFunction _ -> "OTHER";
+      case LogicOperator _,
+          ValueFunction _,
+          ArrayFunction _,
+          JsonFunction _,
+          TimeSeriesFunction _ ->
+          "OTHER";
     };
   }
 

@@ -123,6 +123,8 @@ public record WindowOperator(
       case LAG, LEAD -> ValueFunctions.shifted(call, partitions);
       case FIRST_VALUE, LAST_VALUE, NTH_VALUE ->
           ValueFunctions.ofFrame(call, partitions, Frames.of(partitions, call.frame(), orderBy));
+      case ANOMALY_SCORE ->
+          new AnomalyScores(call, partitions, orderBy.getFirst().column(), context).compute();
       case AGGREGATE -> aggregate(call, partitions, context);
     };
   }

@@ -22,6 +22,7 @@ public sealed interface ScalarFunction
         JsonFunction,
         VectorFunction,
         SearchFunction,
+        TimeSeriesFunction,
         SessionFunction,
         CatalogFunction {
 

@@ -125,6 +125,7 @@ public final class PhenixOperators {
           SqlOperatorTables.chain(
               new ListSqlOperatorTable(OWN),
               new ListSqlOperatorTable(Aggregates.all()),
+              new ListSqlOperatorTable(SeriesOperators.all()),
               new ListSqlOperatorTable(NativeFunctions.all()),
               new ListSqlOperatorTable(TextOperators.all())),
           SqlLibraryOperatorTableFactory.INSTANCE.getOperatorTable(

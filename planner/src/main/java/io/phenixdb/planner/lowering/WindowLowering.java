@@ -7,6 +7,7 @@ import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
+import io.phenixdb.planner.function.SeriesOperators;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.WindowCall;
@@ -136,6 +137,11 @@ final class WindowLowering {
               || (descending && !key.right.contains(SqlKind.NULLS_LAST));
       orderBy.add(new SortKey(column(key.left), descending, nullsFirst));
     }
+    if (scoresAnomalies(over) && (orderBy.isEmpty() || orderBy.getFirst().descending())) {
+      throw new DatabaseException(
+          SqlState.WINDOWING_ERROR,
+          "ANOMALY_SCORE judges a value by those before it; write OVER (ORDER BY time), rising");
+    }
     List<Integer> arguments = arguments(over);
     WindowFunction function = function(over);
     DataType type = TypeMapping.expressionType(over.getType());
@@ -185,6 +191,8 @@ final class WindowLowering {
           || (i == 0 && over.getAggOperator().getKind() == SqlKind.NTILE)
           || (i == 1 && over.getAggOperator().getKind() == SqlKind.NTH_VALUE)) {
         argument = RexLowering.cast(argument, DataType.BIGINT, false);
+      } else if (i == 0 && scoresAnomalies(over)) {
+        argument = RexLowering.cast(argument, DataType.DOUBLE, false);
       }
       arguments.add(column(argument));
     }
@@ -204,8 +212,12 @@ final class WindowLowering {
       case FIRST_VALUE -> WindowFunction.FIRST_VALUE;
       case LAST_VALUE -> WindowFunction.LAST_VALUE;
       case NTH_VALUE -> WindowFunction.NTH_VALUE;
-      default -> WindowFunction.AGGREGATE;
+      default -> scoresAnomalies(over) ? WindowFunction.ANOMALY_SCORE : WindowFunction.AGGREGATE;
     };
+  }
+
+  private static boolean scoresAnomalies(RexOver over) {
+    return over.getAggOperator().equals(SeriesOperators.ANOMALY_SCORE);
   }
 
   private WindowFrame frame(RexWindow window, List<SortKey> orderBy) {

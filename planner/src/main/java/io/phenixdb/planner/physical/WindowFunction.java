@@ -20,5 +20,7 @@ public enum WindowFunction {
   /** Argument: value. */
   LAST_VALUE,
   /** Arguments: value, position in the frame from 1. */
-  NTH_VALUE
+  NTH_VALUE,
+  /** Arguments: DOUBLE value [, season as an interval of microseconds]; the order rises. */
+  ANOMALY_SCORE
 }

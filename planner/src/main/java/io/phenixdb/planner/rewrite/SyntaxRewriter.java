@@ -141,6 +141,9 @@ public final class SyntaxRewriter extends SqlShuttle {
         SqlNode rows = functions.rows(function, written.operand(0));
         return functions.within(function, rows, this);
       }
+      if (Forecasts.isCalled(written.operand(0))) {
+        return Forecasts.query(written.operand(0)).accept(this);
+      }
     }
     SqlCall call = written;
     if (call instanceof SqlOrderBy orderBy && orderBy.fetch instanceof AccurateFetch fetch) {

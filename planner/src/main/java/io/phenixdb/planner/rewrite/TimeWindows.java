@@ -1,14 +1,9 @@
 package io.phenixdb.planner.rewrite;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.syntax.Placeholders;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.error.SqlState;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,11 +11,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserUtil;
 
 /**
@@ -41,9 +33,12 @@ final class TimeWindows {
           "HOP", List.of("DATA", "TIMECOL", "SLIDE", "SIZE", "OFFSET"),
           "SESSION", List.of("DATA", "TIMECOL", "KEY", "SIZE"));
 
+  private static final String USAGE =
+      "write TUMBLE(TABLE t, DESCRIPTOR(time), size), HOP(TABLE t, DESCRIPTOR(time), slide, size)"
+          + " or SESSION(TABLE t PARTITION BY key, DESCRIPTOR(time), gap)";
+
   private final SqlCall call;
-  private final Map<String, SqlNode> given = new HashMap<>();
-  private final List<String> keys = new ArrayList<>();
+  private final TableArguments arguments;
   private final List<String> columns;
   private final String time;
 
@@ -53,28 +48,11 @@ final class TimeWindows {
         Objects.requireNonNull(
             PARAMETERS.get(call.getOperator().getName().toUpperCase(Locale.ROOT)));
     // SESSION may leave its keys out.
-    boolean keyless = names.contains("KEY") && call.operandCount() < names.size();
-    for (int i = 0; i < call.operandCount(); i++) {
-      SqlNode operand = call.operand(i);
-      int place = keyless && i > 1 ? i + 1 : i;
-      String name = place < names.size() ? names.get(place) : "";
-      if (operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT) {
-        name =
-            ((SqlIdentifier) ((SqlCall) operand).operand(1)).getSimple().toUpperCase(Locale.ROOT);
-        operand = ((SqlCall) operand).operand(0);
-      }
-      if (!names.contains(name)) {
-        throw wrong(operand);
-      }
-      given.put(name, operand);
-    }
-    SqlNode data = data(required("DATA"));
-    given.put("DATA", data);
-    if (given.get("KEY") instanceof SqlCall key) {
-      described(key).forEach(keys::add);
-    }
-    this.time = described(required("TIMECOL")).getFirst();
-    this.columns = tables.columns(CopyingShuttle.copy(data));
+    boolean keyless = call.operandCount() < names.size();
+    List<String> places = names.stream().filter(name -> !keyless || !name.equals("KEY")).toList();
+    this.arguments = new TableArguments(call, places, names, USAGE);
+    this.time = arguments.column("TIMECOL");
+    this.columns = tables.columns(CopyingShuttle.copy(arguments.required("DATA")));
   }
 
   /** Whether a call in TABLE() is one of them. */
@@ -92,54 +70,7 @@ final class TimeWindows {
           case "HOP" -> windows.hopping();
           default -> windows.sessions();
         };
-    Map<String, SqlNode> given = new HashMap<>();
-    windows.given.forEach((name, node) -> given.put("$" + name, node));
-    return Placeholders.filled(PhenixParser.parseQuery(text), given);
-  }
-
-  private SqlNode required(String name) {
-    SqlNode node = given.get(name);
-    if (node == null) {
-      throw wrong(call);
-    }
-    return node;
-  }
-
-  private RuntimeException wrong(SqlNode place) {
-    return StatementErrors.at(
-        place,
-        SqlState.SYNTAX_ERROR,
-        "these are not the arguments of " + call.getOperator().getName(),
-        "write TUMBLE(TABLE t, DESCRIPTOR(time), size), HOP(TABLE t, DESCRIPTOR(time), slide, size)"
-            + " or SESSION(TABLE t PARTITION BY key, DESCRIPTOR(time), gap)");
-  }
-
-  /** A table or query, without the keys by which its sessions are apart. */
-  private SqlNode data(SqlNode node) {
-    if (node.getKind() == SqlKind.SET_SEMANTICS_TABLE) {
-      SqlCall partitioned = (SqlCall) node;
-      ((SqlNodeList) partitioned.operand(1)).forEach(key -> keys.add(name(key)));
-      return data(partitioned.operand(0));
-    }
-    return node.getKind() == SqlKind.EXPLICIT_TABLE
-        ? Selects.all(((SqlCall) node).operand(0))
-        : node;
-  }
-
-  private List<String> described(SqlNode descriptor) {
-    if (!(descriptor instanceof SqlCall names)
-        || !names.getOperator().getName().equalsIgnoreCase("DESCRIPTOR")
-        || names.operandCount() == 0) {
-      throw wrong(descriptor);
-    }
-    return names.getOperandList().stream().map(this::name).toList();
-  }
-
-  private String name(SqlNode column) {
-    if (!(column instanceof SqlIdentifier name)) {
-      throw wrong(column);
-    }
-    return Identifiers.text(name.names.getLast());
+    return windows.arguments.query(text);
   }
 
   /** The table's columns, of a row with an alias. */
@@ -152,12 +83,12 @@ final class TimeWindows {
   private String bucket(String width) {
     // A Monday at midnight, from which buckets count without an origin, too.
     String origin =
-        given.containsKey("OFFSET") ? ", TIMESTAMP '2001-01-01 00:00:00' + \"$OFFSET\"" : "";
+        arguments.has("OFFSET") ? ", TIMESTAMP '2001-01-01 00:00:00' + \"$OFFSET\"" : "";
     return "TIME_BUCKET(\"$" + width + "\", d." + time + origin + ")";
   }
 
   private String tumbling() {
-    SqlNode unused = required("SIZE");
+    SqlNode unused = arguments.required("SIZE");
     return "SELECT "
         + all("d")
         + ", "
@@ -169,8 +100,8 @@ final class TimeWindows {
 
   /** The last window that a row falls into, and those before it that reach as far. */
   private String hopping() {
-    double slide = length(required("SLIDE"));
-    double windows = Math.ceil(length(required("SIZE")) / slide);
+    double slide = length(arguments.required("SLIDE"));
+    double windows = Math.ceil(length(arguments.required("SIZE")) / slide);
     if (!(windows >= 1 && windows <= MAX_WINDOWS)) {
       throw StatementErrors.at(
           call,
@@ -212,7 +143,8 @@ final class TimeWindows {
 
   /** A session ends where nothing comes for the time of the gap. */
   private String sessions() {
-    SqlNode unused = required("SIZE");
+    SqlNode unused = arguments.required("SIZE");
+    List<String> keys = arguments.keys();
     String by = keys.isEmpty() ? "" : "PARTITION BY " + String.join(", ", keys) + ' ';
     String session =
         " OVER (PARTITION BY "

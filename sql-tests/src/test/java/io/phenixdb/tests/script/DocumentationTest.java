@@ -32,6 +32,7 @@ class DocumentationTest {
         "postgresql.md",
         "statements.md",
         "types.md",
+        "../series.md",
         "../text-search.md",
         "../assistants.md",
         "../tiers.md",

@@ -14,7 +14,15 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class WindowFrames {
   private static final Set<String> WHOLE_PARTITION =
       Set.of(
-          "ROW_NUMBER", "RANK", "DENSE_RANK", "PERCENT_RANK", "CUME_DIST", "NTILE", "LAG", "LEAD");
+          "ROW_NUMBER",
+          "RANK",
+          "DENSE_RANK",
+          "PERCENT_RANK",
+          "CUME_DIST",
+          "NTILE",
+          "LAG",
+          "LEAD",
+          "ANOMALY_SCORE");
 
   private WindowFrames() {}
 

@@ -1,0 +1,8 @@
+/**
+ * The SQL functions over series and over stored summaries of them. Uses {@code series} and {@code
+ * summary}, which do the computing.
+ */
+@NullMarked
+package io.phenixdb.executor.function.series;
+
+import org.jspecify.annotations.NullMarked;
