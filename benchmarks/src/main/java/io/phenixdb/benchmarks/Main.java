@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks;
 
 import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
+import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
 import java.util.Arrays;
@@ -20,6 +21,10 @@ public final class Main {
     if (arguments.length > 0 && arguments[0].equals("adaptive")) {
       String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
       System.exit(new CommandLine(new AdaptiveCommand()).execute(options));
+    }
+    if (arguments.length > 0 && arguments[0].equals("forecast")) {
+      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
+      System.exit(new CommandLine(new ForecastCommand()).execute(options));
     }
     if (arguments.length > 0 && arguments[0].equals("series")) {
       String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
