@@ -21,12 +21,13 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code ./phenix bench series}: keeps series of measurements in files, and prints a line for each:
- * what a row of time and value takes, and how fast rows are read from the files again.
+ * what a row of time and value takes, and how fast rows are read from the files again. Then it
+ * times {@link AsofJoins}.
  */
 @Command(
     name = "bench series",
     mixinStandardHelpOptions = true,
-    description = "Sizes of series of measurements in files, beside DuckDB's.")
+    description = "Sizes of series of measurements in files, and ASOF joins, beside DuckDB's.")
 public final class SeriesCommand implements Callable<Integer> {
   private final CommandSpec noSpec = CommandSpec.create();
 
@@ -37,6 +38,12 @@ public final class SeriesCommand implements Callable<Integer> {
       paramLabel = "FOLDER",
       description = "series: *.bin, little endian doubles (default: two generated ones)")
   private @Nullable Path data;
+
+  @Option(
+      names = "--asof-rows",
+      paramLabel = "N",
+      description = "rows on each side of the ASOF joins; 0 for no joins (default: 2000000)")
+  private int asofRows = 2_000_000;
 
   /** What the rows of a series, or of all, take in each of three places. */
   private record Sizes(long rows, long warmBytes, long coldBytes, long peerBytes) {
@@ -91,6 +98,10 @@ public final class SeriesCommand implements Callable<Integer> {
       out.flush();
     }
     out.println(total.line("all"));
+    if (asofRows > 0) {
+      out.println();
+      AsofJoins.print(asofRows, out);
+    }
     out.flush();
     return 0;
   }

@@ -26,7 +26,7 @@ class SeriesCommandTest {
     return new CommandLine(new SeriesCommand())
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err))
-        .execute("--data", folder.toString());
+        .execute("--data", folder.toString(), "--asof-rows", "3000");
   }
 
   @Test
@@ -42,6 +42,8 @@ class SeriesCommandTest {
     assertEquals(List.of("steps", "20000"), fields.subList(0, 2));
     // A time and a value of 16 bytes; DuckDB's file has blocks of its own.
     assertTrue(Double.parseDouble(fields.get(2)) < 4, out::toString);
+    // The joins come behind; the command has compared their answers with DuckDB's.
+    assertTrue(out.toString().contains("and quote.size >= trade.size"), out::toString);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.phenixdb.executor.graph.PathExpandOperator;
 import io.phenixdb.executor.graph.PathProgram;
 import io.phenixdb.executor.graph.PatternCountOperator;
 import io.phenixdb.executor.graph.PatternMatchOperator;
+import io.phenixdb.executor.join.AsofFilter;
 import io.phenixdb.executor.join.AsofJoinOperator;
 import io.phenixdb.executor.join.HashJoinOperator;
 import io.phenixdb.executor.join.KeyLookupJoinOperator;
@@ -187,6 +188,7 @@ public final class PlanCompiler implements PlanRunner {
               expressions.compile(join.rightMoment()),
               join.before(),
               join.orEqual(),
+              AsofFilter.of(join.condition(), expressions::compile),
               types(join.right()));
       case PhysicalPlan.NestedLoopJoin join ->
           new HashJoinOperator(

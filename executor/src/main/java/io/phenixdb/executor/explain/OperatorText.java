@@ -1,6 +1,7 @@
 package io.phenixdb.executor.explain;
 
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.physical.AsofCondition;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PathSpecification;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -329,6 +330,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
               + " = "
               + ExpressionText.of(join.rightKeys().get(i), right));
     }
+    AsofCondition further = join.condition();
     return of("AsofJoin", join.kind().name())
         .with(
             "match",
@@ -337,7 +339,8 @@ record OperatorText(String name, String subject, Map<String, String> details) {
                 + comparison
                 + " "
                 + ExpressionText.of(join.rightMoment(), right))
-        .with("on", String.join(", ", keys));
+        .with("on", String.join(", ", keys))
+        .with("condition", further == null ? "" : condition(further.whole(), joined(left, right)));
   }
 
   private static OperatorText hashJoin(PhysicalPlan.HashJoin join) {

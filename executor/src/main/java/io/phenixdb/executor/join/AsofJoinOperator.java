@@ -4,8 +4,11 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.sort.RowComparator;
+import io.phenixdb.executor.sort.RowSorter;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.ValueOrder;
+import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -13,21 +16,20 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ASOF join: each left row with the one right row of its keys whose moment is the nearest on one
- * side. The right rows are kept in memory in the order of their moments, and found by binary
- * search; left order is kept. Of right rows with one moment the last read counts when they lie
- * before, the first when they lie behind.
+ * An ASOF join: each left row with the nearest right row on one side of its moment that has its
+ * keys and meets a further condition. The right rows are kept in memory ({@link AsofSide}); left
+ * order is kept. Of right rows with one moment the last read counts when they lie before, the first
+ * when they lie behind.
  *
  * @param kind INNER or LEFT
  * @param leftMoment over left rows; of one type with {@code rightMoment}
  * @param before whether the nearest one before is wanted, or else behind
  * @param orEqual whether one at the very moment counts
+ * @param filter null when equal keys are enough
  */
 public record AsofJoinOperator(
     Operator left,
@@ -40,6 +42,7 @@ public record AsofJoinOperator(
     Evaluator rightMoment,
     boolean before,
     boolean orEqual,
+    @Nullable AsofFilter filter,
     List<DataType> rightTypes)
     implements Operator {
   public AsofJoinOperator {
@@ -53,7 +56,8 @@ public record AsofJoinOperator(
   public BatchCursor open(ExecutionContext context) {
     Buffer buffer = new Buffer(context.memory());
     try {
-      return new Run(context, buffer, build(context, buffer), left.open(context));
+      AsofSide side = AsofSide.of(this, sorted(context, buffer), context, buffer);
+      return new Run(context, buffer, side, left.open(context));
     } catch (RuntimeException | Error failure) {
       buffer.close();
       throw failure;
@@ -61,7 +65,7 @@ public record AsofJoinOperator(
   }
 
   /** The right rows that have a moment, ascending. */
-  private Build build(ExecutionContext context, Buffer buffer) {
+  private Batch sorted(ExecutionContext context, Buffer buffer) {
     try (BatchCursor cursor = right.open(context)) {
       List<Batch> batches = new ArrayList<>();
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
@@ -71,44 +75,47 @@ public record AsofJoinOperator(
         batches.add(dense);
       }
       Batch rows = Columns.concat(batches, rightTypes);
-      ColumnVector moments = rightMoment.evaluate(rows, context);
-      int[] order = ascending(moments, rows.size());
-      Batch sorted = Columns.dense(rows.select(order, order.length));
-      return new Build(
-          BuildSide.of(sorted, rightKeys, nullSafe, context, buffer),
-          rightMoment.evaluate(sorted, context));
+      int[] order = ascending(rightMoment.evaluate(rows, context));
+      return order == null ? rows : Columns.dense(rows.select(order, order.length));
     }
   }
 
-  private int[] ascending(ColumnVector moments, int size) {
-    ValueOrder order = ValueOrder.of(rightMoment.type());
-    int[] positions = IntStream.range(0, size).filter(row -> !moments.isNull(row)).toArray();
-    for (int i = 1; i < positions.length; i++) {
-      if (order.compare(moments, positions[i - 1], moments, positions[i]) > 0) {
-        Comparator<Integer> byMoment = (a, b) -> order.compare(moments, a, moments, b);
-        Integer[] boxed = Arrays.stream(positions).boxed().toArray(Integer[]::new);
-        Arrays.parallelSort(boxed, byMoment);
-        return Arrays.stream(boxed).mapToInt(Integer::intValue).toArray();
-      }
+  /** The rows that have a moment, in its order; null when that is all of them as they are. */
+  private static int @Nullable [] ascending(ColumnVector moments) {
+    ValueOrder order = ValueOrder.of(moments.type());
+    int row = 0;
+    while (row < moments.size()
+        && !moments.isNull(row)
+        && (row == 0 || order.compare(moments, row - 1, moments, row) <= 0)) {
+      row++;
     }
-    return positions; // rows of a series come in their order as a rule
+    if (row == moments.size()) {
+      return null; // rows of a series come in their order as a rule
+    }
+    RowComparator nullsLast =
+        new RowComparator(List.of(new SortKey(0, false, false)), List.of(moments.type()));
+    int[] positions = RowSorter.sort(Batch.of(moments.size(), moments), nullsLast);
+    int count = positions.length;
+    while (count > 0 && moments.isNull(positions[count - 1])) {
+      count--;
+    }
+    return Arrays.copyOf(positions, count);
   }
-
-  private record Build(BuildSide side, ColumnVector moments) {}
 
   /** One run. */
   private final class Run implements BatchCursor {
     private final ExecutionContext context;
     private final Buffer buffer;
-    private final Build build;
+    private final AsofSide side;
     private final BatchCursor cursor;
-    private final ValueOrder order = ValueOrder.of(rightMoment.type());
+    private final @Nullable AsofSearch search;
 
-    Run(ExecutionContext context, Buffer buffer, Build build, BatchCursor cursor) {
+    Run(ExecutionContext context, Buffer buffer, AsofSide side, BatchCursor cursor) {
       this.context = context;
       this.buffer = buffer;
-      this.build = build;
+      this.side = side;
       this.cursor = cursor;
+      this.search = filter == null ? null : new AsofSearch(filter, side, context, buffer);
     }
 
     @Override
@@ -116,44 +123,24 @@ public record AsofJoinOperator(
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();
         Batch rows = Columns.dense(batch);
-        int[] ids = new int[rows.size()];
-        build.side.index().assign(BuildSide.keys(leftKeys, rows, context), ids.length, ids, false);
-        ColumnVector moments = leftMoment.evaluate(rows, context);
-        int[] lefts = new int[ids.length];
-        int[] rights = new int[ids.length];
+        int[] keys = side.keys(BuildSide.keys(leftKeys, rows, context), rows.size());
+        int[] places = side.nearest(keys, leftMoment.evaluate(rows, context));
+        if (search != null) {
+          places = search.passing(rows, keys, places);
+        }
+        int[] lefts = new int[places.length];
         int count = 0;
-        for (int row = 0; row < ids.length; row++) {
-          int found = moments.isNull(row) ? -1 : nearest(ids[row], moments, row);
-          if (found >= 0 || kind == JoinKind.LEFT) {
+        for (int row = 0; row < places.length; row++) {
+          if (places[row] >= 0 || kind == JoinKind.LEFT) {
             lefts[count] = row;
-            rights[count++] = found;
+            places[count++] = places[row];
           }
         }
         if (count > 0) {
-          return JoinedRows.pairs(rows, lefts, build.side.rows(), rights, count);
+          return side.pairs(rows, lefts, places, count);
         }
       }
       return null;
-    }
-
-    /** The right row with a key's number that is nearest to a left row, or -1. */
-    private int nearest(int id, ColumnVector moments, int row) {
-      int first = build.side.firstPlace(id);
-      int low = first;
-      int end = build.side.endPlace(id);
-      int high = end;
-      // The first place that lies behind, or at the moment where that does not count as before.
-      while (low < high) {
-        int middle = (low + high) >>> 1;
-        int comparison = order.compare(build.moments, build.side.row(middle), moments, row);
-        if (comparison < 0 || (comparison == 0 && before == orEqual)) {
-          low = middle + 1;
-        } else {
-          high = middle;
-        }
-      }
-      int place = before ? low - 1 : low;
-      return place < first || place >= end ? -1 : build.side.row(place);
     }
 
     @Override

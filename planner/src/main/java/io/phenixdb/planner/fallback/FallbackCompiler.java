@@ -26,14 +26,17 @@ import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelVisitor;
+import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.runtime.Bindable;
+import org.apache.calcite.sql.SqlKind;
 
 /**
  * Compiles what has no vectorized operator to a program of Calcite's Enumerable convention.
@@ -61,6 +64,7 @@ public final class FallbackCompiler {
     Cut cut = new Cut();
     RelNode program = StandardOperators.of(cut.cutBelow(rel, rel instanceof Correlate));
     rejectVectors(program, reason);
+    rejectAsofConditions(program);
     Map<Integer, RelDataType> parameters = parameters(program, reason);
     EnumerableRel enumerable = convert(program, reason);
     Map<String, Object> stash = new HashMap<>();
@@ -167,6 +171,24 @@ public final class FallbackCompiler {
       }
     }.go(program);
     return found;
+  }
+
+  /** Calcite's ASOF join compares plain columns, and passes over what else it is asked. */
+  private static void rejectAsofConditions(RelNode program) {
+    if (program instanceof AsofJoin join && !comparesColumns(join)) {
+      throw unsupported(
+          "an ASOF JOIN that has to run row by row, as one does that reads columns of an outer query,"
+              + " and asks for more than equal keys and times of one type; take it out of the subquery");
+    }
+    program.getInputs().forEach(FallbackCompiler::rejectAsofConditions);
+  }
+
+  private static boolean comparesColumns(AsofJoin join) {
+    return join.analyzeCondition().isEqui()
+        && RelOptUtil.conjunctions(join.getCondition()).stream()
+            .allMatch(conjunct -> conjunct.isA(SqlKind.EQUALS))
+        && ((RexCall) join.getMatchCondition())
+            .getOperands().stream().allMatch(time -> time.isA(SqlKind.INPUT_REF));
   }
 
   /** Cuts a subtree off its inputs; what is cut off becomes an {@link InputRel}. */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.physical.AsofCondition;
 import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.type.DataType;
@@ -13,68 +14,110 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
 
-/** Lowers ASOF joins. */
+/** Lowers one ASOF join. */
 final class AsofLowering {
-  private AsofLowering() {}
+  private final RelLowering lowering;
+  private final AsofJoin join;
+  private final int leftWidth;
+
+  /** Values of the two sides in one type; the right one is over right rows alone. */
+  private record Pair(Expression left, Expression right) {}
+
+  private AsofLowering(RelLowering lowering, AsofJoin join) {
+    this.lowering = lowering;
+    this.join = join;
+    this.leftWidth = join.getLeft().getRowType().getFieldCount();
+  }
 
   static PhysicalPlan lower(RelLowering lowering, AsofJoin join) {
-    int leftWidth = join.getLeft().getRowType().getFieldCount();
+    return new AsofLowering(lowering, join).lower();
+  }
+
+  private PhysicalPlan lower() {
     JoinKeys keys = JoinKeys.of(join);
-    if (!keys.rest().isEmpty()) {
-      throw new NotNativeException("an ASOF join on " + keys.rest());
+    List<Pair> pairs = new ArrayList<>();
+    for (int i = 0; i < keys.left().size(); i++) {
+      pairs.add(pair(keys.left().get(i), keys.right().get(i)));
     }
     RexCall match = (RexCall) join.getMatchCondition();
-    RexNode left = match.getOperands().get(0);
-    RexNode right = match.getOperands().get(1);
-    SqlKind comparison = match.getKind();
-    if (RelOptUtil.InputFinder.bits(left).nextSetBit(0) >= leftWidth) {
-      RexNode swap = left;
-      left = right;
-      right = swap;
-      comparison = comparison.reverse();
-    }
-    right = RexUtil.shift(right, -leftWidth);
-    Expression leftMoment = lowering.expression(left);
-    Expression rightMoment = lowering.expression(right);
-    DataType common = common(lowering, join, left, leftMoment, right, rightMoment);
-    List<Expression> leftKeys = new ArrayList<>();
-    List<Expression> rightKeys = new ArrayList<>();
-    for (int i = 0; i < keys.left().size(); i++) {
-      Expression leftKey = lowering.expression(keys.left().get(i));
-      Expression rightKey = lowering.expression(keys.right().get(i));
-      DataType type =
-          common(lowering, join, keys.left().get(i), leftKey, keys.right().get(i), rightKey);
-      leftKeys.add(RelLowering.keyOf(leftKey, type));
-      rightKeys.add(RelLowering.keyOf(rightKey, type));
-    }
+    int rightPlace = readsRight(match.getOperands().get(0)) ? 0 : 1;
+    AsofCondition.Bound moments = bound(match, rightPlace);
+    boolean before = !moments.above();
     return new PhysicalPlan.AsofJoin(
         lowering.lower(join.getLeft()),
         lowering.lower(join.getRight()),
         join.getJoinType() == JoinRelType.LEFT_ASOF ? JoinKind.LEFT : JoinKind.INNER,
-        leftKeys,
-        rightKeys,
+        pairs.stream().map(Pair::left).toList(),
+        pairs.stream().map(Pair::right).toList(),
         keys.nullSafe(),
-        RelLowering.keyOf(leftMoment, common),
-        RelLowering.keyOf(rightMoment, common),
-        comparison == SqlKind.GREATER_THAN || comparison == SqlKind.GREATER_THAN_OR_EQUAL,
-        comparison == SqlKind.LESS_THAN_OR_EQUAL || comparison == SqlKind.GREATER_THAN_OR_EQUAL,
+        moments.left(),
+        moments.right(),
+        before,
+        moments.orEqual(),
+        condition(
+            keys.rest(), new AsofLimits(leftWidth, match.getOperands().get(rightPlace), before)),
         lowering.columns(join.getRowType()),
         lowering.notes(join));
   }
 
-  private static DataType common(
-      RelLowering lowering,
-      AsofJoin join,
-      RexNode left,
-      Expression leftValue,
-      RexNode right,
-      Expression rightValue) {
-    return Comparisons.common(
-        left.getType(),
-        leftValue.type(),
-        right.getType(),
-        rightValue.type(),
-        join.getCluster().getTypeFactory());
+  private @Nullable AsofCondition condition(List<RexNode> conjuncts, AsofLimits analysis) {
+    if (conjuncts.isEmpty()) {
+      return null;
+    }
+    List<Expression> limits = new ArrayList<>();
+    List<AsofCondition.Bound> bounds = new ArrayList<>();
+    for (RexNode conjunct : conjuncts) {
+      if (!RexUtil.isDeterministic(conjunct)) {
+        continue;
+      }
+      if (analysis.isLimit(conjunct)) {
+        limits.add(lowering.expression(conjunct));
+      } else if (conjunct.isA(SqlKind.ORDER_COMPARISON)) {
+        List<RexNode> operands = ((RexCall) conjunct).getOperands();
+        for (int place = 0; place < 2; place++) {
+          if (readsRightAlone(operands.get(place)) && !readsRight(operands.get(1 - place))) {
+            bounds.add(bound((RexCall) conjunct, place));
+          }
+        }
+      }
+    }
+    RexNode whole = RexUtil.composeConjunction(join.getCluster().getRexBuilder(), conjuncts);
+    return new AsofCondition(lowering.expression(whole), limits, bounds);
+  }
+
+  private boolean readsRight(RexNode node) {
+    return RelOptUtil.InputFinder.bits(node).length() > leftWidth;
+  }
+
+  private boolean readsRightAlone(RexNode node) {
+    return RelOptUtil.InputFinder.bits(node).nextSetBit(0) >= leftWidth;
+  }
+
+  /** A comparison whose operand at a place is that of the right side. */
+  private AsofCondition.Bound bound(RexCall comparison, int rightPlace) {
+    List<RexNode> operands = comparison.getOperands();
+    Pair values =
+        pair(operands.get(1 - rightPlace), RexUtil.shift(operands.get(rightPlace), -leftWidth));
+    SqlKind kind = rightPlace == 0 ? comparison.getKind() : comparison.getKind().reverse();
+    return new AsofCondition.Bound(
+        values.left(),
+        values.right(),
+        kind == SqlKind.GREATER_THAN || kind == SqlKind.GREATER_THAN_OR_EQUAL,
+        kind == SqlKind.LESS_THAN_OR_EQUAL || kind == SqlKind.GREATER_THAN_OR_EQUAL);
+  }
+
+  private Pair pair(RexNode left, RexNode right) {
+    Expression leftValue = lowering.expression(left);
+    Expression rightValue = lowering.expression(right);
+    DataType common =
+        Comparisons.common(
+            left.getType(),
+            leftValue.type(),
+            right.getType(),
+            rightValue.type(),
+            join.getCluster().getTypeFactory());
+    return new Pair(RelLowering.keyOf(leftValue, common), RelLowering.keyOf(rightValue, common));
   }
 }

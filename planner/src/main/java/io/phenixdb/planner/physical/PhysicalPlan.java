@@ -478,6 +478,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       Expression rightMoment,
       boolean before,
       boolean orEqual,
+      @Nullable AsofCondition condition,
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Binary {}

@@ -57,7 +57,9 @@ public final class SubqueryPlans {
       case PhysicalPlan.AsofJoin join ->
           Stream.concat(
               Stream.concat(join.leftKeys().stream(), join.rightKeys().stream()),
-              Stream.of(join.leftMoment(), join.rightMoment()));
+              Stream.concat(
+                  Stream.of(join.leftMoment(), join.rightMoment()),
+                  Stream.ofNullable(join.condition()).flatMap(AsofCondition::expressions)));
       case PhysicalPlan.NestedLoopJoin join -> Stream.of(join.condition());
       case PhysicalPlan.Sort sort -> Stream.of(sort.limit(), sort.offset());
       case PhysicalPlan.Limit limit -> Stream.of(limit.limit(), limit.offset());

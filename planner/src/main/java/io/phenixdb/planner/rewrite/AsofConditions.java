@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.syntax.Selects;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,18 +29,35 @@ final class AsofConditions {
     boolean asof = join.getJoinType() == JoinType.ASOF || join.getJoinType() == JoinType.LEFT_ASOF;
     SqlNode condition = join.getCondition();
     String alias = alias(join.getRight());
-    if (!asof || condition == null || alias == null) {
+    if (!asof || condition == null) {
       return;
     }
     List<SqlNode> ofRight = new ArrayList<>();
     List<SqlNode> ofBoth = new ArrayList<>();
     for (SqlNode conjunct : conjuncts(condition)) {
-      (concernsOnly(alias, conjunct) ? ofRight : ofBoth).add(conjunct);
+      (alias != null && concernsOnly(alias, conjunct) ? ofRight : ofBoth).add(conjunct);
     }
-    if (!ofRight.isEmpty()) {
+    ofBoth.forEach(AsofConditions::requireNoSubquery);
+    if (alias != null && !ofRight.isEmpty()) {
       join.setRight(filtered(join.getRight(), alias, and(ofRight)));
       join.setOperand(5, and(ofBoth));
     }
+  }
+
+  private static void requireNoSubquery(SqlNode condition) {
+    condition.accept(
+        new SqlBasicVisitor<@Nullable Void>() {
+          @Override
+          public @Nullable Void visit(SqlCall call) {
+            if (call.isA(SqlKind.QUERY)) {
+              throw StatementErrors.unsupported(
+                  call,
+                  "a subquery in the condition of an ASOF JOIN is not supported",
+                  "make it a column of one of the two sides");
+            }
+            return super.visit(call);
+          }
+        });
   }
 
   private static @Nullable String alias(SqlNode table) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.sql.SqlAsofJoin;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
@@ -24,7 +25,9 @@ import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperatorTable;
@@ -81,6 +84,22 @@ public final class PhenixValidator extends SqlValidatorImpl {
       @Nullable SqlNodeList order,
       SqlValidatorScope scope) {
     super.validateAggregateParams(EmptyIsNull.ofAnyOrder(call), filter, distinct, order, scope);
+  }
+
+  /** Calcite lets an ASOF join have equalities of columns alone; it does not see the condition. */
+  @Override
+  protected void validateJoin(SqlJoin join, SqlValidatorScope scope) {
+    SqlNode condition = join.getCondition();
+    if (!(join instanceof SqlAsofJoin) || condition == null) {
+      super.validateJoin(join, scope);
+      return;
+    }
+    join.setOperand(5, SqlLiteral.createBoolean(true, condition.getParserPosition()));
+    super.validateJoin(join, scope);
+    SqlValidatorScope both = getJoinScope(join);
+    SqlNode expanded = expand(condition, both);
+    join.setOperand(5, expanded);
+    validateWhereOrOn(both, expanded, "ON");
   }
 
   @Override
