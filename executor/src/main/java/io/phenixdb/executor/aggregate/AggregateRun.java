@@ -105,6 +105,13 @@ public final class AggregateRun {
           new VarianceAccumulator(function, call.arguments(), call.type());
       case LISTAGG, ARRAY_AGG -> new CollectAccumulator(call, types);
       case MODE, MEDIAN, PERCENTILE_CONT, PERCENTILE_DISC -> new RankAccumulator(call, types);
+      case PERCENTILE_AGG,
+          APPROX_QUANTILE,
+          HYPERLOGLOG,
+          APPROX_COUNT_DISTINCT,
+          TIME_WEIGHT,
+          ROLLUP ->
+          new SummaryAccumulator(call);
       case VECTOR_SUM -> new VectorAccumulator(argument, call.type(), false);
       case VECTOR_AVG -> new VectorAccumulator(argument, call.type(), true);
       case COUNT_ROWS, COUNT, GROUPING -> throw new IllegalStateException("handled above");

@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 
@@ -13,9 +14,11 @@ final class Doubles {
   private Doubles() {}
 
   static double get(ColumnVector column, int row) {
-    return column instanceof DoubleColumn doubles
-        ? doubles.get(row)
-        : Decimals.get(column, row).doubleValue();
+    return switch (column) {
+      case DoubleColumn doubles -> doubles.get(row);
+      case LongColumn longs when longs.type().kind() != TypeKind.DECIMAL -> (double) longs.get(row);
+      default -> Decimals.get(column, row).doubleValue();
+    };
   }
 
   /** Appends to a column of DOUBLE, REAL, DECIMAL or an integer type. */

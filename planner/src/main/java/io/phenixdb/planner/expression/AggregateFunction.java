@@ -57,6 +57,18 @@ public enum AggregateFunction {
   PERCENTILE_CONT,
   /** Argument: fraction from 0 to 1; over the call's ordering, the first value at or above it. */
   PERCENTILE_DISC,
+  /** A sketch of numbers for percentiles, as bytes; NaN does not count. */
+  PERCENTILE_AGG,
+  /** Arguments: number, fraction; that percentile of such a sketch. */
+  APPROX_QUANTILE,
+  /** Arguments: [buckets,] value; a sketch for counting distinct values, as bytes. */
+  HYPERLOGLOG,
+  /** Arguments: one or more values; the count of such a sketch, 0 without a row. */
+  APPROX_COUNT_DISTINCT,
+  /** Arguments: 'LOCF' or 'Linear', time, number; what a time-weighted average needs, as bytes. */
+  TIME_WEIGHT,
+  /** Merges the bytes of PERCENTILE_AGG, of HYPERLOGLOG or of TIME_WEIGHT. */
+  ROLLUP,
   BIT_AND,
   BIT_OR,
   BIT_XOR,

@@ -142,7 +142,7 @@ public final class Aggregates {
   }
 
   /** One of them. */
-  private static final class Aggregate extends SqlAggFunction {
+  static final class Aggregate extends SqlAggFunction {
     Aggregate(
         String name, SqlKind kind, SqlReturnTypeInference returns, SqlOperandTypeChecker operands) {
       super(

@@ -7,7 +7,10 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
+import org.apache.calcite.sql.type.SqlOperandTypeChecker;
+import org.apache.calcite.sql.type.SqlReturnTypeInference;
 import org.apache.calcite.sql.type.SqlTypeFamily;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeTransforms;
 import org.apache.calcite.util.Optionality;
 
@@ -19,7 +22,32 @@ public final class SeriesOperators {
   private SeriesOperators() {}
 
   static List<SqlOperator> all() {
-    return List.of(ANOMALY_SCORE);
+    return List.of(
+        ANOMALY_SCORE,
+        summary("PERCENTILE_AGG", OperandTypes.NUMERIC),
+        summary(
+            "HYPERLOGLOG",
+            OperandTypes.ANY.or(OperandTypes.family(SqlTypeFamily.INTEGER, SqlTypeFamily.ANY))),
+        summary("TIME_WEIGHT", points(SqlTypeFamily.TIMESTAMP).or(points(SqlTypeFamily.DATE))),
+        summary("ROLLUP", OperandTypes.BINARY),
+        aggregate("APPROX_QUANTILE", nullable(SqlTypeName.DOUBLE), OperandTypes.NUMERIC_NUMERIC));
+  }
+
+  private static SqlOperandTypeChecker points(SqlTypeFamily time) {
+    return OperandTypes.family(SqlTypeFamily.CHARACTER, time, SqlTypeFamily.NUMERIC);
+  }
+
+  private static SqlAggFunction summary(String name, SqlOperandTypeChecker operands) {
+    return aggregate(name, nullable(SqlTypeName.VARBINARY), operands);
+  }
+
+  private static SqlAggFunction aggregate(
+      String name, SqlReturnTypeInference returns, SqlOperandTypeChecker operands) {
+    return new Aggregates.Aggregate(name, SqlKind.OTHER_FUNCTION, returns, operands);
+  }
+
+  private static SqlReturnTypeInference nullable(SqlTypeName type) {
+    return ReturnTypes.explicit(type).andThen(SqlTypeTransforms.FORCE_NULLABLE);
   }
 
   private static final class AnomalyScore extends SqlAggFunction {
@@ -28,7 +56,7 @@ public final class SeriesOperators {
           "ANOMALY_SCORE",
           null,
           SqlKind.OTHER_FUNCTION,
-          ReturnTypes.DOUBLE.andThen(SqlTypeTransforms.FORCE_NULLABLE),
+          nullable(SqlTypeName.DOUBLE),
           null,
           OperandTypes.NUMERIC.or(
               OperandTypes.family(SqlTypeFamily.NUMERIC, SqlTypeFamily.INTERVAL_DAY_TIME)),

@@ -10,6 +10,7 @@ import java.util.Locale;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /** Aggregate calls without Calcite types. */
 final class AggregateLowering {
@@ -27,10 +28,12 @@ final class AggregateLowering {
                   || (collation.nullDirection == RelFieldCollation.NullDirection.UNSPECIFIED
                       && descending)));
     }
+    // Calcite makes an approximate COUNT(DISTINCT ...) of APPROX_COUNT_DISTINCT.
+    boolean estimated = call.isApproximate() && call.isDistinct() && !call.getArgList().isEmpty();
     return new AggregateCall(
-        function(call),
+        estimated ? AggregateFunction.APPROX_COUNT_DISTINCT : function(call),
         call.getArgList(),
-        call.isDistinct(),
+        call.isDistinct() && !estimated,
         call.filterArg,
         ordering,
         TypeMapping.expressionType(call.getType()),
@@ -49,6 +52,9 @@ final class AggregateLowering {
 
   /** The native function of an aggregate with that many arguments. */
   static AggregateFunction function(SqlAggFunction aggregate, int arguments) {
+    if (aggregate.equals(SqlStdOperatorTable.APPROX_COUNT_DISTINCT) && arguments > 0) {
+      return AggregateFunction.APPROX_COUNT_DISTINCT;
+    }
     return switch (aggregate.getKind()) {
       case COUNT -> arguments == 0 ? AggregateFunction.COUNT_ROWS : AggregateFunction.COUNT;
       case SUM -> AggregateFunction.SUM;
@@ -81,6 +87,11 @@ final class AggregateLowering {
       case "BOOL_OR", "SOME", "LOGICAL_OR" -> AggregateFunction.ANY_TRUE;
       case "MIN_BY", "ARG_MIN", "FIRST" -> AggregateFunction.MIN_BY;
       case "MAX_BY", "ARG_MAX", "LAST" -> AggregateFunction.MAX_BY;
+      case "PERCENTILE_AGG" -> AggregateFunction.PERCENTILE_AGG;
+      case "APPROX_QUANTILE" -> AggregateFunction.APPROX_QUANTILE;
+      case "HYPERLOGLOG" -> AggregateFunction.HYPERLOGLOG;
+      case "TIME_WEIGHT" -> AggregateFunction.TIME_WEIGHT;
+      case "ROLLUP" -> AggregateFunction.ROLLUP;
       case "CORR" -> AggregateFunction.CORR;
       case "MODE" -> AggregateFunction.MODE;
       case "MEDIAN" -> AggregateFunction.MEDIAN;

@@ -1,0 +1,9 @@
+/**
+ * Summaries of many values that can be stored as bytes and merged later: percentiles, distinct
+ * counts, time-weighted averages. Their format is docs/formats/summaries.md. Uses {@code value},
+ * {@code sort} and the library hash4j.
+ */
+@NullMarked
+package io.phenixdb.executor.summary;
+
+import org.jspecify.annotations.NullMarked;
