@@ -1,78 +1,90 @@
+import {svg, valueAxis} from './axes.js';
 import {legendOf} from './canvas.js';
 import {coloursOf, groupingColumn, single} from './colours.js';
 import {h, select} from './dom.js';
 import {restOf} from './rows.js';
+import {companionsOf, millisOf, timeline} from './timeline.js';
 
 const MOST_BARS = 60;
-const MOST_POINTS = 5000;
+const MOST_LINES = 10;
+const LEAST_SERIES_ROWS = 8;
 const MARGIN = {left: 64, right: 16, top: 12, bottom: 34};
-const TICKS = 5;
 
 const isMoment = column => /^(DATE|TIME)/i.test(column.type);
 const isKey = column => /(^|_)id$/i.test(column.name);
 
 /**
  * Columns that make a chart: a moment or a category with a number; null when there are none. Keys
- * are numbers that measure nothing.
+ * are numbers that measure nothing, and so is one that tells series apart.
  */
-export function findChart({columns, rows}) {
-  const value = columns.findIndex(column => column.kind === 'number' && !isKey(column));
+export function findChart(result) {
+  const {columns, rows} = result;
   const moment = columns.findIndex(isMoment);
   const category = columns.findIndex((column, i) => column.kind === 'text' && !isMoment(column) &&
     rows.length <= MOST_BARS && new Set(rows.map(row => row[i])).size === rows.length);
   const x = moment >= 0 ? moment : category;
-  return rows.length > 1 && value >= 0 && x >= 0 ? {x, value} : null;
+  const grouping = moment >= 0 ? seriesColumn(result, moment) : groupingColumn(result);
+  const colour = grouping === x ? -1 : grouping;
+  const {lower, upper, naive, score} = companionsOf(columns);
+  const numbers = columns.flatMap((column, i) => (column.kind === 'number' && !isKey(column) && i !== colour ? [i] : []));
+  const value = numbers.find(i => ![lower, upper, naive, score].includes(i)) ?? numbers[0] ?? -1;
+  return rows.length > 1 && value >= 0 && x >= 0 ? {x, value, colour} : null;
 }
 
-/** Milliseconds of a date, time or timestamp as the server writes it. */
-export function millisOf(text) {
-  const moment = /^\d+:/.test(text) ? `1970-01-01T${text}` : text.replace(' ', 'T');
-  const zone = /[+-]\d\d$/.test(moment) && moment.includes('T') ? `${moment}:00` : moment;
-  return Date.parse(/T.*([+-]\d\d:\d\d|Z)$/.test(zone) || !zone.includes('T') ? zone : `${zone}Z`);
+/** The column that names series: a text, or a whole number before the last number, with few values; else -1. */
+function seriesColumn({columns, rows}, moment) {
+  const count = key => new Set(rows.map(key)).size;
+  const times = count(row => row[moment]);
+  const lastNumber = columns.findLastIndex(column => column.kind === 'number' && !isKey(column));
+  return columns.findIndex((column, i) => {
+    const whole = /INT/i.test(column.type) && (isKey(column) || i < lastNumber);
+    const text = (column.kind === 'text' || column.kind === 'boolean') && !isMoment(column);
+    const values = whole || text ? count(row => row[i]) : Infinity;
+    if (values > MOST_LINES) {
+      return false;
+    }
+    // Series share their times as a rule; a single one is named before its time.
+    return count(row => `${row[i]} ${row[moment]}`) > times || (text ? values > 1 : i < moment);
+  });
 }
 
-/** Rows of a result as a line over time, or as a bar for each category. */
-export function drawChart(result) {
-  const found = findChart(result);
-  const grouping = groupingColumn(result);
-  const state = {...found, colour: grouping === found.x ? -1 : grouping};
+/** A small picture for above the rows, when they are series in the order of their times; else null. */
+export function previewSeries(result, chosen) {
+  if (!chosen || !isMoment(result.columns[chosen.x])) {
+    return null;
+  }
+  const timed = result.rows.filter(row => row[chosen.x] !== null);
+  const inOrder = line => {
+    const times = line.map(row => millisOf(row[chosen.x]));
+    const signs = new Set(times.slice(1).map((time, i) => Math.sign(time - times[i])));
+    signs.delete(0);
+    return signs.size <= 1 && 2 * new Set(times).size > times.length;
+  };
+  if (timed.length < LEAST_SERIES_ROWS || ![...Map.groupBy(timed, row => row[chosen.colour]).values()].every(inOrder)) {
+    return null;
+  }
+  const {element, count} = timeline(result, chosen, coloursFor(result, chosen).colour);
+  const rest = result.more ? `, the first ${count.toLocaleString('en')} rows` : '';
+  return h('div', {class: 'preview'}, h('span', {class: 'hint'}, `${result.columns[chosen.value].name}${rest}`), element);
+}
+
+/** Rows of a result as lines over time, or as a bar for each category. */
+export function drawChart(result, found) {
+  const state = {...found};
   const panel = h('div', {class: 'drawing-panel'});
   const rebuild = () => panel.replaceChildren(...view(result, state, rebuild));
   rebuild();
   return panel;
 }
 
-function svg(tag, attributes, ...children) {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
-  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
-  element.append(...children);
-  return element;
+function coloursFor({rows}, state) {
+  return state.colour < 0 ? {colour: () => single, legend: []} : coloursOf(rows.map(row => row[state.colour]), false);
 }
 
 function view(result, state, rebuild) {
   const {columns} = result;
-  const overTime = isMoment(columns[state.x]);
-  const points = result.rows.slice(0, overTime ? MOST_POINTS : MOST_BARS)
-    .map((row, i) => ({
-      x: overTime ? millisOf(row[state.x] ?? '') : i,
-      y: row[state.value] === null ? NaN : Number(row[state.value]),
-      name: row[state.x] ?? 'NULL',
-      group: state.colour < 0 ? null : row[state.colour],
-    }))
-    .filter(point => Number.isFinite(point.x) && Number.isFinite(point.y));
-  const {colour, legend} = state.colour < 0
-    ? {colour: () => single, legend: []}
-    : coloursOf(points.map(point => point.group), false);
-  const picture = h('div', {class: 'chart'});
-  const draw = () => {
-    const {clientWidth: width, clientHeight: height} = picture;
-    if (width > 0 && height > 0 && points.length > 0) {
-      const label = `${columns[state.value].name} by ${columns[state.x].name}, ${points.length} values`;
-      picture.replaceChildren(svg('svg', {role: 'img', 'aria-label': label, width, height},
-        ...painted(points, colour, overTime, width, height)));
-    }
-  };
-  new ResizeObserver(draw).observe(picture);
+  const {colour, legend} = coloursFor(result, state);
+  const {element, count} = (isMoment(columns[state.x]) ? timeline : bars)(result, state, colour);
   const choose = key => value => {
     state[key] = Number(value);
     rebuild();
@@ -82,57 +94,46 @@ function view(result, state, rebuild) {
     h('div', {class: 'drawing-bar'},
       select('Value', options(column => column.kind === 'number'), state.value, choose('value')),
       select('Over', options(column => isMoment(column) || column.kind === 'text'), state.x, choose('x')),
-      select('Colour', [[-1, 'none'], ...options(column => column.kind === 'text')], state.colour, choose('colour')),
-      ...restOf(result, points.length, rebuild)),
-    picture,
+      select('Colour', [[-1, 'none'], ...options(column => !isMoment(column) && column.kind !== 'vector')], state.colour, choose('colour')),
+      ...restOf(result, count, rebuild)),
+    element,
     legendOf(legend),
   ];
 }
 
-/** The next of 1, 2, 5, 10, 20, ... */
-function roundStep(least) {
-  const power = 10 ** Math.floor(Math.log10(least));
-  return [1, 2, 5, 10].find(one => one * power >= least) * power;
+/** A bar for each of the first rows. Returns `{element, count}`. */
+function bars({columns, rows}, state, colour) {
+  const points = rows.slice(0, MOST_BARS)
+    .map(row => ({
+      y: row[state.value] === null ? NaN : Number(row[state.value]),
+      name: row[state.x] ?? 'NULL',
+      group: state.colour < 0 ? null : row[state.colour],
+    }))
+    .filter(point => Number.isFinite(point.y));
+  const element = h('div', {class: 'chart'});
+  new ResizeObserver(() => {
+    const {clientWidth: width, clientHeight: height} = element;
+    if (width > 0 && height > 0 && points.length > 0) {
+      const label = `${columns[state.value].name} by ${columns[state.x].name}, ${points.length} values`;
+      const box = {left: MARGIN.left, right: width - MARGIN.right, top: MARGIN.top, bottom: height - MARGIN.bottom};
+      element.replaceChildren(svg('svg', {role: 'img', 'aria-label': label, width, height}, ...painted(points, colour, box)));
+    }
+  }).observe(element);
+  return {element, count: points.length};
 }
 
-/** The axes, and lines with a dot a row, or bars. */
-function painted(points, colour, overTime, width, height) {
-  const bottom = height - MARGIN.bottom;
-  const lowest = Math.min(0, ...points.map(point => point.y));
-  const highest = Math.max(0, ...points.map(point => point.y));
-  const unit = roundStep((highest - lowest || 1) / TICKS);
-  const least = Math.floor(lowest / unit) * unit;
-  const most = Math.ceil(highest / unit) * unit || unit;
-  const range = most - least;
-  const y = value => bottom - ((value - least) / range) * (bottom - MARGIN.top);
-  const first = points.reduce((a, point) => Math.min(a, point.x), Infinity);
-  const last = points.reduce((a, point) => Math.max(a, point.x), -Infinity);
-  const inner = width - MARGIN.left - MARGIN.right;
-  const step = inner / points.length;
-  const x = point => MARGIN.left + (overTime ? ((point.x - first) / (last - first || 1)) * inner : (point.x + 0.5) * step);
-  const marks = [];
-  for (let tick = 0; tick <= Math.round(range / unit); tick++) {
-    const value = least + tick * unit;
-    marks.push(
-      svg('line', {class: 'grid-line', x1: MARGIN.left, x2: width - MARGIN.right, y1: y(value), y2: y(value)}),
-      svg('text', {x: MARGIN.left - 8, y: y(value) + 4, 'text-anchor': 'end'}, Number(value.toPrecision(6)).toLocaleString('en')));
-  }
-  const every = Math.ceil(points.length / (inner / 90));
-  const named = overTime ? [points[0], points.at(-1)] : points.filter((_, i) => i % every === 0);
-  const letters = overTime ? 19 : Math.floor((step * every) / 7.5);
-  const anchors = overTime ? ['start', 'end'] : [];
-  named.forEach((point, i) => marks.push(
-    svg('text', {x: x(point), y: bottom + 20, 'text-anchor': anchors[i] ?? 'middle'}, point.name.slice(0, letters))));
+function painted(points, colour, box) {
+  const heights = points.map(point => point.y);
+  const {y, marks} = valueAxis(Math.min(0, ...heights), Math.max(0, ...heights), box);
+  const step = (box.right - box.left) / points.length;
+  const x = i => box.left + (i + 0.5) * step;
+  const every = Math.ceil(90 / step);
+  const names = points.flatMap((point, i) => (i % every === 0
+    ? [svg('text', {x: x(i), y: box.bottom + 20, 'text-anchor': 'middle'}, point.name.slice(0, Math.floor((step * every) / 7.5)))]
+    : []));
   const title = point => svg('title', {}, `${point.name}: ${point.y.toLocaleString('en')}${point.group === null ? '' : ` (${point.group})`}`);
-  if (!overTime) {
-    return [...marks, ...points.map(point => svg('rect', {
-      x: x(point) - step * 0.4, width: step * 0.8, y: Math.min(y(point.y), y(0)),
-      height: Math.max(1, Math.abs(y(point.y) - y(0))), fill: colour(point.group),
-    }, title(point)))];
-  }
-  const groups = Map.groupBy([...points].sort((a, b) => a.x - b.x), point => point.group);
-  return [...marks, ...[...groups].flatMap(([group, line]) => [
-    svg('polyline', {points: line.map(point => `${x(point)},${y(point.y)}`).join(' '), stroke: colour(group), fill: 'none'}),
-    ...line.map(point => svg('circle', {cx: x(point), cy: y(point.y), r: line.length > 200 ? 1 : 3, fill: colour(group)}, title(point))),
-  ])];
+  return [...marks, ...names, ...points.map((point, i) => svg('rect', {
+    x: x(i) - step * 0.4, width: step * 0.8, y: Math.min(y(point.y), y(0)),
+    height: Math.max(1, Math.abs(y(point.y) - y(0))), fill: colour(point.group),
+  }, title(point)))];
 }

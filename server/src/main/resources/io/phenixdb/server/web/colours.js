@@ -4,6 +4,9 @@ const palette = ['#4e79d8', '#e8743b', '#19a979', '#c84b9f', '#b59a1a', '#13a4b4
 /** The colour of a drawing with a single one. */
 export const single = palette[0];
 
+/** The colour beside it. */
+export const second = palette[1];
+
 /** What stands for values that have no colour of their own. */
 export const grey = '#8a8f98';
 

@@ -1,4 +1,4 @@
-import {drawChart, findChart} from './chart.js';
+import {drawChart, findChart, previewSeries} from './chart.js';
 import {bytesText, button, countText, h, timeText} from './dom.js';
 import {download, exported} from './export.js';
 import {Grid} from './grid.js';
@@ -18,12 +18,13 @@ export function resultView(answer, connection, statement, sql) {
   if (plan) {
     views.push(['Plan', () => drawPlan(plan)]);
   }
-  views.push(['Rows', () => rowsView(rows)]);
+  const chart = findChart(rows);
+  views.push(['Rows', () => rowsView(rows, previewSeries(rows, chart))]);
   if (rows.rows.length > 1 && rows.columns.some(column => column.kind === 'vector')) {
     views.push(['Vectors', () => drawVectors(rows)]);
   }
-  if (findChart(rows)) {
-    views.push(['Chart', () => drawChart(rows)]);
+  if (chart) {
+    views.push(['Chart', () => drawChart(rows, chart)]);
   }
   if (findEdges(rows)) {
     views.push(['Graph', () => drawNetwork(rows)]);
@@ -122,7 +123,7 @@ function toolbar(rows, answer) {
     button('JSON', () => save('json'), {title: 'Save all rows as JSON'}));
 }
 
-function rowsView(rows) {
+function rowsView(rows, preview) {
   const value = h('pre', {class: 'value', tabIndex: 0, 'aria-label': 'Value of the current cell', hidden: true});
   const grid = new Grid(rows.columns, rows.rows, {
     onNeedRows: async () => {
@@ -149,7 +150,7 @@ function rowsView(rows) {
       value.textContent = value.hidden ? '' : shown(column, text);
     },
   });
-  return h('div', {class: 'rows'}, grid.element, value);
+  return h('div', {class: 'rows'}, preview, grid.element, value);
 }
 
 function shown(column, text) {

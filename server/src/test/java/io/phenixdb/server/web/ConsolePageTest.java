@@ -326,8 +326,72 @@ class ConsolePageTest {
     assertEquals(
         "[1769846400000,3600000,1769850672000]",
         module(
-            "chart.js",
+            "timeline.js",
             "millisOf ? ['2026-01-31 08:00:00', '01:00:00', '2026-01-31 10:11:12+01'].map(m.millisOf) : 0"));
+  }
+
+  private static int count(String selector) throws Exception {
+    return browser.evaluate("document.querySelectorAll('%s').length".formatted(selector)).asInt();
+  }
+
+  @Test
+  void aSeriesIsDrawnAboveItsRowsWithItsAnomaliesAndItsForecast() throws Exception {
+    runInEditor(
+        """
+        WITH load AS (
+          SELECT TIMESTAMP '2026-01-05 00:00' + i * INTERVAL '1' HOUR AS at,
+                 CASE i WHEN 300 THEN 70 ELSE 100 - 50 * COS(i * PI() / 12) + MOD(i * i, 11) END AS requests
+          FROM GENERATE_SERIES(0, 383) AS g (i))
+        SELECT at, requests, ANOMALY_SCORE(requests) OVER (ORDER BY at) AS anomaly,
+               NULL AS forecast, NULL AS lower_bound, NULL AS upper_bound, NULL AS naive FROM load
+        UNION ALL
+        SELECT at, NULL, NULL, forecast, lower_bound, upper_bound, naive
+        FROM FORECAST(TABLE load, DESCRIPTOR(at), DESCRIPTOR(requests), INTERVAL '3' DAY) ORDER BY at\
+        """);
+    browser.await(
+        "document.querySelector('.preview .band') && document.querySelector('.grid-row')");
+    keep("series-rows");
+    click("Chart");
+    browser.await("document.querySelector('.drawing-panel .band')");
+    assertEquals(List.of(1, 3), List.of(count(".alarm"), count(".chart .line")));
+    browser.evaluate(
+        """
+        (({x, y}) => document.querySelector('.chart svg')
+          .dispatchEvent(new MouseEvent('mousemove', {clientX: x + 6, clientY: y + 6})))(
+            document.querySelector('.alarm').getBoundingClientRect())\
+        """);
+    String note = browser.evaluate("document.querySelector('.drawing-note').textContent").asText();
+    assertTrue(note.startsWith("at: 2026-01-17 12:00:00\nrequests: 70"), note);
+    keep("series");
+  }
+
+  @Test
+  void eachKeyHasItsLineWithGapsAndRowsInNoOrderAreNoSeries() throws Exception {
+    String rows =
+        "SELECT d AS device, DATE '2026-01-01' + i AS day, NULLIF(i, 5) * d AS used"
+            + " FROM generate_series(1, 2) AS a (d), generate_series(0, 9) AS b (i) ORDER BY ";
+    runInEditor(rows + "day DESC");
+    browser.await("document.querySelectorAll('.preview .line').length === 2");
+    String path = browser.evaluate("document.querySelector('.line').getAttribute('d')").asText();
+    assertEquals(2, path.chars().filter(letter -> letter == 'M').count(), path);
+    runInEditor(rows + "MOD(i, 3), device, i");
+    browser.await(FIRST_CELL.formatted("1") + " && !document.querySelector('.preview')");
+    assertEquals(2, count(".tabs [role=tab]"));
+  }
+
+  @Test
+  void axesNameRoundTimesAndThinnedLinesKeepTheirSpikes() throws Exception {
+    String ticks = "timeTicks(Date.parse('%sZ'), Date.parse('%sZ'), 4, true).map(t => t[1]).join()";
+    assertEquals(
+        "\"01-31 23:00,02-01 00:00,01:00\"",
+        module("axes.js", ticks.formatted("2026-01-31T22:10", "2026-02-01T01:20")));
+    assertEquals(
+        "\"2026-01,2026-04,2026-07\"",
+        module("axes.js", ticks.formatted("2025-11-15T00:00", "2026-09-01T00:00")));
+    String spike = "Array.from({length: 9000}, (_, i) => ({time: i, v: i === 4321 ? 7 : 0}))";
+    assertEquals(
+        "[\"0.0,0.0\",\"0.4,7.0\",\"0.5,0.0\"]",
+        module("timeline.js", "thinned(" + spike + ", 'v', {x: t => t / 1e4, y: v => v})"));
   }
 
   @Test
