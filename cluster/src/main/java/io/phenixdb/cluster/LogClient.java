@@ -14,6 +14,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** Asks this node's Ratis server about one log. Thread-safe. */
@@ -61,11 +62,14 @@ final class LogClient {
         GroupManagementRequest.newAdd(client, self, calls.incrementAndGet(), nodes.group(group)));
   }
 
-  /** Takes no entries any more. */
-  void end() throws IOException {
-    manage(
-        GroupManagementRequest.newRemove(
-            client, self, calls.incrementAndGet(), group, false, false));
+  /** Whether it takes no entries any more. */
+  boolean isClosed() {
+    try {
+      LifeCycle.State state = division().getInfo().getLifeCycleState();
+      return state == LifeCycle.State.CLOSED || state == LifeCycle.State.EXCEPTION;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   private void manage(GroupManagementRequest request) throws IOException {

@@ -1,6 +1,9 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.DiskFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +35,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +71,9 @@ final class LogMachine extends BaseStateMachine {
      * @param firstIndex the first that they have
      */
     void tooFarBehind(long firstIndex);
+
+    /** No further entry can be stored or applied. */
+    void failed(DatabaseException why);
 
     /** An entry was applied. */
     void follows();
@@ -132,6 +139,9 @@ final class LogMachine extends BaseStateMachine {
   /** Called for entries that hold nothing for the database. */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
+    if (failed) {
+      return; // Commits before it are missing here, and must not be taken for lost.
+    }
     super.notifyTermIndexUpdated(term, index);
     times.applied(index);
     reader.begin(term);
@@ -141,7 +151,7 @@ final class LogMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     if (failed) {
-      return new CompletableFuture<>(); // What comes after something missing must not be applied.
+      return refusal(); // What comes after something missing must not be applied.
     }
     LogEntryProto entry = transaction.getLogEntry();
     try {
@@ -150,9 +160,8 @@ final class LogMachine extends BaseStateMachine {
           entry.getIndex(),
           entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
     } catch (RuntimeException | Error e) {
-      failed = true;
-      LOGGER.error("this node cannot follow the cluster any more; restart it", e);
-      return new CompletableFuture<>();
+      fail(e);
+      return refusal();
     }
     times.applied(entry.getIndex());
     bytesSinceNote += entry.getSerializedSize();
@@ -161,10 +170,34 @@ final class LogMachine extends BaseStateMachine {
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
+  private void fail(Throwable cause) {
+    failed = true;
+    if (cause instanceof DatabaseException known) {
+      fate.failed(known);
+    } else {
+      LOGGER.error("an entry of the log was not applied", cause);
+      fate.failed(new DatabaseException(SqlState.INTERNAL_ERROR, cause.toString(), cause));
+    }
+  }
+
+  /** Without a trace: Ratis prints one for each entry that comes until the log is closed. */
+  private static CompletableFuture<Message> refusal() {
+    IOException refusal = new IOException("this node does not follow any more");
+    refusal.setStackTrace(new StackTraceElement[0]);
+    return CompletableFuture.failedFuture(refusal);
+  }
+
+  /** Ratis stores nothing after that, but would go on leading. */
+  @Override
+  public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+    IOException reason = new IOException(NodeServer.rootOf(cause).getMessage(), cause);
+    fate.failed(DiskFailure.of("cannot write the log of the cluster", reason));
+  }
+
   /** Asked for its moment alone: when this node has everything that was in the log. */
   @Override
   public CompletableFuture<Message> query(Message request) {
-    return CompletableFuture.completedFuture(Message.EMPTY);
+    return failed ? refusal() : CompletableFuture.completedFuture(Message.EMPTY);
   }
 
   @Override
@@ -243,6 +276,9 @@ final class LogMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
+    if (failed) {
+      return;
+    }
     long term;
     try {
       term = getServer().join().getDivision(getGroupId()).getInfo().getCurrentTerm();

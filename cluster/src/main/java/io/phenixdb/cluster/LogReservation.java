@@ -1,10 +1,13 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the other nodes keep their log for this one, from when it begins to copy the database until
@@ -14,7 +17,7 @@ final class LogReservation implements AutoCloseable {
   private static final int PAUSE_SECONDS = 5;
 
   private final String self;
-  private final NodeServer server;
+  private final @Nullable GrpcTlsConfig tls;
   private final long firstIndex;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean needless;
@@ -23,10 +26,10 @@ final class LogReservation implements AutoCloseable {
   private Set<Node> others;
 
   /** Begins to ask for the entries from one on. */
-  LogReservation(String self, NodeServer server, NodeList nodes, long firstIndex) {
-    this.self = self;
+  LogReservation(ClusterOptions options, NodeList nodes, long firstIndex) {
+    this.self = options.nodeId();
     this.others = Set.copyOf(nodes.nodes());
-    this.server = server;
+    this.tls = NodeServer.tls(options);
     this.firstIndex = firstIndex;
     Thread.ofPlatform().daemon().name("phenix-reserve-log").start(this::run);
   }
@@ -48,7 +51,7 @@ final class LogReservation implements AutoCloseable {
   private void ask(long from) {
     Set<Node> known = new HashSet<>(others);
     for (Node node : others) {
-      try (PeerClient client = new PeerClient(node, server.tls())) {
+      try (PeerClient client = new PeerClient(node, tls)) {
         NodeStatus status = client.status(NodeService.keep(self, from));
         if (status != null) {
           known.addAll(status.nodes().nodes());

@@ -51,6 +51,11 @@ record Membership(
     return log.getLogEntryIndex() > since ? NodeList.of(log) : nodes;
   }
 
+  /** Where Ratis has the log. */
+  Path logFolder() {
+    return options.directory().resolve(FOLDER).resolve(clusterId.toString());
+  }
+
   /** What the log begins with here. A replica is one from the start, also before it is added. */
   NodeList begun() {
     return options.replica() && !nodes.contains(options.nodeId())

@@ -2,10 +2,13 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -15,6 +18,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +55,12 @@ final class NodeServer implements AutoCloseable {
       GrpcConfigKeys.TLS.setConf(parameters, security);
     }
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, (builder, types) -> builder.addService(service.definition()).intercept(gate));
+        parameters,
+        (builder, types) ->
+            builder
+                .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                .addService(service.definition())
+                .intercept(gate));
     this.server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(options.nodeId()))
@@ -62,7 +71,8 @@ final class NodeServer implements AutoCloseable {
             .build();
   }
 
-  private static @Nullable GrpcTlsConfig tls(ClusterOptions options) {
+  /** How a node shows who it is; null without TLS. */
+  static @Nullable GrpcTlsConfig tls(ClusterOptions options) {
     ClusterOptions.Tls files = options.tls();
     return files == null
         ? null
@@ -76,11 +86,19 @@ final class NodeServer implements AutoCloseable {
    * @param machine what entries are given to; null while there is no database
    */
   static NodeServer start(ClusterOptions options, @Nullable LogMachine machine) {
+    ExitUtils.disableSystemExit(); // Else Ratis ends the process when the port is taken.
+    NodeServer started = null;
     try {
-      NodeServer started = new NodeServer(options, machine);
+      started = new NodeServer(options, machine);
       started.server.start();
       return started;
     } catch (IOException | RuntimeException e) {
+      if (started != null) {
+        started.close();
+      }
+      if (e instanceof CompletionException) { // Of the threads that read the log.
+        throw unreadable(options, rootOf(e));
+      }
       throw new DatabaseException(
           SqlState.CONNECTION_FAILURE,
           "node "
@@ -94,7 +112,16 @@ final class NodeServer implements AutoCloseable {
     }
   }
 
-  private static Throwable rootOf(Throwable e) {
+  private static DatabaseException unreadable(ClusterOptions options, Throwable cause) {
+    String what = "cannot open the log in " + options.directory().resolve(Membership.FOLDER);
+    return cause instanceof IOException known
+            && (DiskFailure.isFull(known) || known instanceof FileSystemException)
+        ? DiskFailure.of(what, known)
+        : new DatabaseException(SqlState.DATA_CORRUPTED, what + ": " + cause.getMessage(), cause);
+  }
+
+  /** The first cause. */
+  static Throwable rootOf(Throwable e) {
     return e.getCause() == null ? e : rootOf(e.getCause());
   }
 
@@ -111,7 +138,13 @@ final class NodeServer implements AutoCloseable {
     RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, SILENCE);
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
         properties, milliseconds(2 * millis));
+    // By itself Ratis ends for good when its process has stood still for a minute.
+    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(365, TimeUnit.DAYS));
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, milliseconds(1));
+    // After a longer pause a heartbeat is due, and is sent in place of entries. A node that is back
+    // with a copy of the database refuses heartbeats, and would never be sent anything else.
+    RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+        properties, "1ms,10, " + millis / 10 + "ms," + Integer.MAX_VALUE / 2);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MOST_AT_ONCE);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, FILE);
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("5MB"));

@@ -20,8 +20,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes ask each other besides the log: whether there is a database, and for a copy of it.
- * {@link PeerClient} asks. Thread-safe.
+ * What nodes ask each other besides the log: whether there is a database, for a copy of it, and for
+ * single files. {@link PeerClient} asks. Thread-safe.
  */
 final class NodeService {
   /** Answers a {@link NodeStatus} as text. The request is empty, {@link #keep} or {@link #LEFT}. */
@@ -30,14 +30,20 @@ final class NodeService {
 
   /**
    * Answers {@link #INDEX}, term and index of an entry, then a backup that has everything up to it:
-   * for each file {@link #FILE} and its path, then {@link #BYTES} of it.
+   * for each file {@link #FILE} and its path, then {@link #BYTES} of it. The {@link #KEYS} of an
+   * encrypted one come first.
    */
   static final MethodDescriptor<byte[], byte[]> COPY =
       method("Copy", MethodDescriptor.MethodType.SERVER_STREAMING);
 
+  /** Answers {@link #BYTES} of the file whose content the request names; nothing without one. */
+  static final MethodDescriptor<byte[], byte[]> FETCH =
+      method("Fetch", MethodDescriptor.MethodType.SERVER_STREAMING);
+
   static final byte INDEX = 0;
   static final byte FILE = 1;
   static final byte BYTES = 2;
+  static final byte KEYS = 3;
 
   private static final String KEEP = "keep";
   private static final int PIECE_BYTES = 1 << 20;
@@ -82,7 +88,12 @@ final class NodeService {
   ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder("io.phenixdb.Node")
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(this::answerStatus))
-        .addMethod(COPY, ServerCalls.asyncServerStreamingCall((request, to) -> answerCopy(to)))
+        .addMethod(
+            COPY, ServerCalls.asyncServerStreamingCall((request, to) -> answer(to, this::copy)))
+        .addMethod(
+            FETCH,
+            ServerCalls.asyncServerStreamingCall(
+                (request, to) -> answer(to, (opened, out) -> fetch(request, opened, out))))
         .build();
   }
 
@@ -114,7 +125,12 @@ final class NodeService {
     to.onCompleted();
   }
 
-  private void answerCopy(StreamObserver<byte[]> to) {
+  /** An answer of many messages. */
+  private interface Sender {
+    void send(NodeSource opened, PacedStream to) throws IOException;
+  }
+
+  private void answer(StreamObserver<byte[]> to, Sender sender) {
     NodeSource opened = source;
     if (opened == null) {
       to.onError(Status.UNAVAILABLE.withDescription("no database is open here").asException());
@@ -126,7 +142,7 @@ final class NodeService {
         .name("phenix-copy")
         .start(() -> {
           try {
-            copy(opened, new PacedStream(to));
+            sender.send(opened, new PacedStream(to));
           } catch (IOException | RuntimeException e) {
             to.onError(Status.INTERNAL.withDescription(e.toString()).withCause(e).asException());
           }
@@ -142,7 +158,10 @@ final class NodeService {
       String text = from.getTerm() + " " + from.getIndex();
       to.send(INDEX, text.getBytes(StandardCharsets.UTF_8));
       Path backupFolder = folder.resolve("backup");
-      opened.backup().accept(backupFolder);
+      byte[] keys = opened.database().copyTo(backupFolder);
+      if (keys.length > 0) {
+        to.send(KEYS, keys);
+      }
       List<Path> files;
       try (Stream<Path> all = Files.walk(backupFolder)) {
         files = all.filter(Files::isRegularFile).toList();
@@ -151,16 +170,29 @@ final class NodeService {
         String name = backupFolder.relativize(file).toString().replace('\\', '/');
         to.send(FILE, name.getBytes(StandardCharsets.UTF_8));
         try (InputStream in = Files.newInputStream(file)) {
-          byte[] piece = in.readNBytes(PIECE_BYTES);
-          while (piece.length > 0) {
-            to.send(BYTES, piece);
-            piece = in.readNBytes(PIECE_BYTES);
-          }
+          send(in, to);
         }
       }
       to.complete();
     } finally {
       delete(folder);
+    }
+  }
+
+  private static void fetch(byte[] request, NodeSource opened, PacedStream to) throws IOException {
+    try (InputStream in = opened.database().file(new String(request, StandardCharsets.UTF_8))) {
+      if (in != null) {
+        send(in, to);
+      }
+    }
+    to.complete();
+  }
+
+  private static void send(InputStream in, PacedStream to) throws IOException {
+    byte[] piece = in.readNBytes(PIECE_BYTES);
+    while (piece.length > 0) {
+      to.send(BYTES, piece);
+      piece = in.readNBytes(PIECE_BYTES);
     }
   }
 

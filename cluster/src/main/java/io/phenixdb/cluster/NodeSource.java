@@ -1,11 +1,10 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.SharedLog;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
@@ -13,7 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * An open database that is kept by a cluster, as {@link NodeService} shows it to other nodes.
  *
  * @param inUse which entries the others need
- * @param backup writes one into a new folder
+ * @param database gives backups and files
  * @param left whether the node has been removed
  * @param leave called when another node says so
  */
@@ -21,7 +20,7 @@ record NodeSource(
     Membership membership,
     LogClient log,
     EntriesInUse inUse,
-    Consumer<Path> backup,
+    SharedLog.Reader database,
     BooleanSupplier left,
     Runnable leave) {
   private static final int CATCH_UP_SECONDS = 10;
@@ -43,7 +42,8 @@ record NodeSource(
         membership.options().nodeId(),
         follows,
         membership.options().replica(),
-        nodes);
+        nodes,
+        NodeStatus.VERSION);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.List;
  * @param follows whether it can take entries of the log
  * @param replica whether it is only to read along
  * @param nodes of the cluster, as far as it knows; none before it has the database open
+ * @param version of what it exchanges with other nodes
  */
 record NodeStatus(
     boolean hasDatabase,
@@ -18,12 +19,18 @@ record NodeStatus(
     String nodeId,
     boolean follows,
     boolean replica,
-    NodeList nodes) {
+    NodeList nodes,
+    int version) {
+  /**
+   * Of this release. It rises with whatever an earlier one cannot read, in the log or in a copy.
+   */
+  static final int VERSION = 2;
+
   private static final String DATABASE = "database ";
 
   /** A node that has no database open. */
   static NodeStatus closed(boolean hasDatabase, String nodeId) {
-    return new NodeStatus(hasDatabase, "", nodeId, false, false, new NodeList(List.of()));
+    return new NodeStatus(hasDatabase, "", nodeId, false, false, new NodeList(List.of()), VERSION);
   }
 
   /** Reads what {@link #toString} writes; further words are those of later releases. */
@@ -35,7 +42,13 @@ record NodeStatus(
         word(words, 3),
         word(words, 4).equals("follows"),
         word(words, 5).equals("replica"),
-        NodeList.parse(word(words, 6) + " " + word(words, 7)));
+        NodeList.parse(word(words, 6) + " " + word(words, 7)),
+        word(words, 8).matches("\\d{1,9}") ? Integer.parseInt(word(words, 8)) : 1);
+  }
+
+  /** Whether its database may hold what this release does not know. */
+  boolean isNewer() {
+    return version > VERSION;
   }
 
   private static String word(String[] words, int index) {
@@ -51,6 +64,7 @@ record NodeStatus(
         nodeId,
         follows ? "follows" : "stands",
         replica ? "replica" : "votes",
-        nodes.toText());
+        nodes.toText(),
+        Integer.toString(version));
   }
 }

@@ -1,11 +1,17 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.replication.ClusterOptions.Node;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,12 +33,17 @@ final class PeerClient implements AutoCloseable {
   /** A message of a piece and what is around it. */
   private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
+  /** A node that falls silent in the middle of an answer is given up after so long. */
+  private static final int SILENCE_SECONDS = 10;
+
   private final ManagedChannel channel;
 
   PeerClient(Node node, @Nullable GrpcTlsConfig tls) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(node.host(), node.port())
-            .maxInboundMessageSize(MAX_MESSAGE_BYTES);
+            .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+            .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
+            .keepAliveTimeout(SILENCE_SECONDS, TimeUnit.SECONDS);
     if (tls == null) {
       builder.negotiationType(NegotiationType.PLAINTEXT);
     } else {
@@ -62,16 +73,24 @@ final class PeerClient implements AutoCloseable {
   }
 
   /**
+   * What comes with a backup.
+   *
+   * @param index the entry of the log up to which it has everything
+   * @param keys what it needs besides the master key, sealed; nothing with a plain one
+   */
+  record Copied(TermIndex index, ByteBuffer keys) {}
+
+  /**
    * Copies a backup of its database into a new folder.
    *
    * @param begun told up to which entry of the log it will have everything, before it comes
-   * @return the entry of the log up to which it has everything
    */
-  TermIndex copyTo(Path folder, Consumer<TermIndex> begun) throws IOException {
+  Copied copyTo(Path folder, Consumer<TermIndex> begun) throws IOException {
     TermIndex index = TermIndex.valueOf(0, -1);
     Iterator<byte[]> messages =
         ClientCalls.blockingServerStreamingCall(
             channel, NodeService.COPY, CallOptions.DEFAULT, new byte[0]);
+    byte[] keys = new byte[0];
     OutputStream out = null;
     try {
       while (messages.hasNext()) {
@@ -79,13 +98,18 @@ final class PeerClient implements AutoCloseable {
         if (message[0] == NodeService.INDEX) {
           index = Membership.parse(text(message));
           begun.accept(index);
+        } else if (message[0] == NodeService.KEYS) {
+          keys = Arrays.copyOfRange(message, 1, message.length);
         } else if (message[0] == NodeService.FILE) {
           if (out != null) {
             out.close();
           }
           out = create(folder, text(message));
-        } else if (out != null) {
+        } else if (message[0] == NodeService.BYTES && out != null) {
           out.write(message, 1, message.length - 1);
+        } else {
+          throw new IOException(
+              "it sends a message of kind " + message[0] + ", which this release does not know");
         }
       }
     } catch (StatusRuntimeException e) {
@@ -95,7 +119,35 @@ final class PeerClient implements AutoCloseable {
         out.close();
       }
     }
-    return index;
+    return new Copied(index, ByteBuffer.wrap(keys));
+  }
+
+  /** Its file of some content, to be read while this is open; null when it gives none. */
+  @Nullable InputStream fetch(String content) {
+    Iterator<byte[]> messages =
+        ClientCalls.blockingServerStreamingCall(
+            channel,
+            NodeService.FETCH,
+            CallOptions.DEFAULT,
+            content.getBytes(StandardCharsets.UTF_8));
+    Enumeration<InputStream> pieces =
+        new Enumeration<>() {
+          @Override
+          public boolean hasMoreElements() {
+            try {
+              return messages.hasNext();
+            } catch (StatusRuntimeException e) {
+              return false; // Who reads it knows how long it should be.
+            }
+          }
+
+          @Override
+          public InputStream nextElement() {
+            byte[] message = messages.next();
+            return new ByteArrayInputStream(message, 1, message.length - 1);
+          }
+        };
+    return pieces.hasMoreElements() ? new SequenceInputStream(pieces) : null;
   }
 
   private static String text(byte[] message) {

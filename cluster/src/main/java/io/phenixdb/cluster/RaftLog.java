@@ -1,9 +1,11 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
@@ -28,13 +30,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The log of a cluster, kept by Apache Ratis. Thread-safe. */
-final class RaftLog implements SharedLog {
+final class RaftLog implements SharedLog, Recovery.Subject {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftLog.class);
 
   private static final int PAUSE_MILLIS = 20;
   private static final int STEP_DOWN_MILLIS = 10_000;
 
+  /** Ratis closes the log of a node that was dropped, and tells why a moment later. */
+  private static final long DYING_NANOS = 1_000_000_000;
+
   private final Membership membership;
+  private final Recovery recovery;
+  private final SpareState spare;
   private volatile @Nullable LogClient log;
   private volatile @Nullable LogMachine reading;
 
@@ -44,8 +51,17 @@ final class RaftLog implements SharedLog {
   /** Whether the others have removed this node while it ran. */
   private volatile boolean left;
 
+  private volatile boolean closed;
+  private volatile NodeList knownNodes;
+
+  /** When the log was last seen to be open. */
+  private volatile long aliveNanos = System.nanoTime();
+
   /** The log of a cluster that this node is, or is to be, a member of. */
-  RaftLog(Membership membership) {
+  RaftLog(Membership membership, Recovery.Past past) {
+    this.recovery = new Recovery(membership.options(), past, this);
+    this.spare = new SpareState(membership.logFolder());
+    this.knownNodes = membership.nodes();
     this.membership = membership;
     this.reservation = membership.reservation();
   }
@@ -64,6 +80,11 @@ final class RaftLog implements SharedLog {
   }
 
   @Override
+  public boolean isNew() {
+    return membership.server() != null && membership.copied() == null;
+  }
+
+  @Override
   public int maxEntryBytes() {
     return NodeServer.MAX_ENTRY_BYTES;
   }
@@ -73,55 +94,50 @@ final class RaftLog implements SharedLog {
     Fate fate = new Fate();
     LogMachine machine = new LogMachine(reader, membership, fate);
     reading = machine;
+    LogClient opened;
+    try {
+      opened = open(machine);
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot begin the log of the cluster", e);
+    }
+    NodeServer server = opened.server();
+    server
+        .service()
+        .serve(new NodeSource(membership, opened, machine.inUse(), reader, () -> left, fate::left));
+    tellNodes();
+    if (reservation == null && !isMember()) {
+      reservation = new LogReservation(options(), nodes(), lastApplied(opened) + 1);
+    }
+  }
+
+  private LogClient open(LogMachine machine) throws IOException {
     NodeServer server = membership.server();
     if (server == null) {
+      spare.restore();
       server = NodeServer.start(options(), machine);
     } else {
       server.give(machine);
     }
     LogClient opened = new LogClient(server, RaftGroupId.valueOf(membership.clusterId()));
     log = opened;
-    try {
-      if (!opened.exists()) {
-        opened.begin(membership.begun());
-      }
-      server.gate().open();
-    } catch (IOException e) {
-      throw new DatabaseException(
-          SqlState.IO_ERROR, "cannot begin the log of the cluster: " + e.getMessage(), e);
+    if (!opened.exists()) {
+      opened.begin(membership.begun());
     }
-    server
-        .service()
-        .serve(
-            new NodeSource(
-                membership, opened, machine.inUse(), reader::copyTo, () -> left, fate::left));
-    tellNodes();
-    if (reservation == null && !isMember()) {
-      reservation = new LogReservation(self(), server, nodes(), lastApplied(opened) + 1);
-    }
+    spare.keep();
+    server.gate().open();
+    return opened;
   }
 
   /** What becomes of this node, as its log tells. */
   private final class Fate implements LogMachine.Fate {
     @Override
     public void tooFarBehind(long firstIndex) {
-      LOGGER.error(
-          "this node was away for longer than the others keep their log (it begins with entry {});"
-              + " restart it, and it copies the database anew",
-          firstIndex);
-      membership.copyAgain();
-      if (!isMember()) {
-        // Who adds it would wait for ever.
-        Thread.ofPlatform().daemon().name("phenix-end-log").start(this::end);
-      }
+      recovery.tooFarBehind(firstIndex);
     }
 
-    private void end() {
-      try {
-        log().end();
-      } catch (IOException e) {
-        LOGGER.warn("the log of the cluster was not ended", e);
-      }
+    @Override
+    public void failed(DatabaseException why) {
+      recovery.halt(why);
     }
 
     @Override
@@ -204,6 +220,40 @@ final class RaftLog implements SharedLog {
     } catch (IOException e) {
       return new NodeList(List.of()); // It is being closed, or has been ended.
     }
+  }
+
+  // ---- Getting well ----
+
+  @Override
+  public NodeRecovery recovery() {
+    return recovery;
+  }
+
+  @Override
+  public NodeList knownNodes() {
+    NodeList now = nodes();
+    if (!now.nodes().isEmpty()) {
+      knownNodes = now;
+    }
+    return knownNodes;
+  }
+
+  @Override
+  public void examine() throws IOException {
+    if (closed || left) {
+      return;
+    }
+    spare.keep();
+    if (!log().isClosed()) {
+      aliveNanos = System.nanoTime();
+    } else if (System.nanoTime() - aliveNanos > DYING_NANOS && !left) {
+      throw new IOException("it has closed itself");
+    }
+  }
+
+  /** What asks Ratis about this log. */
+  LogClient client() {
+    return log();
   }
 
   // ---- Entries ----
@@ -346,6 +396,8 @@ final class RaftLog implements SharedLog {
 
   @Override
   public void close() {
+    var unused = knownNodes();
+    closed = true;
     LogReservation open = reservation;
     if (open != null) {
       open.close();

@@ -13,14 +13,19 @@ public final class RaftProvider implements ClusterProvider {
   @Override
   public SharedLog join(ClusterOptions options) {
     try {
-      Files.createDirectories(options.directory().resolve(Membership.FOLDER));
-      Joining.clearInterrupted(options.directory());
-      Membership known = Membership.found(options);
-      return new RaftLog(known == null ? joined(options) : known);
+      return new RaftLog(membership(options), new Recovery.Past());
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.IO_ERROR, "node " + options.nodeId() + " cannot join: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns when the node has a database of a cluster, or is to begin one. */
+  static Membership membership(ClusterOptions options) throws IOException {
+    Files.createDirectories(options.directory().resolve(Membership.FOLDER));
+    Joining.clearInterrupted(options.directory());
+    Membership known = Membership.found(options);
+    return known == null ? joined(options) : known;
   }
 
   private static Membership joined(ClusterOptions options) throws IOException {

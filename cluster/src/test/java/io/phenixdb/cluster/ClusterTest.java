@@ -1,7 +1,6 @@
 package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -11,7 +10,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -115,14 +113,10 @@ class ClusterTest {
       nodes.write("INSERT INTO t VALUES (" + i + ", REPEAT('much ', 100000))");
     }
     nodes.open(away, 0, 1, 2);
-    Path stale = nodes.data(away).resolve(Membership.FOLDER).resolve(Membership.STALE);
-    LocalNodes.waitUntil(() -> Files.exists(stale));
-    nodes.close(away);
-    nodes.open(away, 0, 1, 2);
     nodes.waitForCount(away, "t", 100);
     nodes.write("INSERT INTO t VALUES (100, 'more')");
     nodes.waitForCount(away, "t", 101);
-    assertFalse(Files.exists(stale));
+    assertEquals(1, nodes.database(away).engine().health().renewals());
   }
 
   @Test
@@ -137,6 +131,22 @@ class ClusterTest {
     for (int node = 0; node < 3; node++) {
       nodes.waitForCount(node, "t", 5_001);
       assertEquals(List.of(), nodes.database(node).engine().check().problems());
+    }
+  }
+
+  @Test
+  void aBackupOfAFollowerBeginsAnotherCluster() throws IOException {
+    nodes.openTogether(0, 1, 2);
+    nodes.write("CREATE TABLE t (id INTEGER PRIMARY KEY)");
+    nodes.write("INSERT INTO t VALUES (1), (2)");
+    int follower = (nodes.leader() + 1) % 3;
+    Path backup = folder.resolve("backup");
+    nodes.run(follower, "BACKUP DATABASE TO '" + backup + "'");
+    try (LocalNodes other = new LocalNodes(folder.resolve("other"), 1, 16)) {
+      nodes.run(follower, "RESTORE DATABASE FROM '" + backup + "' TO '" + other.data(0) + "'");
+      other.openTogether(0);
+      other.write("INSERT INTO t VALUES (3)");
+      assertEquals(3, other.run(0, "SELECT COUNT(*) FROM t"));
     }
   }
 }

@@ -17,17 +17,21 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes in this process, over the loopback address, for tests. Confined to one thread. */
@@ -39,6 +43,8 @@ final class LocalNodes implements AutoCloseable {
   private final int kept;
   private final List<Node> addresses = new ArrayList<>();
   private final List<@Nullable Database> databases = new ArrayList<>();
+  private final Map<Integer, RaftLog> logs = new ConcurrentHashMap<>();
+  private final Map<Integer, String> keys = new ConcurrentHashMap<>();
 
   /**
    * Nodes n1, n2 and so on, none of which runs.
@@ -88,12 +94,21 @@ final class LocalNodes implements AutoCloseable {
   private ClusterOptions options(int node, int... listed) {
     List<Node> nodes = IntStream.of(listed).mapToObj(addresses::get).toList();
     return new ClusterOptions(
-        data(node), addresses.get(node).id(), nodes, null, ELECTION_MILLIS, false, kept);
+        data(node),
+        addresses.get(node).id(),
+        nodes,
+        null,
+        ELECTION_MILLIS,
+        false,
+        kept,
+        keys.getOrDefault(node, ""));
   }
 
   private void open(int node, ClusterOptions options) {
     SharedLog log = ClusterProvider.joinCluster(options);
+    logs.put(node, (RaftLog) log);
     StorageOptions storage = StorageOptions.at(data(node)).sharedBy(log);
+    storage = storage.with(storage.operations().withEncryptionKey(options.masterKeys()));
     databases.set(node, EmbeddedDatabase.open(new DatabaseOptions(storage, 64 << 20)));
   }
 
@@ -115,6 +130,41 @@ final class LocalNodes implements AutoCloseable {
 
   Database database(int node) {
     return Objects.requireNonNull(databases.get(node));
+  }
+
+  /** The log that a node was opened with. */
+  RaftLog log(int node) {
+    return Objects.requireNonNull(logs.get(node));
+  }
+
+  /** Has a node opened with a file of master keys from now on. */
+  void useKey(int node, Path file) {
+    keys.put(node, file.toString());
+  }
+
+  /** The files of a node whose names end so; others may come and go meanwhile. */
+  List<Path> files(int node, String ending) {
+    List<Path> found = new ArrayList<>();
+    find(data(node).toFile(), ending, found);
+    return found;
+  }
+
+  private static void find(File place, String ending, List<Path> found) {
+    File[] entries = place.listFiles();
+    if (entries != null) {
+      Stream.of(entries).sorted().forEach(entry -> find(entry, ending, found));
+    } else if (place.getName().endsWith(ending)) {
+      found.add(place.toPath());
+    }
+  }
+
+  /** What a statement tells besides its result. */
+  String warnings(int node, String sql) {
+    try (Session session = database(node).connect("me");
+        PreparedStatement statement = session.prepare(sql);
+        Result result = statement.execute(List.of(), 0, 0)) {
+      return result.warnings().toString();
+    }
   }
 
   static void waitUntil(BooleanSupplier condition) {
@@ -149,8 +199,13 @@ final class LocalNodes implements AutoCloseable {
   }
 
   static long run(Session session, String sql) {
-    try (PreparedStatement statement = session.prepare(sql);
-        Result result = statement.execute(List.of(), 0, 0)) {
+    try (PreparedStatement statement = session.prepare(sql)) {
+      return run(statement);
+    }
+  }
+
+  static long run(PreparedStatement statement) {
+    try (Result result = statement.execute(List.of(), 0, 0)) {
       return result.next() instanceof Batch batch
           ? ((LongColumn) batch.column(0)).values()[0]
           : result.updateCount();

@@ -27,6 +27,7 @@ final class BackupCommands {
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 
   Outcome backup(Command.BackupDatabase backup, CommandContext context) {
+    String behind = catchUp(context);
     BackupReport report = context.engine().backup(backup.folder(), progress(context));
     context
         .engine()
@@ -40,11 +41,22 @@ final class BackupCommands {
             + " files were there and "
             + report.copiedBytes()
             + " bytes were written; "
-            + range(report);
+            + range(report)
+            + behind;
     return Outcome.warning(
         report.gap()
             ? told + "; the log since the backup before is gone, so that there is a gap before it"
             : told);
+  }
+
+  /** A node that has lost the others is backed up all the same: it may be all that is left. */
+  private static String catchUp(CommandContext context) {
+    try {
+      context.engine().catchUp(0);
+      return "";
+    } catch (DatabaseException e) {
+      return "; this node does not reach most of the others, which may have later commits";
+    }
   }
 
   Outcome verify(Command.VerifyBackup verify, CommandContext context) {

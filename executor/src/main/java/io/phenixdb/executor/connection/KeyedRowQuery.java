@@ -91,7 +91,7 @@ final class KeyedRowQuery implements PointQuery {
   @SuppressWarnings("ReferenceEquality")
   private @Nullable PointReader current() {
     PreparedPlan now = statement.openPlan();
-    if (now != plan) {
+    if (now != plan || (reader != null && reader.isOutdated())) {
       plan = now;
       KeyedRow lookup = now == null ? null : KeyedRow.of(now);
       row = lookup;

@@ -220,6 +220,11 @@ final class SessionOptions {
             transactions.setLatest(value.equals(SettingDefinition.LINEARIZABLE));
             settings.set(setting, canonical);
           });
+      case SettingDefinition.MAX_STALENESS ->
+          session.locked(() -> {
+            transactions.setStaleMillis(Long.parseLong(value));
+            settings.set(setting, canonical);
+          });
       case SettingDefinition.REQUIRE_LEADER -> {
         session.requireLeader(value.equals("on"));
         session.locked(() -> settings.set(setting, canonical));

@@ -48,6 +48,7 @@ final class TransactionScope {
   private IsolationLevel isolation = IsolationLevel.SNAPSHOT;
   private boolean readOnly;
   private boolean latest;
+  private long staleMillis;
   private boolean foreignKeys = true;
   private @Nullable Durability durability;
 
@@ -321,14 +322,20 @@ final class TransactionScope {
     latest = wanted;
   }
 
+  /** For how long others may lack an acknowledged commit; 0 for any time. */
+  void setStaleMillis(long most) {
+    staleMillis = most;
+  }
+
+  /** Whether a transaction may have to ask other machines before it begins. */
   boolean seesLatest() {
-    return latest;
+    return latest || staleMillis > 0;
   }
 
   /** Waits until the next transaction sees what it must, when that is asked for. */
   void catchUp() {
-    if (latest && open == null) {
-      engine.catchUp();
+    if (seesLatest() && open == null) {
+      engine.catchUp(latest ? 0 : staleMillis);
     }
   }
 

@@ -189,6 +189,19 @@ public final class EngineMeters {
             source -> source.progress().stream().filter(node -> !node.isStreaming()).count())
         .description("Other nodes that do not answer, where this one leads")
         .register(registry);
+    Gauge.builder(
+            "phenix.cluster.standstill",
+            engine,
+            source -> source.health().standstill() == null ? 0 : 1)
+        .description("1 while this node cannot follow its cluster")
+        .register(registry);
+    FunctionCounter.builder("phenix.cluster.renewals", engine, source -> source.health().renewals())
+        .description("Times that this node has opened its database anew to follow its cluster")
+        .register(registry);
+    FunctionCounter.builder(
+            "phenix.cluster.repairs", engine, source -> source.health().fetchedFiles())
+        .description("Damaged files that this node has replaced by those of other nodes")
+        .register(registry);
   }
 
   /** Registers the meters of what others read of tiers. */

@@ -60,6 +60,7 @@ public record SettingDefinition(
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
   public static final String REQUIRE_LEADER = "require_leader";
   public static final String READ_CONSISTENCY = "read_consistency";
+  public static final String MAX_STALENESS = "max_staleness";
   public static final String REPLICATION_ROLE = "session_replication_role";
 
   private static final Map<String, String> ALIASES =
@@ -237,6 +238,12 @@ public record SettingDefinition(
             "What transactions on a node of a cluster see: local (what has reached the node) or"
                 + " linearizable (every commit that was acknowledged before).",
             SettingDefinition::readConsistency),
+        new SettingDefinition(
+            MAX_STALENESS,
+            "0",
+            "Milliseconds for which local reads on a node of a cluster may lack an acknowledged"
+                + " commit; 0 means any time.",
+            value -> Long.toString(durationMillis(MAX_STALENESS, value))),
         new SettingDefinition(
             REQUIRE_LEADER,
             "off",

@@ -137,6 +137,43 @@ class ReplicationTest {
     assertEquals(2L, value(two.session, "SELECT COUNT(*) FROM t"));
   }
 
+  @Test
+  void aBoundOnStalenessHasTheOthersAskedOnceInThatTime() {
+    Node one = node("one");
+    Node two = node("two");
+    shared.elect(one.member);
+    run(one.session, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
+    run(two.session, "SET max_staleness = '1h'");
+    assertEquals(0L, value(two.session, "SELECT COUNT(*) FROM t"));
+    run(one.session, "INSERT INTO t VALUES (1)");
+    assertEquals(0L, value(two.session, "SELECT COUNT(*) FROM t"));
+    run(two.session, "SET max_staleness = 1");
+    long acknowledged = System.nanoTime();
+    while (System.nanoTime() - acknowledged <= 1_000_000) {
+      Thread.onSpinWait();
+    }
+    assertEquals(1, value(two.session, "SELECT id FROM t WHERE id = ?", 1));
+  }
+
+  @Test
+  void aBackupOnAnyNodeHasEveryCommitThatWasAcknowledged() {
+    Node one = node("one");
+    Node two = node("two");
+    shared.elect(one.member);
+    run(one.session, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
+    run(one.session, "INSERT INTO t VALUES (1), (2)");
+    run(two.session, "BACKUP DATABASE TO '" + folder.resolve("backup") + "'");
+    run(one.session, "INSERT INTO t VALUES (3)");
+    Path restored = folder.resolve("restored");
+    run(
+        two.session,
+        "RESTORE DATABASE FROM '" + folder.resolve("backup") + "' TO '" + restored + "'");
+    try (Database alone = EmbeddedDatabase.open(DatabaseOptions.at(restored));
+        Session session = alone.connect("me")) {
+      assertEquals(2L, value(session, "SELECT COUNT(*) FROM t"));
+    }
+  }
+
   /** Once the next leader is known it is certain, even while nobody writes anything else. */
   @Test
   void whoLosesTheLeadInACommitHearsThatNothingCameOfIt() throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.replication;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -85,6 +86,11 @@ final class SharedLogInMemory {
     }
 
     @Override
+    public boolean isNew() {
+      return entry(1) == null;
+    }
+
+    @Override
     public int maxEntryBytes() {
       return MAX_ENTRY_BYTES;
     }
@@ -134,6 +140,11 @@ final class SharedLogInMemory {
     public CompletableFuture<?> catchUp() {
       readOn(Integer.MAX_VALUE);
       return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public @Nullable NodeRecovery recovery() {
+      return null;
     }
 
     @Override

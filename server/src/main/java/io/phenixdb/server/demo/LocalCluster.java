@@ -22,6 +22,15 @@ public final class LocalCluster implements AutoCloseable {
 
   private final List<NodeProcess> nodes = new ArrayList<>();
 
+  /**
+   * Where a node runs.
+   *
+   * @param port for clients
+   * @param peerAddress host and port for the other nodes
+   * @param flags for its JVM, after those of this one
+   */
+  public record Place(int port, String peerAddress, List<String> flags) {}
+
   private LocalCluster() {}
 
   /**
@@ -33,19 +42,29 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static LocalCluster start(Path folder, List<String> flags, List<String> options)
       throws IOException, InterruptedException {
-    Files.createDirectories(folder);
     List<Integer> ports = freePorts(2 * NODES);
-    List<String> peers = new ArrayList<>();
+    List<Place> places = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
-      peers.add((i + 1) + "=127.0.0.1:" + ports.get(NODES + i));
+      places.add(new Place(ports.get(i), "127.0.0.1:" + ports.get(NODES + i), flags));
     }
+    return startAt(folder, places, options);
+  }
+
+  /** The same with nodes that differ. */
+  public static LocalCluster startAt(Path folder, List<Place> places, List<String> options)
+      throws IOException, InterruptedException {
+    Files.createDirectories(folder);
+    List<String> peers = new ArrayList<>();
+    for (Place place : places) {
+      peers.add((peers.size() + 1) + "=" + place.peerAddress());
+    }
+    List<String> all = new ArrayList<>(options);
+    all.addAll(List.of("--cluster-peers", String.join(",", peers)));
     LocalCluster cluster = new LocalCluster();
     try {
-      for (int i = 0; i < NODES; i++) {
-        List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("--cluster-peers", String.join(",", peers)));
-        cluster.nodes.add(
-            new NodeProcess(Integer.toString(i + 1), folder, ports.get(i), flags, all));
+      for (Place place : places) {
+        String id = Integer.toString(cluster.nodes.size() + 1);
+        cluster.nodes.add(new NodeProcess(id, folder, place.port(), place.flags(), all));
       }
       for (NodeProcess node : cluster.nodes) {
         node.awaitServing();
@@ -57,7 +76,8 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private static List<Integer> freePorts(int count) throws IOException {
+  /** Ports of the loopback address that nobody listens on at the moment. */
+  public static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> taken = new ArrayList<>();
     List<Integer> ports = new ArrayList<>();
     try {

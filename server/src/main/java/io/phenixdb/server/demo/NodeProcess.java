@@ -35,11 +35,21 @@ public final class NodeProcess {
     // The second is what tests run with.
     String classPath = System.getProperty("java.class.path");
     command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath)));
-    command.addAll(List.of(MAIN, "server", "--data", folder.resolve("node" + id).toString()));
+    command.addAll(List.of(MAIN, "server", "--data", data(folder, id).toString()));
     command.addAll(List.of("--port", Integer.toString(port), "--node-id", id));
     command.addAll(options);
     this.process = launch();
     this.serving = firstLine(process);
+  }
+
+  /** The directory of a node's database in the folder of a cluster. */
+  public static Path data(Path folder, String id) {
+    return folder.resolve("node" + id);
+  }
+
+  /** The file that has what it has told, of all its starts. */
+  public Path log() {
+    return log;
   }
 
   private Process launch() throws IOException {

@@ -1,5 +1,6 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
@@ -68,6 +69,14 @@ final class ClusterFlags {
               + " by chance (default: ${DEFAULT-VALUE})")
   private int electionMillis;
 
+  @Option(
+      names = "--cluster-kept-entries",
+      defaultValue = "" + ClusterOptions.DEFAULT_KEPT_ENTRIES,
+      description =
+          "entries of the log that are kept for nodes that are away; one that lacks older ones"
+              + " copies the database (default: ${DEFAULT-VALUE})")
+  private int keptEntries;
+
   /**
    * The storage of this node, once it has a database or is to create one; the same when there is no
    * cluster.
@@ -93,8 +102,17 @@ final class ClusterFlags {
     if (directory == null) {
       throw new IllegalArgumentException("the database of a cluster needs a directory in --data");
     }
-    ClusterOptions options = new ClusterOptions(directory, nodeId, nodes, tls, electionMillis);
-    return alone.sharedBy(ClusterProvider.joinCluster(isReplica() ? options.asReplica() : options));
+    ClusterOptions options =
+        new ClusterOptions(
+            directory,
+            nodeId,
+            nodes,
+            tls,
+            electionMillis,
+            isReplica(),
+            keptEntries,
+            DatabaseFiles.masterKeys(alone, directory));
+    return alone.sharedBy(ClusterProvider.joinCluster(options));
   }
 
   private boolean isReplica() {

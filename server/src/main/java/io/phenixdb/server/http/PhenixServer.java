@@ -142,7 +142,7 @@ public final class PhenixServer implements AutoCloseable {
             new CrossSiteHandler(() -> database.engine().catalog().access().isOpen()),
             new ConsoleFiles(),
             new ApiDescription(),
-            new ObservationHandler(prometheus, this::trouble),
+            new ObservationHandler(prometheus, this::trouble, this::standstill),
             new RequestLimitHandler(() -> settings.options().maxRequestBytes()),
             admission);
     StalledClientHandler stalled =
@@ -334,6 +334,13 @@ public final class PhenixServer implements AutoCloseable {
     return HttpConnection.getCurrentConnection() instanceof SteadyConnection link
         ? link.watch(connectionId)
         : () -> {};
+  }
+
+  /** Without the message: it names files, and anybody may ask. */
+  private @Nullable String standstill() {
+    return database.engine().health().standstill() instanceof DatabaseException why
+        ? "this node cannot follow its cluster (" + why.state().code() + "); its log says why"
+        : null;
   }
 
   private @Nullable String trouble() {

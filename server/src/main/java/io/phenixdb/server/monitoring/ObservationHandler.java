@@ -21,13 +21,20 @@ public final class ObservationHandler extends AbstractHandler {
 
   private final PrometheusMeterRegistry registry;
   private final Supplier<@Nullable String> trouble;
+  private final Supplier<@Nullable String> standstill;
 
   /**
    * A handler of a server.
    *
    * @param trouble why the database cannot do its work until the process is started again, or null
+   * @param standstill why clients had better go to another server for now, or null; the process
+   *     looks after that by itself, and is alive
    */
-  public ObservationHandler(PrometheusMeterRegistry registry, Supplier<@Nullable String> trouble) {
+  public ObservationHandler(
+      PrometheusMeterRegistry registry,
+      Supplier<@Nullable String> trouble,
+      Supplier<@Nullable String> standstill) {
+    this.standstill = standstill;
     this.registry = registry;
     this.trouble = trouble;
   }
@@ -41,7 +48,10 @@ public final class ObservationHandler extends AbstractHandler {
     }
     switch (target) {
       case "/metrics" -> answer(base, response, PROMETHEUS_TEXT, registry.scrape());
-      case "/health", "/health/live", "/health/ready" -> health(base, response);
+      case "/health/live" ->
+          health(base, response, standstill.get() == null ? trouble.get() : null);
+      case "/health", "/health/ready" ->
+          health(base, response, standstill.get() instanceof String why ? why : trouble.get());
       default -> {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         answer(
@@ -54,8 +64,8 @@ public final class ObservationHandler extends AbstractHandler {
   }
 
   /** A server that is stopping has closed its port: whoever asks then gets no answer at all. */
-  private void health(Request base, HttpServletResponse response) throws IOException {
-    String reason = trouble.get();
+  private void health(Request base, HttpServletResponse response, @Nullable String reason)
+      throws IOException {
     if (reason == null) {
       answer(base, response, "application/json", "{\"status\":\"UP\"}\n");
       return;

@@ -77,6 +77,7 @@ public final class BackupWriter {
     copyFiles(before);
     Path manifest = writeManifest();
     LogEnd end = source.logEnd().now();
+    source.keys().give(true); // Schemas that were made meanwhile have rows in the log.
     List<LogPiece> log = new ArrayList<>(before == null ? List.of() : before.log());
     boolean gap = copyLog(before, end.index(), log);
     copy.syncFolders();

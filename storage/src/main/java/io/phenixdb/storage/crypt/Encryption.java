@@ -34,7 +34,7 @@ public final class Encryption {
 
   private final @Nullable PieceSealing journalSealing;
 
-  private Encryption(Disk stored, @Nullable FolderKeys keys) {
+  Encryption(Disk stored, @Nullable FolderKeys keys) {
     this.stored = stored;
     this.disk = keys == null ? stored : new SealedDisk(stored, keys.data());
     this.keys = keys;
@@ -102,15 +102,6 @@ public final class Encryption {
               + e.getMessage(),
           e);
     }
-  }
-
-  /**
-   * Uses master keys to see whether they are there, and are those of a folder that is encrypted.
-   *
-   * @throws DatabaseException as {@link #of}
-   */
-  public static void requireKeys(Disk disk, Path folder, String location) {
-    var unused = of(disk, folder, location, true);
   }
 
   /** Whether anything is encrypted. */
@@ -211,6 +202,21 @@ public final class Encryption {
   /** The log of the database: payloads are sealed on their way into this one. */
   public CommitLog log(CommitLog log) {
     return logSealing == null ? log : new SealedLog(log, logSealing);
+  }
+
+  /** What seals the log that machines share; null for a plain database. */
+  public @Nullable SharedSealing shared() {
+    return keys == null ? null : new SharedSealing(keys.data());
+  }
+
+  /** What another machine needs besides a backup, for {@link KeyHandover#take}. */
+  public byte[] handOver() {
+    return keys == null ? NOTHING : KeyHandover.give(keys);
+  }
+
+  /** Whether a plain or new database is about to be encrypted. */
+  public boolean isNew() {
+    return keys != null && keys.isNew();
   }
 
   /** A record of the log as it was made. */

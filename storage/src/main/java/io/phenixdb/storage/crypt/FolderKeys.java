@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of an encrypted database or backup, and the file that has them wrapped. Thread-safe. */
 final class FolderKeys {
@@ -20,6 +21,9 @@ final class FolderKeys {
 
   /** Whether the file is yet to be written. */
   private volatile boolean isNew;
+
+  /** The keys of schemas of a database whose place this one is to take. */
+  private List<SchemaKey> replaced = List.of();
 
   private FolderKeys(
       Disk disk, Path folder, String location, DataKeys data, EncryptionFile file, boolean isNew) {
@@ -68,6 +72,26 @@ final class FolderKeys {
         data,
         new EncryptionFile(file.masterKeys(), file.keys(), file.complete(), known, file.home()),
         false);
+  }
+
+  /** Those of a backup that another machine has given. */
+  static FolderKeys handedOver(
+      Disk disk, Path folder, DataKeys data, EncryptionFile file, List<SchemaKey> replaced) {
+    FolderKeys keys = new FolderKeys(disk, folder, file.masterKeys(), data, file, false);
+    keys.replaced = replaced;
+    return keys;
+  }
+
+  /**
+   * The part that a schema had on this machine before, or null. It is used again: backups of before
+   * need it, and dropping the schema must reach them.
+   */
+  @Nullable String formerPart(String schema) {
+    return replaced.stream()
+        .filter(key -> key.schema().equals(schema) && !key.isDestroyed())
+        .findFirst()
+        .map(SchemaKey::part)
+        .orElse(null);
   }
 
   private static KeyParts required(MasterKeys masterKeys) {

@@ -233,11 +233,13 @@ public final class SchemaKeys {
         own.add(key);
         continue;
       }
-      byte[] part = DataKey.randomBytes(DataKey.BYTES);
+      String former = of.formerPart(key.schema());
+      byte[] kept = former == null ? null : parts.read(former, key.schema());
+      byte[] part = kept == null ? DataKey.randomBytes(DataKey.BYTES) : kept;
       DataKey whole = of.data().get(key.id(), EncryptionFile.NAME);
       try {
-        own.add(
-            new SchemaKey(key.schema(), parts.add(part), masterKeys.wrap(whole.combined(part))));
+        String name = former == null || kept == null ? parts.add(part) : former;
+        own.add(new SchemaKey(key.schema(), name, masterKeys.wrap(whole.combined(part))));
       } catch (IOException e) {
         throw DiskFailure.of("cannot write to " + parts.folder(), e);
       }

@@ -145,14 +145,17 @@ final class BackgroundWork implements AutoCloseable {
     } finally {
       lock.unlock();
     }
+    threads.forEach(BackgroundWork::join);
+  }
+
+  /** Waits for the end of a thread, whatever interrupts the caller. */
+  static void join(Thread thread) {
     boolean interrupted = false;
-    for (Thread thread : threads) {
-      while (thread.isAlive()) {
-        try {
-          thread.join();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
       }
     }
     if (interrupted) {

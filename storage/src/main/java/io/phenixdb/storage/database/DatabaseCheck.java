@@ -73,11 +73,20 @@ final class DatabaseCheck {
   private void checkSegments(TableStore store) {
     for (Segment segment : store.segments()) {
       try {
-        depot.verify(segment);
+        verifyFile(segment);
         blocks += segment.verify();
       } catch (DatabaseException e) {
         problems.add(e.getMessage());
       }
+    }
+  }
+
+  private void verifyFile(Segment segment) {
+    try {
+      depot.verify(segment);
+    } catch (DatabaseException e) {
+      segment.repair(e);
+      depot.verify(segment);
     }
   }
 

@@ -10,11 +10,11 @@ import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.DerivedIndexFactory;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.file.LocalDisk;
@@ -84,6 +84,13 @@ public final class DatabaseFiles {
     if (directory == null) {
       return open(options, new DerivedIndexes());
     }
+    SharedLog shared = options.shared();
+    return shared == null || shared.recovery() == null
+        ? openIn(directory, options)
+        : Renewal.open(shared, log -> openIn(directory, options.sharedBy(log)));
+  }
+
+  private static StorageDatabase openIn(Path directory, StorageOptions options) {
     Encryption encryption = encryption(options, directory, disk(options));
     ScratchFiles files = scratchFiles(encryption, directory, !options.readOnly());
     return open(
@@ -105,6 +112,13 @@ public final class DatabaseFiles {
         ? Encryption.found(
             disk, directory, System.getenv().getOrDefault(KEY_VARIABLE, ""), mayBegin)
         : Encryption.of(disk, directory, set, mayBegin);
+  }
+
+  /** Where the options, the directory's settings or the environment say the master keys are. */
+  public static String masterKeys(StorageOptions options, Path directory) {
+    String set =
+        SettingsFile.read(disk(options), directory, options.operations()).current().encryptionKey();
+    return set.isEmpty() ? System.getenv().getOrDefault(KEY_VARIABLE, "") : set;
   }
 
   /** What is encrypted at rest leaves no plain files either: the memory takes their place. */
@@ -161,7 +175,7 @@ public final class DatabaseFiles {
     return open(options, factory, path, encryption(options, path, disk));
   }
 
-  private static StorageEngine open(
+  private static StorageDatabase open(
       StorageOptions options, DerivedIndexFactory factory, Path path, Encryption encryption) {
     Disk disk = encryption.disk();
     DatabaseDirectory directory = DatabaseDirectory.open(disk, path, options.create());
@@ -210,7 +224,7 @@ public final class DatabaseFiles {
     return UUID.randomUUID().toString().replace("-", "");
   }
 
-  private static StorageEngine recover(
+  private static StorageDatabase recover(
       StorageOptions options,
       DerivedIndexFactory factory,
       DatabaseDirectory directory,
@@ -218,11 +232,8 @@ public final class DatabaseFiles {
       Encryption encryption) {
     Path cold = options.coldDirectory();
     SharedLog shared = options.shared();
-    if (shared != null && encryption.isOn()) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "an encrypted database cannot be kept by several machines yet: their shared log is not"
-              + " encrypted");
+    if (shared != null && encryption.isNew() && !shared.isNew()) {
+      throw ClusterSeat.notEncrypted();
     }
     if (!options.readOnly()) {
       encryption.remember();
@@ -258,6 +269,9 @@ public final class DatabaseFiles {
                 encryption::over),
             hotBudget,
             () -> settings.current().blockCacheBytes());
+    if (shared != null && shared.recovery() instanceof NodeRecovery recovery) {
+      depot.repairBy(new SegmentRepair(recovery));
+    }
     // On a disk of the caller's choice there is no such folder.
     boolean writable = !options.readOnly() && Files.isDirectory(directory.path());
     CatalogVersion catalog = CatalogVersion.of(manifest.catalog());
@@ -282,7 +296,7 @@ public final class DatabaseFiles {
             manifest.applied());
     CommitLog log = encryption.log(options.readOnly() ? new ReadOnlyLog(files) : files);
     if (shared != null) {
-      log = new ReplicatedLog(log, shared);
+      log = new ReplicatedLog(log, shared, encryption.shared());
     }
     try {
       DatabaseState state = new DatabaseState(log, factory, hotBudget, spill);
@@ -385,7 +399,7 @@ public final class DatabaseFiles {
     }
   }
 
-  private static StorageEngine start(
+  private static StorageDatabase start(
       StorageOptions options, DerivedIndexFactory factory, Opened opened) {
     DatabaseState state = opened.state();
     opened.depot().leaveRoomFor(state.followers()::memoryBytes);
@@ -481,7 +495,10 @@ public final class DatabaseFiles {
                 sequencer,
                 opened.place(),
                 continueAfterOthers,
-                folder -> database.backup(folder.toString(), (done, total) -> {})));
+                new Replica.Gifts(
+                    folder -> database.backup(folder.toString(), (done, total) -> {}),
+                    opened.encryption()::handOver,
+                    content -> SegmentRepair.find(content, state, opened.depot()))));
       } catch (RuntimeException | Error e) {
         database.close();
         throw e;

@@ -85,7 +85,10 @@ final class LiveSettings implements EngineSettings {
       String key = changed.encryptionKey();
       if (setting == OperationSetting.ENCRYPTION_KEY && !key.isEmpty() && directory != null) {
         // Else the next opening would fail.
-        Encryption.requireKeys(directory.disk(), directory.path(), key);
+        boolean begins = Encryption.of(directory.disk(), directory.path(), key, true).isNew();
+        if (begins && options.shared() != null) {
+          throw ClusterSeat.notEncrypted();
+        }
       }
       return setting.get(changed);
     } catch (IllegalArgumentException e) {

@@ -65,6 +65,7 @@ final class SegmentDepot {
       new CountMemory(Math.min(MAX_COUNT_BYTES, Runtime.getRuntime().maxMemory() / COUNT_SHARE));
   private final AtomicLong nextSegmentId = new AtomicLong(1);
   private final AtomicLong nextTemporary = new AtomicLong(1);
+  private volatile @Nullable SegmentRepair repair;
   private volatile long statementBytes;
   private volatile LongSupplier indexBytes = () -> 0;
 
@@ -153,6 +154,9 @@ final class SegmentDepot {
   /** Leaves the memory of the cache to others. */
   void close() {
     OPEN.remove(this);
+    if (repair instanceof SegmentRepair open) {
+      open.close();
+    }
     cache.clear();
     if (places != null) {
       places.close();
@@ -273,11 +277,28 @@ final class SegmentDepot {
       file.disk().delete(file.path());
     }
     verify(store, name, sizeBytes, finished.crc32c());
+    return open(new Segment.Address(id, place.tier(), name, sizeBytes, finished.crc32c()));
+  }
+
+  private Segment open(Segment.Address address) {
     return new Segment(
-        new Segment.Address(id, place.tier(), name, sizeBytes, finished.crc32c()),
-        store,
-        cache,
-        counts);
+        address, store(address.tier()), cache, counts, damage -> repair(address, damage));
+  }
+
+  /** Has damaged segments on this machine's own disk repaired from now on. */
+  void repairBy(SegmentRepair others) {
+    repair = others;
+  }
+
+  /** Returns when a segment is whole; else throws. */
+  private void repair(Segment.Address address, DatabaseException damage) {
+    SegmentRepair others = repair;
+    NewFile home = directory;
+    if (others == null || home == null || address.tier() == Tier.COLD) {
+      throw damage;
+    }
+    NewFile temporary = new NewFile(home.disk(), home.path().resolve(address.name() + ".fetched"));
+    others.repair(address, local, temporary, damage);
   }
 
   /** The folder of a table or an index: its name, as far as file systems allow, and its id. */
@@ -311,12 +332,9 @@ final class SegmentDepot {
   /** Opens a segment of a manifest with its end marks. */
   Segment open(SegmentFiles files) {
     Segment segment =
-        new Segment(
+        open(
             new Segment.Address(
-                files.id(), files.tier(), files.file(), files.sizeBytes(), files.crc32c()),
-            store(files.tier()),
-            cache,
-            counts);
+                files.id(), files.tier(), files.file(), files.sizeBytes(), files.crc32c()));
     String ends = files.ends();
     if (ends != null) {
       long size = local.sizeBytes(ends);

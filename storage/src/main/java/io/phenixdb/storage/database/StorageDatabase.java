@@ -19,6 +19,7 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RemoteUsage;
 import io.phenixdb.storage.engine.RowIdSet;
@@ -47,8 +48,6 @@ import io.phenixdb.storage.transaction.TransactionSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -68,7 +67,6 @@ final class StorageDatabase implements StorageEngine {
   private static final long POLICY_PAUSE_MILLIS = 60_000;
   private static final long HEAT_PAUSE_MILLIS = 10_000;
   private static final long KEYS_PAUSE_MILLIS = 60_000;
-  private static final long CATCH_UP_SECONDS = 10;
   private static final long REMOTE_PAUSE_MILLIS = 2_000;
 
   private final Parts parts;
@@ -86,6 +84,7 @@ final class StorageDatabase implements StorageEngine {
   private final StorageOptions options;
   private final BackgroundWork background = new BackgroundWork();
   private final EngineReports reports;
+  private final ClusterSeat cluster;
   private @Nullable PlainFileWork oldFiles;
   private long checkpointLogBytes;
   private WarmStart warmStart = new WarmStart(List.of());
@@ -114,6 +113,7 @@ final class StorageDatabase implements StorageEngine {
     this.parts = parts;
     this.options = parts.options();
     this.reports = new EngineReports(parts);
+    this.cluster = new ClusterSeat(parts);
     this.state = parts.state();
     this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
@@ -167,61 +167,38 @@ final class StorageDatabase implements StorageEngine {
         });
   }
 
+  ClusterSeat cluster() {
+    return cluster;
+  }
+
   @Override
-  public void catchUp() {
-    SharedLog shared = options.shared();
-    if (shared == null) {
-      return;
-    }
-    try {
-      shared.catchUp().orTimeout(CATCH_UP_SECONDS, TimeUnit.SECONDS).join();
-    } catch (CompletionException e) {
-      throw new DatabaseException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "this node does not reach most of the others, so it cannot tell the latest state; SET"
-              + " read_consistency = local to read what it has",
-          e);
-    }
+  public void catchUp(long staleMillis) {
+    cluster.catchUp(staleMillis);
+  }
+
+  @Override
+  public NodeRecovery.Health health() {
+    return cluster.health();
   }
 
   @Override
   public List<SharedLog.Member> members() {
-    SharedLog shared = options.shared();
-    return shared == null ? List.of() : shared.members();
+    return cluster.members();
   }
 
   @Override
   public @Nullable TransactionOutcome outcome(long id) {
-    TransactionOutcome known = transactions.outcome(id);
-    DatabaseException refused = parts.log().notLeading();
-    if (known == TransactionOutcome.COMMITTED) {
-      return known;
-    } else if (refused != null) {
-      throw refused; // It may still come from the leader.
-    }
-    catchUp();
-    return transactions.outcome(id);
+    return cluster.outcome(id);
   }
 
   @Override
   public List<SharedLog.Progress> progress() {
-    SharedLog shared = options.shared();
-    return shared == null ? List.of() : shared.progress();
+    return cluster.progress();
   }
 
   @Override
   public void changeNodes(NodeChange change, Runnable alive) {
-    SharedLog shared = options.shared();
-    if (shared == null) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "this database is in no cluster; start the server with --node-id and --cluster-peers");
-    }
-    DatabaseException refused = parts.log().notLeading();
-    if (refused != null) {
-      throw refused;
-    }
-    shared.change(change, alive);
+    cluster.changeNodes(change, alive);
   }
 
   /** What tests look at, and damage. */
@@ -589,6 +566,12 @@ final class StorageDatabase implements StorageEngine {
     }
   }
 
+  /** Before it is closed for another one: transactions end with 40001, no file is deleted. */
+  void retire() {
+    background.close();
+    transactions.retire();
+  }
+
   @Override
   public synchronized void close() {
     if (closed) {
@@ -602,37 +585,6 @@ final class StorageDatabase implements StorageEngine {
     learnTheLast();
     transactions.close();
     parts.log().stopSharing();
-    try {
-      if (!options.readOnly()) {
-        checkpointer.close();
-        heatWatch.save();
-        KeyFiles keyFiles = parts.keyFiles();
-        if (keyFiles != null) {
-          keyFiles.save(state.tables(), parts.log()::sync);
-        }
-      }
-    } catch (DatabaseException e) {
-      // Nothing is lost: the log holds it, and the next opening replays it.
-      LOGGER.warn("no checkpoint at closing: {}", e.getMessage());
-    }
-    try {
-      if (parts.journal() != null) {
-        parts.log().sync();
-        parts.journal().close();
-      }
-    } catch (DatabaseException e) {
-      // The next opening feeds what is missing from the log.
-      LOGGER.warn("the journal is not complete at closing: {}", e.getMessage());
-    }
-    try {
-      parts.log().close();
-    } finally {
-      state.followers().close();
-      parts.depot().close();
-      DatabaseDirectory directory = parts.directory();
-      if (directory != null) {
-        directory.close();
-      }
-    }
+    Closing.close(parts, heatWatch);
   }
 }

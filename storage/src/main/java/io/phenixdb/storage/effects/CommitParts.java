@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ public final class CommitParts {
   private final @Nullable ScratchFiles files;
   private final long maxHeldBytes;
   private final List<MemorySegment> stored = new ArrayList<>();
+
+  /** Whose rows each of them has. */
+  private final List<String> storedSchemas = new ArrayList<>();
+
   private final List<LogRecord> held = new ArrayList<>();
   private long heldBytes;
   private @Nullable LogRecord first;
@@ -92,6 +97,7 @@ public final class CommitParts {
     long from = 0;
     for (LogRecord part : held) {
       stored.add(file.asSlice(from, part.payload().length));
+      storedSchemas.add(part.schema());
       from += part.payload().length;
     }
     held.clear();
@@ -111,8 +117,11 @@ public final class CommitParts {
   public Iterator<LogRecord> records() {
     LogRecord begun = Objects.requireNonNull(first);
     Stream<LogRecord> fromFiles =
-        stored.stream()
-            .map(payload -> begun.with(payload.toArray(ValueLayout.JAVA_BYTE), begun.sealed()));
+        IntStream.range(0, stored.size())
+            .mapToObj(i ->
+                begun
+                    .with(stored.get(i).toArray(ValueLayout.JAVA_BYTE), begun.sealed())
+                    .of(storedSchemas.get(i)));
     return Stream.concat(fromFiles, held.stream()).iterator();
   }
 
@@ -129,6 +138,7 @@ public final class CommitParts {
   /** Forgets the records. */
   public void clear() {
     stored.clear();
+    storedSchemas.clear();
     held.clear();
     heldBytes = 0;
     first = null;

@@ -21,6 +21,9 @@ public interface PointReader {
   /** Nothing is known: ask a transaction. */
   int UNDECIDED = -2;
 
+  /** Whether the engine has opened its database anew, so that another reader is needed. */
+  boolean isOutdated();
+
   /**
    * Finds the row with a key of one column of layout LONG.
    *

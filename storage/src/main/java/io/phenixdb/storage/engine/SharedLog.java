@@ -1,10 +1,12 @@
 package io.phenixdb.storage.engine;
 
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A log that several machines agree upon: each is given the same entries in the same order. One of
@@ -15,6 +17,9 @@ public interface SharedLog extends AutoCloseable {
 
   /** Tells this log from all others, also from later ones of the same database. */
   long id();
+
+  /** Whether this machine begins the log, so that no other has the database yet. */
+  boolean isNew();
 
   /** The most bytes that an entry may have. */
   int maxEntryBytes();
@@ -38,6 +43,9 @@ public interface SharedLog extends AutoCloseable {
    * fails when nobody can say what that is.
    */
   CompletableFuture<?> catchUp();
+
+  /** How this machine gets well again; null where it has to be opened anew by hand. */
+  @Nullable NodeRecovery recovery();
 
   /** Who leads, as users know it, or an empty text while that is open. */
   String leader();
@@ -148,7 +156,14 @@ public interface SharedLog extends AutoCloseable {
      */
     boolean keep();
 
-    /** Writes a backup of the database into a new folder, from which another machine can begin. */
-    void copyTo(Path folder);
+    /**
+     * Writes a backup of the database into a new folder, from which another machine can begin.
+     *
+     * @return the keys that it needs besides the master key, sealed; nothing of a plain one
+     */
+    byte[] copyTo(Path folder);
+
+    /** A file with a content that another machine has lost; null when there is none here. */
+    @Nullable InputStream file(String content);
   }
 }

@@ -53,9 +53,13 @@ public interface StorageEngine extends AutoCloseable {
    * Returns once transactions that begin now see every commit that was acknowledged anywhere before
    * this call.
    *
+   * @param staleMillis commits that were acknowledged so short a time before may be missing
    * @throws DatabaseException 55000 when this machine cannot ask the others
    */
-  void catchUp();
+  void catchUp(long staleMillis);
+
+  /** Whether this machine follows its cluster, and what it took to keep it so. */
+  NodeRecovery.Health health();
 
   /**
    * What became of a transaction, wherever it ran; null when it is so long ago that nobody

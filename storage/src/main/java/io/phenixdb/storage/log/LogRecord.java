@@ -10,7 +10,7 @@ package io.phenixdb.storage.log;
  * @param payload logical effects; not to be changed once it is here
  * @param sealed whether the payload is encrypted: docs/formats/encryption.md
  * @param schema whose rows the payload has, which decides on the key; empty for what is of none.
- *     Nobody writes it down
+ *     Only a log that machines share has it written down
  */
 public record LogRecord(
     LogRecordType type,
@@ -40,6 +40,12 @@ public record LogRecord(
       long schemaVersion,
       byte[] payload) {
     this(type, transactionId, commitTimestamp, schemaVersion, payload, false);
+  }
+
+  /** The same with the rows of a schema. */
+  public LogRecord of(String owner) {
+    return new LogRecord(
+        type, transactionId, commitTimestamp, schemaVersion, payload, sealed, owner);
   }
 
   /** The same with its payload in another form. */

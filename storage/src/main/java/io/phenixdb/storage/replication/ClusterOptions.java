@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param replica whether it is to read along without ever voting or leading
  * @param keptEntries how many entries of the shared log are kept for nodes that are away, at least;
  *     who lacks older ones copies the database
+ * @param masterKeys where this machine has those of an encrypted database, for copying it; empty
+ *     for where its database says, or else that of the other node
  */
 public record ClusterOptions(
     Path directory,
@@ -31,16 +33,18 @@ public record ClusterOptions(
     @Nullable Tls tls,
     int electionMillis,
     boolean replica,
-    int keptEntries) {
+    int keptEntries,
+    String masterKeys) {
   /** What suits machines that are busy at times. */
   public static final int DEFAULT_ELECTION_MILLIS = 1_000;
 
-  private static final int DEFAULT_KEPT_ENTRIES = 4_096;
+  /** What a node misses that is away for some seconds of steady writing. */
+  public static final int DEFAULT_KEPT_ENTRIES = 4_096;
 
   /** With as many kept entries as suit most. */
   public ClusterOptions(
       Path directory, String nodeId, List<Node> nodes, @Nullable Tls tls, int electionMillis) {
-    this(directory, nodeId, nodes, tls, electionMillis, false, DEFAULT_KEPT_ENTRIES);
+    this(directory, nodeId, nodes, tls, electionMillis, false, DEFAULT_KEPT_ENTRIES, "");
   }
 
   /**
@@ -80,7 +84,8 @@ public record ClusterOptions(
 
   /** The same for a machine that reads along without ever voting or leading. */
   public ClusterOptions asReplica() {
-    return new ClusterOptions(directory, nodeId, nodes, tls, electionMillis, true, keptEntries);
+    return new ClusterOptions(
+        directory, nodeId, nodes, tls, electionMillis, true, keptEntries, masterKeys);
   }
 
   /**

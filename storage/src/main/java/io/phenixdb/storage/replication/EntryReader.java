@@ -6,6 +6,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +38,8 @@ final class EntryReader {
           SqlState.FEATURE_NOT_SUPPORTED,
           "the shared log holds an entry of format version "
               + version
-              + ", this release reads "
-              + EntryWriter.FORMAT_VERSION
+              + ", this release reads up to "
+              + EntrySealing.FORMAT_VERSION
               + "; start this node with a newer release");
     }
     return entry.getLong();
@@ -99,18 +100,24 @@ final class EntryReader {
               + ", which this release does not know; start this node with a newer release");
     }
     last = (header.get(1) & EntryWriter.LAST) != 0;
+    int named = Short.toUnsignedInt(header.getShort(2));
+    if (named > content.length) {
+      throw corrupt("a name of " + named + " bytes in a record of " + content.length);
+    }
     LogRecord whole =
-        new LogRecord(type, header.getLong(8), header.getLong(16), header.getLong(24), content);
+        new LogRecord(
+            type,
+            header.getLong(8),
+            header.getLong(16),
+            header.getLong(24),
+            named == 0 ? content : Arrays.copyOfRange(content, named, content.length),
+            false,
+            new String(content, 0, named, StandardCharsets.UTF_8));
     clear();
     return whole;
   }
 
-  private static DatabaseException corrupt(String what) {
-    return new DatabaseException(
-        SqlState.DATA_CORRUPTED,
-        "the shared log is damaged: "
-            + what
-            + "; give this node an empty folder to copy the"
-            + " database anew");
+  static DatabaseException corrupt(String what) {
+    return new DatabaseException(SqlState.DATA_CORRUPTED, "the shared log is damaged: " + what);
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.replication;
 import io.phenixdb.storage.log.LogRecord;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Puts log records into entries of limited size. An entry is {@value #HEADER_BYTES} bytes, the
@@ -10,7 +11,8 @@ import java.nio.ByteOrder;
  * may be cut anywhere. Each record, little endian:
  *
  * <pre>
- *  0 u8 record type   1 u8 flags: 1, the last one of what belongs together   2 u16 zero
+ *  0 u8 record type   1 u8 flags: 1, the last one of what belongs together
+ *  2 u16 bytes at the beginning of the payload that name the schema of its rows
  *  4 u32 payload length   8 u64 transaction id   16 u64 commit timestamp   24 u64 schema version
  * 32 payload
  * </pre>
@@ -44,17 +46,19 @@ final class EntryWriter {
 
   /** Adds a record; hands entries over as they are full. */
   void write(LogRecord content, boolean last) {
+    byte[] schema = content.schema().getBytes(StandardCharsets.UTF_8);
     byte[] header = new byte[RECORD_HEADER_BYTES];
     ByteBuffer.wrap(header)
         .order(ByteOrder.LITTLE_ENDIAN)
         .put((byte) content.type().code())
         .put(last ? LAST : 0)
-        .putShort((short) 0)
-        .putInt(content.payload().length)
+        .putShort((short) schema.length)
+        .putInt(schema.length + content.payload().length)
         .putLong(content.transactionId())
         .putLong(content.commitTimestamp())
         .putLong(content.schemaVersion());
     put(header);
+    put(schema);
     put(content.payload());
   }
 

@@ -13,12 +13,16 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.transaction.CommitSequencer;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this machine's database equal to what the shared log says. Called by the thread that reads
@@ -44,7 +48,7 @@ public final class Replica implements SharedLog.Reader {
   private final DatabaseState state;
   private final CommitSequencer sequencer;
   private final Runnable continueAfterOthers;
-  private final Consumer<Path> backup;
+  private final Gifts gifts;
   private final CommitParts parts;
   private final EntryReader records = new EntryReader();
   private final Executor later =
@@ -56,12 +60,23 @@ public final class Replica implements SharedLog.Reader {
   private volatile long ledTerm;
 
   /**
+   * What other machines may have of the database.
+   *
+   * @param backup writes one into a new folder
+   * @param keys that a backup needs besides the master key
+   * @param files finds one by its content
+   */
+  public record Gifts(
+      Consumer<Path> backup,
+      Supplier<byte[]> keys,
+      Function<String, @Nullable InputStream> files) {}
+
+  /**
    * The reader of a database.
    *
    * @param applied what its own log has of the shared one
    * @param continueAfterOthers raises what commits are given, numbers of objects and timestamps,
    *     above those that other machines have given; called while nobody commits
-   * @param backup writes one into a new folder
    */
   public Replica(
       ReplicatedLog log,
@@ -70,20 +85,21 @@ public final class Replica implements SharedLog.Reader {
       CommitSequencer sequencer,
       SharedPlace applied,
       Runnable continueAfterOthers,
-      Consumer<Path> backup) {
+      Gifts gifts) {
     this.log = log;
     this.shared = shared;
     this.state = state;
     this.sequencer = sequencer;
     this.applied = applied;
     this.continueAfterOthers = continueAfterOthers;
-    this.backup = backup;
+    this.gifts = gifts;
     this.parts = new CommitParts(state.scratchFiles());
   }
 
   @Override
-  public void accept(long term, long index, ByteBuffer entry) {
+  public void accept(long term, long index, ByteBuffer stored) {
     log.begin(term);
+    ByteBuffer entry = log.open(stored);
     if (EntryReader.term(entry) != term) {
       return; // Written by a leader of before, who was told that it will not count.
     }
@@ -123,17 +139,29 @@ public final class Replica implements SharedLog.Reader {
         throw e;
       }
       boolean unused = proposed.complete(written);
+    } else if (type == LogRecordType.COMMIT) {
+      follow(place);
     } else {
       sequencer.follow(() -> log.write(place, parts), effect(type));
     }
   }
 
+  /** Decodes first: what this release cannot read must not get into its own log. */
+  private void follow(SharedPlace place) {
+    CommitEffects effects = sequencer.quiesced(() -> parts.effects(state.published().catalog()));
+    Runnable afterwards = sequencer.prepareKeys(effects.catalogChanges());
+    sequencer.follow(() -> log.write(place, parts), position -> commit(effects));
+    if (afterwards != null) {
+      log.sync();
+      afterwards.run();
+    }
+  }
+
   private Consumer<LogPosition> effect(LogRecordType type) {
     return switch (type) {
-      case COMMIT -> position -> commit(parts.effects(state.published().catalog()));
       case SEQUENCE -> position -> state.restoreSequence(EffectsCodec.decodeSequence(parts.last()));
       case ALIGN -> position -> sequencer.aligned(position, RowBoundaries.of(parts.last()));
-      case PART, ABORT, PREPARE, PLACE ->
+      case COMMIT, PART, ABORT, PREPARE, PLACE ->
           throw new DatabaseException(
               SqlState.DATA_CORRUPTED,
               "the shared log is damaged: a record of type " + type + " ends a commit");
@@ -183,8 +211,14 @@ public final class Replica implements SharedLog.Reader {
   }
 
   @Override
-  public void copyTo(Path folder) {
-    backup.accept(folder);
+  public byte[] copyTo(Path folder) {
+    gifts.backup().accept(folder);
+    return gifts.keys().get();
+  }
+
+  @Override
+  public @Nullable InputStream file(String content) {
+    return gifts.files().apply(content);
   }
 
   /** What this machine has of the shared log. */

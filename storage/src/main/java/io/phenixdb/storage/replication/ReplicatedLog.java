@@ -1,8 +1,10 @@
 package io.phenixdb.storage.replication;
 
+import io.phenixdb.storage.crypt.SharedSealing;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -10,6 +12,7 @@ import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,8 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The commit log of a machine that shares its database with others. What is appended here travels
@@ -33,12 +34,9 @@ import org.slf4j.LoggerFactory;
  * lead meanwhile, it completes as soon as the shared log tells what became of them.
  */
 public final class ReplicatedLog implements CommitLog {
-  private static final Logger LOGGER = LoggerFactory.getLogger(ReplicatedLog.class);
-
-  private static final long ROOM_PAUSE_MILLIS = 1_000;
-
   private final CommitLog own;
   private final SharedLog shared;
+  private final EntrySealing sealing;
   private final List<RoleListener> listeners = new ArrayList<>();
 
   /** Guards what follows. */
@@ -64,8 +62,10 @@ public final class ReplicatedLog implements CommitLog {
    *
    * @param own the machine's log, which syncs in the background; closed with this one
    * @param shared where the order is decided; closed with this one, before the other
+   * @param keys of an encrypted database, else null
    */
-  public ReplicatedLog(CommitLog own, SharedLog shared) {
+  public ReplicatedLog(CommitLog own, SharedLog shared, @Nullable SharedSealing keys) {
+    this.sealing = new EntrySealing(keys);
     this.own = own;
     this.shared = shared;
   }
@@ -124,6 +124,13 @@ public final class ReplicatedLog implements CommitLog {
     if (leading) {
       return null;
     }
+    if (shared.recovery() instanceof NodeRecovery recovery
+        && recovery.health().standstill() instanceof DatabaseException why) {
+      return new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION,
+          "this node only reads, connect to another one; it cannot follow the cluster: "
+              + why.getMessage());
+    }
     if (!shared.isMember()) {
       return new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
@@ -141,7 +148,10 @@ public final class ReplicatedLog implements CommitLog {
   // ---- Proposing: one thread, while this machine leads ----
 
   private void proposeAll() {
-    EntryWriter out = new EntryWriter(shared.maxEntryBytes(), entry -> shared.append(entry).join());
+    EntryWriter out =
+        new EntryWriter(
+            shared.maxEntryBytes() - sealing.extraBytes(),
+            entry -> shared.append(sealing.seal(entry)).join());
     Proposal next = take(true);
     while (next != null) {
       long begun = next.term();
@@ -164,7 +174,7 @@ public final class ReplicatedLog implements CommitLog {
     }
   }
 
-  private static void write(Proposal proposal, EntryWriter out) {
+  private void write(Proposal proposal, EntryWriter out) {
     while (true) {
       LogRecord content;
       boolean last;
@@ -177,7 +187,8 @@ public final class ReplicatedLog implements CommitLog {
         content = new LogRecord(LogRecordType.ABORT, 0, 0, 0, new byte[0]);
         last = true;
       }
-      out.write(content, last);
+      // Only keys go by the schema, and plain entries stay as every release reads them.
+      out.write(sealing.isOn() ? content : content.of(""), last);
       if (last) {
         return;
       }
@@ -219,6 +230,11 @@ public final class ReplicatedLog implements CommitLog {
   }
 
   // ---- What Replica tells ----
+
+  /** An entry of the shared log as it was written. */
+  ByteBuffer open(ByteBuffer entry) {
+    return sealing.open(entry);
+  }
 
   /** This machine may append from now on. */
   void lead(long newTerm) {
@@ -285,33 +301,17 @@ public final class ReplicatedLog implements CommitLog {
     }
   }
 
-  /**
-   * Writes what came through the shared log into the machine's own; waits while the disk is full.
-   */
+  /** Writes what came through the shared log into the machine's own. */
   LogPosition write(SharedPlace place, CommitParts parts) {
-    while (true) {
-      try {
-        return writeOnce(place, parts);
-      } catch (CompletionException e) {
-        if (!(e.getCause() instanceof DatabaseException cause)) {
-          throw e;
-        } else if (cause.state() != SqlState.DISK_FULL || !waitForRoom(cause)) {
-          throw cause;
-        }
+    try {
+      return writeOnce(place, parts);
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof DatabaseException cause)) {
+        throw e;
       }
-    }
-  }
-
-  private boolean waitForRoom(DatabaseException why) {
-    LOGGER.warn("this node waits for room on its disk: {}", why.getMessage());
-    synchronized (lock) {
-      try {
-        lock.wait(ROOM_PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return false;
-      }
-      return !closed;
+      // Not in its words: they tell a committer that nothing was committed.
+      String why = cause.state() == SqlState.DISK_FULL ? "the disk is full" : cause.getMessage();
+      throw new DatabaseException(cause.state(), "cannot write the commit log: " + why, cause);
     }
   }
 

@@ -11,6 +11,7 @@ import io.phenixdb.storage.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.type.DataType;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,8 +21,16 @@ final class BlockReader {
   private final ObjectStore store;
   private final String name;
   private final SegmentFooter footer;
+  private final Consumer<DatabaseException> repair;
 
-  BlockReader(ObjectStore store, String name, SegmentFooter footer) {
+  /**
+   * A reader.
+   *
+   * @param repair is told of a failure; returns when it is worth reading again, else throws
+   */
+  BlockReader(
+      ObjectStore store, String name, SegmentFooter footer, Consumer<DatabaseException> repair) {
+    this.repair = repair;
     this.store = store;
     this.name = name;
     this.footer = footer;
@@ -63,6 +72,15 @@ final class BlockReader {
 
   /** A column of all rows. */
   ColumnVector decode(int block, int position) {
+    try {
+      return decodeAll(block, position);
+    } catch (DatabaseException e) {
+      repair.accept(e);
+      return decodeAll(block, position);
+    }
+  }
+
+  private ColumnVector decodeAll(int block, int position) {
     BlockPart part = part(block, position);
     return BlockCodec.decode(verified(part, position), type(position), rows(block), place(part));
   }
@@ -86,6 +104,15 @@ final class BlockReader {
 
   /** A column of some rows: reads and verifies only those pages that tell their values. */
   ColumnVector decode(int block, int position, int[] rows, int count) {
+    try {
+      return decodeSome(block, position, rows, count);
+    } catch (DatabaseException e) {
+      repair.accept(e);
+      return decodeSome(block, position, rows, count);
+    }
+  }
+
+  private ColumnVector decodeSome(int block, int position, int[] rows, int count) {
     BlockPart part = part(block, position);
     EncodedColumn encoded = open(part, position, rows(block));
     ColumnBuilder column = new ColumnBuilder(type(position), count);

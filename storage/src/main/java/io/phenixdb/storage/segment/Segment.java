@@ -24,6 +24,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ public final class Segment {
   private final EndMarks ends;
   private final BlockCache.Slots cached;
   private final SegmentReads reads;
+  private final Consumer<DatabaseException> repair;
+  private volatile boolean released;
 
   /**
    * Where a segment is.
@@ -60,16 +63,30 @@ public final class Segment {
    * @throws DatabaseException XX001 when it is damaged, 0A000 when a newer release wrote it
    */
   public Segment(Address address, ObjectStore store, BlockCache cache) {
-    this(address, store, cache, new CountMemory(0));
+    this(
+        address,
+        store,
+        cache,
+        new CountMemory(0),
+        damage -> {
+          throw damage;
+        });
   }
 
   /**
    * Opens a segment: reads and verifies its footer.
    *
    * @param counts what counting its reads may take
+   * @param repair is told of damage; returns when the object is whole again, else throws
    * @throws DatabaseException XX001 when it is damaged, 0A000 when a newer release wrote it
    */
-  public Segment(Address address, ObjectStore store, BlockCache cache, CountMemory counts) {
+  public Segment(
+      Address address,
+      ObjectStore store,
+      BlockCache cache,
+      CountMemory counts,
+      Consumer<DatabaseException> repair) {
+    this.repair = repair;
     this.id = address.id();
     this.tier = address.tier();
     this.name = address.name();
@@ -78,7 +95,7 @@ public final class Segment {
     this.crc32c = address.crc32c();
     this.store = store;
     this.footer = readableFooter();
-    this.reader = new BlockReader(store, name, footer);
+    this.reader = new BlockReader(store, name, footer, this::repair);
     this.starts = starts(footer.blocks());
     this.searches = searches();
     int[] blockRows = footer.blocks().stream().mapToInt(Block::rows).toArray();
@@ -114,11 +131,19 @@ public final class Segment {
     try {
       return readFooter();
     } catch (DatabaseException e) {
-      if (e.state() == SqlState.DATA_CORRUPTED && store.dropCopies(name)) {
-        return readFooter();
+      if (e.state() != SqlState.DATA_CORRUPTED || !store.dropCopies(name)) {
+        repair(e);
       }
-      throw e;
+      return readFooter();
     }
+  }
+
+  /** Returns when a failure to read was damage, and is mended; else throws. */
+  public void repair(DatabaseException failure) {
+    if (failure.state() != SqlState.DATA_CORRUPTED || released) {
+      throw failure;
+    }
+    repair.accept(failure);
   }
 
   private SegmentFooter readFooter() {
@@ -432,6 +457,7 @@ public final class Segment {
 
   /** Gives up the memory of decoded blocks: nobody will read the segment again. */
   public void release() {
+    released = true;
     cached.release();
     reads.release();
   }

@@ -99,6 +99,8 @@ public final class FolderObjectStore implements ObjectStore {
       DurableFiles.rename(disk, temporary, path);
     } catch (IOException e) {
       throw failed("write", path, e);
+    } finally {
+      mappings.remove(name); // Of a damaged file, whose place this one takes.
     }
   }
 

@@ -143,8 +143,7 @@ public final class CommitSequencer {
   long commit(EngineTransaction transaction, CommitWait wait) {
     long start = System.nanoTime();
     makeRoom(transaction.writeSet());
-    List<CatalogChange> changes = transaction.writeSet().catalogChanges();
-    Runnable afterwards = changes.isEmpty() ? null : schemaKeys.prepare(changes);
+    Runnable afterwards = prepareKeys(transaction.writeSet().catalogChanges());
     InFlight flight;
     try {
       sequencerLock.lock();
@@ -168,6 +167,11 @@ public final class CommitSequencer {
     commits.increment();
     times.add(System.nanoTime() - start);
     return flight.timestamp;
+  }
+
+  /** Before a commit is logged; returns what {@link SchemaKeys#prepare} does. */
+  public @Nullable Runnable prepareKeys(List<CatalogChange> changes) {
+    return changes.isEmpty() ? null : schemaKeys.prepare(changes);
   }
 
   /** Of many rows at once the keys would double tables that could have been moved into files. */
@@ -463,6 +467,11 @@ public final class CommitSequencer {
   /** Why nothing can be committed here at the moment, or null. */
   @Nullable DatabaseException notLeading() {
     return log.notLeading();
+  }
+
+  /** Why nothing can be committed until the database is opened again, or null. */
+  public @Nullable DatabaseException broken() {
+    return broken;
   }
 
   /** Whom to tell of chunks that are final, and of the place in the log from where on they are. */

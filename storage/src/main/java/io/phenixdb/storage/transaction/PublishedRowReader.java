@@ -93,6 +93,11 @@ final class PublishedRowReader implements PointReader {
     return UNDECIDED;
   }
 
+  @Override
+  public boolean isOutdated() {
+    return system.isRetired();
+  }
+
   /** Lets the transaction's statement know of a row, where it is learned from what is read. */
   private int learnedFrom(Transaction transaction, int row) {
     if (learnedFrom && row >= 0) {
@@ -143,6 +148,9 @@ final class PublishedRowReader implements PointReader {
   /** The newest state, or null when its catalog is another one. */
   @SuppressWarnings("ReferenceEquality")
   private @Nullable Published published() {
+    if (isOutdated()) {
+      return null;
+    }
     system.checkOpen();
     Published newest = system.state().published();
     return newest.catalog() == catalog ? newest : null;

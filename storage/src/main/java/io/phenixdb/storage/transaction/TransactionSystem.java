@@ -19,6 +19,8 @@ import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.StoredRowReader;
 import io.phenixdb.storage.table.TableStore;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ public final class TransactionSystem {
   private volatile @Nullable AccessRecorder recorder;
   private volatile @Nullable AccessRecorder learning;
   private volatile boolean closed;
+  private volatile boolean retired;
 
   /**
    * The transactions of an engine.
@@ -128,7 +131,6 @@ public final class TransactionSystem {
    * A reader of single rows, or null when the catalog is not the published one, no index is over
    * the key columns, or a pseudo-column is wanted.
    */
-  @SuppressWarnings("ReferenceEquality")
   public @Nullable PointReader pointReader(
       Catalog catalog,
       TableDefinition table,
@@ -138,7 +140,8 @@ public final class TransactionSystem {
     checkOpen();
     TableStore store = state.table(table.id());
     CatalogVersion published = state.published().catalog();
-    if (store == null || published != catalog) {
+    // A catalog of the same version is that of a database whose place this one has taken.
+    if (store == null || catalog.version() < 0 || published.version() != catalog.version()) {
       return null;
     }
     for (int column : columns) {
@@ -198,11 +201,38 @@ public final class TransactionSystem {
     return privateVersion.decrementAndGet();
   }
 
-  /** Throws 57P01 once the database is closed. */
+  /** Throws 57P01 once the database is closed; 40001 when another one takes its place. */
   public void checkOpen() {
-    if (closed) {
-      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database has been closed");
+    if (!closed) {
+      return;
     }
+    throw retired
+        ? new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "this node has opened its database anew to follow the cluster; run the transaction again")
+        : new DatabaseException(SqlState.SHUTTING_DOWN, "the database has been closed");
+  }
+
+  /** Refuses everything from now on, for another database takes this one's place. */
+  public void retire() {
+    retired = true;
+    closed = true;
+  }
+
+  boolean isRetired() {
+    return retired;
+  }
+
+  /**
+   * Lets go of something at the closing. The sessions of a retired database go on, and may be in
+   * the middle of reading it: then this waits for their last transaction.
+   */
+  public void whenUnused(Runnable release) {
+    if (!retired || state.snapshots().size() == 0) {
+      release.run();
+      return;
+    }
+    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> whenUnused(release));
   }
 
   /** Refuses everything from now on. */

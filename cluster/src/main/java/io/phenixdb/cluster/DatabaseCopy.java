@@ -1,0 +1,196 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.crypt.KeyHandover;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.manifest.ManifestFile;
+import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.replication.ClusterOptions.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts the database of another node in the place of this node's, if it has one:
+ *
+ * <ol>
+ *   <li>A backup is fetched into {@code cluster/copy}, and restored there.
+ *   <li>The old database is marked as stale, and deleted with its log.
+ *   <li>The new one is moved into the directory, its manifest last; then the mark goes.
+ * </ol>
+ *
+ * <p>{@link Joining#clearInterrupted} takes away what a crash has left. Confined to one thread.
+ */
+final class DatabaseCopy {
+  private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseCopy.class);
+
+  private final ClusterOptions options;
+  private final @Nullable NodeServer server;
+  private final Path data;
+  private final Path own;
+  private final Path copy;
+  private final KeyHandover keys;
+  private @Nullable LogReservation reservation;
+
+  /** A node that answers. */
+  record Source(Node node, NodeStatus status) {}
+
+  /**
+   * A copy for a node.
+   *
+   * @param server what listens for it already, or null
+   */
+  DatabaseCopy(ClusterOptions options, @Nullable NodeServer server) {
+    this.options = options;
+    this.server = server;
+    this.data = options.directory();
+    this.own = data.resolve(Membership.FOLDER);
+    this.copy = own.resolve(Joining.COPY);
+    this.keys = new KeyHandover(new LocalDisk(), data, options.masterKeys());
+  }
+
+  /** Those of some nodes that answer. */
+  static List<Source> ask(List<Node> nodes, ClusterOptions options) {
+    List<Source> answers = new ArrayList<>();
+    for (Node node : nodes) {
+      try (PeerClient client = new PeerClient(node, NodeServer.tls(options))) {
+        if (client.status() instanceof NodeStatus status) {
+          answers.add(new Source(node, status));
+        }
+      }
+    }
+    return answers;
+  }
+
+  /**
+   * Copies from the first of some nodes of a cluster that can give its database.
+   *
+   * @param release called before the old database is touched
+   * @return null when none could, and nothing has changed
+   * @throws DatabaseException 0A000 when all of them run newer releases
+   */
+  @Nullable Membership fromAny(List<Source> sources, Runnable release) throws IOException {
+    List<Source> known = sources.stream().filter(source -> !source.status().isNewer()).toList();
+    if (known.isEmpty() && !sources.isEmpty()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "node "
+              + sources.getFirst().node().id()
+              + " speaks version "
+              + sources.getFirst().status().version()
+              + " of what nodes exchange, this release up to "
+              + NodeStatus.VERSION
+              + "; start this node with a newer release");
+    }
+    Membership joined = null;
+    try {
+      for (int i = 0; i < known.size() && joined == null; i++) {
+        joined = from(known.get(i), release);
+      }
+      return joined;
+    } finally {
+      if (joined == null && reservation != null) {
+        reservation.close();
+      }
+    }
+  }
+
+  private @Nullable Membership from(Source source, Runnable release) throws IOException {
+    Node node = source.node();
+    LOGGER.info("copying the database of node {} ({})", node.id(), node.address());
+    NodeService.delete(copy);
+    Files.createDirectories(copy);
+    Path restored = copy.resolve("database");
+    Membership.Joined joined;
+    try {
+      joined = fetch(source, restored);
+    } catch (IOException e) {
+      LOGGER.warn("node {} did not send its database: {}", node.id(), e.getMessage());
+      NodeService.delete(copy);
+      return null;
+    }
+    release.run();
+    install(restored, joined);
+    LOGGER.info("the database of node {} has been copied", node.id());
+    return new Membership(
+        options, joined.clusterId(), joined.nodes(), joined.copied(), server, reservation);
+  }
+
+  private Membership.Joined fetch(Source source, Path restored) throws IOException {
+    Path backup = copy.resolve("backup");
+    try (PeerClient client = new PeerClient(source.node(), NodeServer.tls(options))) {
+      PeerClient.Copied copied =
+          client.copyTo(backup, index -> reserve(nodes(source.status()), index));
+      // Not before: it is to be no older than the copy.
+      NodeStatus status = client.status();
+      if (status == null) {
+        throw new IOException("it does not answer any more");
+      }
+      restore(backup, copied.keys().array(), restored);
+      UUID clusterId = UUID.fromString(source.status().clusterId());
+      return new Membership.Joined(clusterId, copied.index(), nodes(status));
+    }
+  }
+
+  private void restore(Path backup, byte[] given, Path restored) throws IOException {
+    try {
+      BackupRestore.restore(
+          keys.take(backup, given),
+          new BackupRestore.Request(backup, restored, List.of(), null),
+          (done, total) -> {});
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.DATA_CORRUPTED) {
+        throw new IOException(e.getMessage(), e); // Another node may have a whole one.
+      }
+      throw e;
+    }
+  }
+
+  /** Nodes of earlier releases do not tell: they have for ever those that each was started with. */
+  private NodeList nodes(NodeStatus status) {
+    return status.nodes().nodes().isEmpty() ? new NodeList(options.nodes()) : status.nodes();
+  }
+
+  private void reserve(NodeList nodes, TermIndex copied) {
+    if (reservation != null) {
+      reservation.close(); // Of a copy that was not completed.
+    }
+    reservation = new LogReservation(options, nodes, copied.getIndex() + 1);
+  }
+
+  private void install(Path restored, Membership.Joined joined) throws IOException {
+    LocalDisk disk = new LocalDisk();
+    DurableFiles.replace(disk, own.resolve(Membership.STALE), new byte[0]);
+    Joining.forgetLog(data);
+    Joining.clearDatabase(data);
+    DurableFiles.replace(
+        disk, own.resolve(Membership.JOINED), joined.toString().getBytes(StandardCharsets.UTF_8));
+    for (Path entry : disk.entries(restored)) {
+      if (!entry.endsWith(ManifestFile.NAME)) {
+        Files.move(entry, data.resolve(entry.getFileName().toString()));
+      }
+    }
+    // Last: without it there is no database yet.
+    Files.move(
+        restored.resolve(ManifestFile.NAME),
+        data.resolve(ManifestFile.NAME),
+        StandardCopyOption.ATOMIC_MOVE);
+    disk.syncFolder(data);
+    NodeService.delete(copy);
+    Files.delete(own.resolve(Membership.STALE));
+    disk.syncFolder(own);
+    keys.finish(data);
+  }
+}

@@ -1,0 +1,198 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.storage.engine.NodeRecovery;
+import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.replication.ClusterOptions.Node;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a node well again, for one {@link RaftLog}. Its log and its votes are given up only for a
+ * whole copy of the database: however many nodes are ill at once, the cluster loses nothing by
+ * this. Thread-safe.
+ */
+final class Recovery implements NodeRecovery {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
+
+  /** More than new files of both logs take. */
+  private static final int ROOM_MEBIBYTES = 32;
+
+  private static final long ROOM_PAUSE_MILLIS = 1_000;
+
+  /** Damage for which nobody had a copy does not take the node out of its cluster again at once. */
+  private static final long COPY_PAUSE_NANOS = 60_000_000_000L;
+
+  private final ClusterOptions options;
+  private final Past past;
+  private final Subject log;
+  private final AtomicReference<@Nullable DatabaseException> standstill = new AtomicReference<>();
+  private volatile boolean behind;
+
+  /** The log, as far as this needs it. */
+  interface Subject {
+    /** The nodes, as last known. */
+    NodeList knownNodes();
+
+    /** Throws when it does not work any more, though nobody has said so. */
+    void examine() throws IOException;
+  }
+
+  /** What lasts from one log of a node to the next. */
+  static final class Past {
+    private final AtomicLong renewals = new AtomicLong();
+    private final AtomicLong fetchedFiles = new AtomicLong();
+    private volatile long mayCopyNanos = System.nanoTime();
+  }
+
+  Recovery(ClusterOptions options, Past past, Subject log) {
+    this.options = options;
+    this.past = past;
+    this.log = log;
+  }
+
+  @Override
+  public void examine() {
+    try {
+      log.examine();
+    } catch (IOException e) {
+      halt(DiskFailure.of("cannot keep the log of the cluster", e));
+    }
+  }
+
+  @Override
+  public Health health() {
+    return new Health(standstill.get(), past.renewals.get(), past.fetchedFiles.get());
+  }
+
+  @Override
+  public void halt(DatabaseException why) {
+    standstill.compareAndSet(null, why);
+  }
+
+  /** The others have let go of entries that this node lacks. */
+  void tooFarBehind(long firstIndex) {
+    behind = true;
+    halt(
+        new DatabaseException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "it was away for longer than the others keep their log, which begins with entry "
+                + firstIndex
+                + "; it copies the database anew"));
+  }
+
+  private List<Node> others() {
+    return log.knownNodes().all().stream()
+        .filter(node -> !node.id().equals(options.nodeId()))
+        .toList();
+  }
+
+  private PeerClient client(Node node) {
+    return new PeerClient(node, NodeServer.tls(options));
+  }
+
+  @Override
+  public boolean fetch(String content, Predicate<InputStream> take) {
+    for (Node node : others()) {
+      try (PeerClient client = client(node)) {
+        InputStream file = client.status() == null ? null : client.fetch(content);
+        if (file != null && take.test(file)) {
+          past.fetchedFiles.incrementAndGet();
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean mayCopy() {
+    if (System.nanoTime() - past.mayCopyNanos < 0) {
+      return false;
+    }
+    NodeList nodes = log.knownNodes();
+    long following =
+        others().stream()
+            .filter(nodes.nodes()::contains)
+            .filter(node -> status(node) instanceof NodeStatus status && status.follows())
+            .count();
+    return following >= nodes.majority();
+  }
+
+  private @Nullable NodeStatus status(Node node) {
+    try (PeerClient client = client(node)) {
+      return client.status();
+    }
+  }
+
+  @Override
+  public SharedLog renew(DatabaseException why, Runnable release) {
+    try {
+      awaitRoom();
+      Joining.clearInterrupted(options.directory());
+      Membership own = Membership.found(options);
+      boolean wantsCopy = behind || why.state() == SqlState.DATA_CORRUPTED;
+      Membership next = own != null && wantsCopy ? copy(own, release) : null;
+      release.run();
+      next = next == null ? RaftProvider.membership(options) : next;
+      past.renewals.incrementAndGet();
+      return new RaftLog(next, past);
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot renew the database in " + options.directory(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the node was stopped as it waited", e);
+    }
+  }
+
+  private @Nullable Membership copy(Membership own, Runnable release) throws IOException {
+    List<DatabaseCopy.Source> sources =
+        DatabaseCopy.ask(others(), options).stream()
+            .filter(source -> source.status().clusterId().equals(own.clusterId().toString()))
+            .toList();
+    Membership copied = new DatabaseCopy(options, null).fromAny(sources, release);
+    if (copied == null) {
+      LOGGER.warn("no other node has given a copy; this one goes on with the database that it has");
+      past.mayCopyNanos = System.nanoTime() + COPY_PAUSE_NANOS;
+    } else {
+      behind = false;
+    }
+    return copied;
+  }
+
+  /** By writing: quotas and file systems that compress make the free space a guess. */
+  private void awaitRoom() throws IOException, InterruptedException {
+    Path file = options.directory().resolve(Membership.FOLDER).resolve("ROOM");
+    byte[] noise = new byte[1 << 20];
+    new Random().nextBytes(noise);
+    for (boolean told = false; ; told = true) {
+      try (OutputStream out = Files.newOutputStream(file)) {
+        for (int i = 0; i < ROOM_MEBIBYTES; i++) {
+          out.write(noise);
+        }
+        return;
+      } catch (IOException e) {
+        if (!told) {
+          LOGGER.warn("this node waits for {} MiB on its disk: {}", ROOM_MEBIBYTES, e.getMessage());
+        }
+      } finally {
+        Files.deleteIfExists(file);
+      }
+      Thread.sleep(ROOM_PAUSE_MILLIS);
+    }
+  }
+}

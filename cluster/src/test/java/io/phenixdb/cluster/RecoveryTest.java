@@ -1,0 +1,229 @@
+package io.phenixdb.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.NodeRecovery.Health;
+import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that cannot follow gets well by itself. */
+class RecoveryTest {
+  private static final int ROWS = 20_000;
+  private static final String SUM = "SELECT SUM(CHAR_LENGTH(content)) FROM t";
+
+  @TempDir private Path folder;
+  private LocalNodes nodes;
+  private int ill;
+
+  @BeforeEach
+  void begin() throws IOException {
+    nodes = new LocalNodes(folder, 3, 16);
+    nodes.openTogether(0, 1, 2);
+    nodes.write("CREATE TABLE t (id INTEGER, content VARCHAR)");
+    nodes.write(
+        "INSERT INTO t SELECT n, MD5(CAST(n AS VARCHAR)) FROM generate_series(1, "
+            + ROWS
+            + ") AS g(n)");
+    ill = (nodes.leader() + 1) % 3;
+    nodes.waitForCount(ill, "t", ROWS);
+  }
+
+  @AfterEach
+  void close() {
+    nodes.close();
+  }
+
+  private Health health() {
+    return nodes.database(ill).engine().health();
+  }
+
+  private void awaitRenewals(long count) {
+    LocalNodes.waitUntil(() -> health().renewals() >= count && health().standstill() == null);
+  }
+
+  private void requireFollowing() {
+    nodes.write("INSERT INTO t VALUES (0, '')");
+    nodes.waitForCount(ill, "t", nodes.run(nodes.leader(), "SELECT COUNT(*) FROM t"));
+  }
+
+  /** Until every node has the rows in a file; a checkpoint counts where its node leads. */
+  private void freeze() {
+    LocalNodes.waitUntil(() -> {
+      nodes.write("CHECKPOINT");
+      return List.of(0, 1, 2).stream().noneMatch(node -> nodes.files(node, ".seg").isEmpty());
+    });
+  }
+
+  private static void damage(Path file, long offsetBytes) throws IOException {
+    try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
+      opened.seek(offsetBytes);
+      int was = opened.read();
+      opened.seek(offsetBytes);
+      opened.write(~was);
+    }
+  }
+
+  private Path damageSegment(int node) throws IOException {
+    Path segment = nodes.files(node, ".seg").getFirst();
+    damage(segment, Files.size(segment) / 2);
+    return segment;
+  }
+
+  @Test
+  void aDamagedSegmentIsFetchedFromWhoHasItWhole() throws IOException {
+    freeze();
+    byte[] whole = Files.readAllBytes(nodes.files(ill, ".seg").getFirst());
+    nodes.close(ill);
+    Path segment = damageSegment(ill);
+    damageSegment(ill == 0 ? 1 : 0); // Of the node that is asked first.
+    nodes.open(ill, 0, 1, 2);
+    assertEquals(32L * ROWS, nodes.run(ill, SUM));
+    assertEquals(ByteBuffer.wrap(whole), ByteBuffer.wrap(Files.readAllBytes(segment)));
+    assertEquals(new Health(null, 0, 1), health());
+
+    // What is in memory is not read again, but checked.
+    damage(segment, Files.size(segment) - 1);
+    assertEquals(List.of(), nodes.database(ill).engine().check().problems());
+    assertEquals(new Health(null, 0, 2), health());
+  }
+
+  @Test
+  void withoutTheSameFileTheDatabaseIsExchangedUnderItsSessions() throws IOException {
+    nodes.write("CREATE TABLE k (id INTEGER PRIMARY KEY, v BIGINT)");
+    nodes.write("INSERT INTO k VALUES (1, 1)");
+    freeze();
+    nodes.waitForCount(ill, "k", 1);
+    for (int other : new int[] {(ill + 1) % 3, (ill + 2) % 3}) {
+      moveToCold(other);
+    }
+    try (Session idle = nodes.database(ill).connect("me");
+        Session reading = nodes.database(ill).connect("me");
+        PreparedStatement lookup = idle.prepare("SELECT v FROM k WHERE id = 1")) {
+      LocalNodes.run(idle, "SET lock_timeout = 7");
+      assertEquals(1, LocalNodes.run(lookup));
+      LocalNodes.run(reading, "BEGIN");
+      assertEquals(1, LocalNodes.run(reading, "SELECT COUNT(*) FROM k"));
+      for (Path segment : nodes.files(ill, ".seg")) {
+        if (segment.toString().contains("main.t-")) {
+          damage(segment, Files.size(segment) / 2);
+        }
+      }
+      LocalNodes.waitUntil(() -> isCheckedWhole() && health().renewals() > 0);
+
+      DatabaseException ended =
+          assertThrows(DatabaseException.class, () -> LocalNodes.run(reading, SUM));
+      assertEquals(SqlState.SERIALIZATION_FAILURE, ended.state());
+      LocalNodes.run(reading, "ROLLBACK");
+      assertEquals(32L * ROWS, LocalNodes.run(reading, SUM));
+      assertEquals(
+          7, LocalNodes.run(idle, "SELECT CAST(current_setting('lock_timeout') AS BIGINT)"));
+      nodes.write("UPDATE k SET v = 2");
+      LocalNodes.waitUntil(() -> LocalNodes.run(lookup) == 2);
+      assertEquals(0, health().fetchedFiles());
+    }
+  }
+
+  /** Each machine has its tiers to itself, and a cold file is another one than a warm one. */
+  private void moveToCold(int node) {
+    StorageEngine engine = nodes.database(node).engine();
+    TableDefinition table =
+        Objects.requireNonNull(engine.catalog().table(new QualifiedName("main", "t")));
+    RowIdSet all = new RowIdSet();
+    LongStream.rangeClosed(1, ROWS).forEach(all::add);
+    assertEquals(ROWS, engine.moveTo(table, all, TierPlace.of(Tier.COLD), "a test", done -> {}));
+  }
+
+  private boolean isCheckedWhole() {
+    return health().standstill() == null
+        && nodes.database(ill).engine().check().problems().isEmpty();
+  }
+
+  @Test
+  void whatRatisLosesOnAFullDiskIsMadeGood() throws IOException {
+    long term = nodes.log(ill).client().division().getInfo().getCurrentTerm();
+    nodes.close(ill);
+    for (String name : List.of(SpareState.VOTE, SpareState.NODES)) {
+      Files.write(nodes.files(ill, name).getFirst(), new byte[0]);
+    }
+    nodes.open(ill, 0, 1, 2);
+    assertTrue(nodes.log(ill).client().division().getInfo().getCurrentTerm() > term);
+    assertEquals(3, nodes.database(ill).engine().members().size());
+
+    nodes.log(ill).client().server().raft().close(); // As it does after some failures.
+    awaitRenewals(1);
+    requireFollowing();
+  }
+
+  @Test
+  void aNodeWhoseFilesCannotBeOpenedCopiesTheDatabase() throws IOException {
+    nodes.close(ill);
+    Path log;
+    try (var files = Files.list(nodes.files(ill, SpareState.VOTE).getFirst().getParent())) {
+      log =
+          files.filter(file -> file.toString().contains("log_")).sorted().findFirst().orElseThrow();
+    }
+    damage(log, 20);
+    nodes.open(ill, 0, 1, 2);
+    assertEquals(1, health().renewals());
+    requireFollowing();
+  }
+
+  @Test
+  void anEntryOfALaterReleaseStopsANodeButNotItsQueries() {
+    assertNull(health().standstill());
+    byte[] entry = new byte[64];
+    entry[0] = 99;
+    LocalNodes.waitUntil(() -> {
+      for (int node = 0; node < 3; node++) {
+        if (nodes.database(node).engine().mayWrite()) {
+          nodes.log(node).append(ByteBuffer.wrap(entry)).exceptionally(refused -> null).join();
+        }
+      }
+      return stopped() >= 0;
+    });
+    ill = stopped();
+    LocalNodes.waitUntil(() -> nodes.log(ill).client().isClosed()); // It neither leads nor counts.
+    assertFalse(nodes.database(ill).engine().mayWrite());
+    assertEquals(ROWS, nodes.run(ill, "SELECT COUNT(*) FROM t"));
+    DatabaseException refused =
+        assertThrows(DatabaseException.class, () -> nodes.run(ill, "DELETE FROM t"));
+    assertEquals(SqlState.READ_ONLY_TRANSACTION, refused.state());
+    assertTrue(
+        String.valueOf(refused.getMessage()).contains("format version 99"), refused::toString);
+    assertEquals(0, health().renewals());
+  }
+
+  private int stopped() {
+    for (int node = 0; node < 3; node++) {
+      if (nodes.database(node).engine().health().standstill() instanceof DatabaseException why) {
+        assertEquals(SqlState.FEATURE_NOT_SUPPORTED, why.state());
+        return node;
+      }
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,49 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.manifest.DatabaseDirectory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes down what makes the next opening quick, and lets go of the files. Stateless. */
+final class Closing {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
+
+  private Closing() {}
+
+  /** Called when nothing is committed any more. */
+  static void close(StorageDatabase.Parts parts, HeatWatch heatWatch) {
+    try {
+      if (!parts.options().readOnly()) {
+        parts.checkpointer().close();
+        heatWatch.save();
+        KeyFiles keyFiles = parts.keyFiles();
+        if (keyFiles != null) {
+          keyFiles.save(parts.state().tables(), parts.log()::sync);
+        }
+      }
+    } catch (DatabaseException e) {
+      // Nothing is lost: the log holds it, and the next opening replays it.
+      LOGGER.warn("no checkpoint at closing: {}", e.getMessage());
+    }
+    try {
+      if (parts.journal() != null) {
+        parts.log().sync();
+        parts.journal().close();
+      }
+    } catch (DatabaseException e) {
+      // The next opening feeds what is missing from the log.
+      LOGGER.warn("the journal is not complete at closing: {}", e.getMessage());
+    }
+    try {
+      parts.log().close();
+    } finally {
+      parts.transactions().whenUnused(parts.state().followers()::close);
+      parts.depot().close();
+      DatabaseDirectory directory = parts.directory();
+      if (directory != null) {
+        directory.close();
+      }
+    }
+  }
+}
