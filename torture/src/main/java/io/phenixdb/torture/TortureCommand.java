@@ -176,7 +176,9 @@ final class TortureCommand implements Callable<Integer> {
       tally.failures().stream()
           .skip(told)
           .forEach(line -> err.println(campaign.name() + ": " + line));
-      err.printf("run it again: ./phenix torture --only %s --case %d%n", campaign.name(), caseSeed);
+      err.printf(
+          "run it again: ./phenix torture %s--only %s --case %d%n",
+          part.equals("all") ? "" : part + " ", campaign.name(), caseSeed);
       err.flush();
     }
   }

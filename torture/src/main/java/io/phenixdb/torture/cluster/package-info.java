@@ -1,6 +1,6 @@
 /**
- * Faults of the nodes of a cluster: killed, frozen, stopped, dropped and added, while programs
- * write.
+ * Faults of the nodes of a cluster while programs write: of their processes, disks and clocks, and
+ * of the network between them. Everything stays on the loopback addresses and needs no privileges.
  */
 @NullMarked
 package io.phenixdb.torture.cluster;

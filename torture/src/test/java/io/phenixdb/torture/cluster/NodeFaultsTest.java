@@ -1,6 +1,8 @@
 package io.phenixdb.torture.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
@@ -12,10 +14,13 @@ class NodeFaultsTest {
   @TempDir private Path work;
 
   @Test
-  void aClusterThatLosesNodesLosesNothingElse() throws Exception {
+  void aClusterWhoseNodesFailLosesNothingElse() throws Exception {
+    assumeTrue(Network.isPossible(), "this machine has one loopback address only");
     Tally tally = new Tally();
-    new NodeFaultsCampaign().run(2, 2, work, tally);
+    List<Fault> faults = List.of(Fault.CLOCK_SKEW, Fault.DEAF, Fault.FULL_DISK, Fault.KILLED);
+    new NodeFaultsCampaign().run(2, faults, work, tally);
     assertEquals(List.of(), tally.failures());
-    assertEquals(1, tally.counts().get("equal at rest"));
+    assertEquals(1, tally.counts().get("equal hashes"));
+    assertTrue(tally.counts().getOrDefault("databases renewed", 0L) > 0, "the disk was never full");
   }
 }

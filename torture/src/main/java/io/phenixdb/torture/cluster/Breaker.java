@@ -1,0 +1,92 @@
+package io.phenixdb.torture.cluster;
+
+import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.machine.Machine;
+import java.io.IOException;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Brings faults about in a {@link Laboratory}. Confined to one thread at a time. */
+final class Breaker {
+  private static final long[] MOST_SKEW_MILLIS = {2_000, 600_000, 86_400_000};
+  private static final int MOST_SYNC_MILLIS = 1_500;
+
+  private final Laboratory laboratory;
+  private final Random random;
+
+  /** Ends a fault. */
+  interface Mending {
+    void run() throws IOException, InterruptedException;
+  }
+
+  Breaker(Laboratory laboratory, Random random) {
+    this.laboratory = laboratory;
+    this.random = random;
+  }
+
+  /** Begins a fault of a node. */
+  Mending inflict(Fault fault, int node) throws IOException, InterruptedException {
+    laboratory.note("node " + (node + 1) + ": " + fault.text());
+    NodeProcess process = laboratory.node(node);
+    Machine machine = laboratory.machine(node);
+    int[] others = Laboratory.others(node);
+    int other = others[random.nextInt(others.length)];
+    int[] all = IntStream.range(0, Laboratory.NODES).toArray();
+    int[] alone = {node};
+    return switch (fault) {
+      case KILLED, DOWN_LONG -> kill(node);
+      case SEVERAL_KILLED -> random.nextBoolean() ? kill(node, other) : kill(all);
+      case STOPPED -> {
+        process.stop();
+        yield () -> laboratory.restart(node);
+      }
+      case FROZEN, FROZEN_LONG -> {
+        process.signal("STOP");
+        yield () -> process.signal("CONT");
+      }
+      case CUT_OFF, CUT_OFF_LONG -> separate(alone, others);
+      case CUT_FROM_ONE -> separate(alone, new int[] {other});
+      case ALL_CUT_OFF -> separate(all, all);
+      case DEAF -> cut(others, alone);
+      case MUTE -> cut(alone, others);
+      case CLOCK_SKEW -> {
+        long most = MOST_SKEW_MILLIS[random.nextInt(MOST_SKEW_MILLIS.length)];
+        machine.setSkewMillis(random.nextLong(-most, most));
+        yield () -> {};
+      }
+      case FULL_DISK -> fill(machine, Machine.Room.IN_FILES);
+      case FULL_COPY_ON_WRITE_DISK -> fill(machine, Machine.Room.NONE);
+      case SLOW_DISK -> {
+        machine.setSyncMillis(random.nextInt(MOST_SYNC_MILLIS / 10, MOST_SYNC_MILLIS));
+        yield () -> machine.setSyncMillis(0);
+      }
+    };
+  }
+
+  private Mending kill(int... nodes) {
+    for (int node : nodes) {
+      laboratory.node(node).kill();
+    }
+    return () -> laboratory.restart(nodes);
+  }
+
+  private Mending separate(int[] some, int[] others) {
+    var unused = cut(some, others);
+    return cut(others, some);
+  }
+
+  private Mending cut(int[] senders, int[] receivers) {
+    for (int from : senders) {
+      for (int to : receivers) {
+        laboratory.network().cut(from, to);
+      }
+    }
+    boolean late = random.nextBoolean();
+    return () -> laboratory.network().heal(late);
+  }
+
+  private static Mending fill(Machine machine, Machine.Room left) throws IOException {
+    machine.setRoom(left);
+    return () -> machine.setRoom(Machine.Room.PLENTY);
+  }
+}

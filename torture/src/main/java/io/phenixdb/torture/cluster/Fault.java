@@ -1,0 +1,53 @@
+package io.phenixdb.torture.cluster;
+
+import java.util.Locale;
+
+/** What befalls a node of a cluster, or several. */
+enum Fault {
+  KILLED,
+  STOPPED,
+  FROZEN,
+  /** For longer than a minute. */
+  FROZEN_LONG,
+  /** It neither hears the others nor is heard. */
+  CUT_OFF,
+  /** It hears nobody, but is heard. */
+  DEAF,
+  /** It hears the others, but nobody hears it. */
+  MUTE,
+  /** It and one other node do not hear each other; the third hears both. */
+  CUT_FROM_ONE,
+  /** Its clock jumps by up to a day, forwards or back, and stays so through the next faults. */
+  CLOCK_SKEW,
+  /** Its files cannot grow. */
+  FULL_DISK,
+  /** Its files cannot be written at all. */
+  FULL_COPY_ON_WRITE_DISK,
+  SLOW_DISK,
+  /** It is killed, and comes back when the others have let go of the log that it needs. */
+  DOWN_LONG,
+  /** The same, but it runs and is cut off. */
+  CUT_OFF_LONG,
+  /** It and another one; now and then all three. */
+  SEVERAL_KILLED,
+  /** No node hears another one. */
+  ALL_CUT_OFF;
+
+  /** Whether most nodes are well and reach each other, so that they must go on committing. */
+  boolean leavesMajority() {
+    return this != SEVERAL_KILLED && this != ALL_CUT_OFF;
+  }
+
+  /** Whether it ends after some seconds, whatever the other nodes do. */
+  boolean isBrief() {
+    return switch (this) {
+      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED -> false;
+      default -> true;
+    };
+  }
+
+  /** As reports name it. */
+  String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

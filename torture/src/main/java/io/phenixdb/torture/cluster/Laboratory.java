@@ -1,0 +1,118 @@
+package io.phenixdb.torture.cluster;
+
+import io.phenixdb.server.demo.LocalCluster;
+import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.machine.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Three nodes, each on a {@link Machine} of its own, and the {@link Network} between them. Nodes
+ * count from 0. Thread-safe as long as each node is one thread's at a time.
+ */
+final class Laboratory implements AutoCloseable {
+  static final int NODES = 3;
+
+  private static final List<String> JVM_FLAGS = List.of("-XX:TieredStopAtLevel=1", "-Xmx400m");
+
+  /** Few, so that a node is soon too far behind. */
+  static final int KEPT_ENTRIES = 32;
+
+  private static final int LOG_LINES = 40;
+
+  private final Network network;
+  private final List<Machine> machines = new ArrayList<>();
+  private final LocalCluster cluster;
+  private final List<String> events = Collections.synchronizedList(new ArrayList<>());
+
+  /** Starts everything in a folder; returns when all nodes accept connections. */
+  Laboratory(Path work) throws IOException, InterruptedException {
+    Path folder = work.toAbsolutePath();
+    List<Integer> ports = LocalCluster.freePorts(2 * NODES);
+    this.network = new Network(folder, ports.subList(NODES, 2 * NODES));
+    try {
+      List<LocalCluster.Place> places = new ArrayList<>();
+      for (int node = 0; node < NODES; node++) {
+        String id = Integer.toString(node + 1);
+        machines.add(new Machine(folder.resolve("machine" + id), NodeProcess.data(folder, id)));
+        List<String> flags = new ArrayList<>(JVM_FLAGS);
+        flags.addAll(List.of(machines.getLast().flag(), network.flag(node)));
+        places.add(new LocalCluster.Place(ports.get(node), network.address(node), flags));
+      }
+      List<String> options = List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES));
+      this.cluster = LocalCluster.startAt(folder, places, options);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      network.close();
+      throw e;
+    }
+  }
+
+  LocalCluster cluster() {
+    return cluster;
+  }
+
+  NodeProcess node(int node) {
+    return cluster.nodes().get(node);
+  }
+
+  Machine machine(int node) {
+    return machines.get(node);
+  }
+
+  Network network() {
+    return network;
+  }
+
+  /** All nodes but one. */
+  static int[] others(int node) {
+    return IntStream.range(0, NODES).filter(other -> other != node).toArray();
+  }
+
+  /** Starts nodes that do not run; returns when they accept connections. */
+  void restart(int... nodes) throws IOException {
+    for (int node : nodes) {
+      node(node).restart();
+    }
+    for (int node : nodes) {
+      node(node).awaitServing();
+    }
+  }
+
+  /** Notes what was done, for {@link #story}. */
+  void note(String event) {
+    events.add(Instant.now() + " " + event);
+  }
+
+  /** How often the nodes have written some words to their logs. */
+  long timesLogged(String words) throws IOException {
+    long times = 0;
+    for (NodeProcess node : cluster.nodes()) {
+      times += Files.readAllLines(node.log()).stream().filter(line -> line.contains(words)).count();
+    }
+    return times;
+  }
+
+  /** What was done, and what the nodes said last. */
+  String story() throws IOException {
+    List<String> story = new ArrayList<>(events);
+    for (NodeProcess node : cluster.nodes()) {
+      List<String> lines =
+          Files.readAllLines(node.log()).stream().filter(line -> !line.startsWith("\t")).toList();
+      story.add("---- node " + node.id());
+      story.addAll(lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+    }
+    return String.join("\n", story);
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.nodes().forEach(NodeProcess::kill);
+    network.close();
+  }
+}
