@@ -39,6 +39,15 @@
       <replacevalue><![CDATA[void StockFetchClause(SqlNode[] offsetFetch) :]]></replacevalue>
     </change-template>
 
+    <change-template why="Behind a unit in quotes stands a value, also where its column is called day or month.">
+      <replacetoken><![CDATA[DATE '2008-09-08')".
+    (
+        LOOKAHEAD(2)]]></replacetoken>
+      <replacevalue><![CDATA[DATE '2008-09-08')".
+    (
+        LOOKAHEAD(2, TimeUnit() <RPAREN>, { !(args.get(0) instanceof org.apache.calcite.sql.SqlCharStringLiteral) })]]></replacevalue>
+    </change-template>
+
     <change-template why="Text from web pages and word processors has other blanks: no-break, narrow, wide ones, and those without width.">
       <replacetoken><![CDATA[SKIP :
 {

@@ -5,6 +5,8 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     final boolean ifNotExists;
     final SqlIdentifier name;
     SqlNodeList elements = SqlNodeList.EMPTY;
+    final Statement partition;
+    PartitionClause partitioning = null;
     TieringClause tiering = null;
     VersioningClause versioning = null;
     SqlNode query = null;
@@ -14,7 +16,13 @@ Statement CreateTableStatement(Span s, boolean temporary) :
 {
     <TABLE> ifNotExists = IfNotExists()
     name = CompoundIdentifier()
+    [
+        LOOKAHEAD(2)
+        <PARTITION> <OF> partition = PartitionOfTail(s, name, ifNotExists)
+        { return partition; }
+    ]
     [ LOOKAHEAD(1) elements = TableElements() ]
+    [ LOOKAHEAD(2) partitioning = Partitioning() ]
     [ LOOKAHEAD(1) tiering = Tiering() ]
     [ LOOKAHEAD(2) <WITH> versioning = VersioningClause() ]
     UnsupportedTableClause()
@@ -27,7 +35,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     ]
     {
         return TableElementRules.check(new CreateTable(s.end(this),
-            new CreateTable.Clauses(name, temporary, ifNotExists, elements, tiering, versioning, query, withData, onCommit)));
+            new CreateTable.Clauses(name, temporary, ifNotExists, elements, partitioning, tiering, versioning, query, withData, onCommit)));
     }
 }
 
@@ -66,10 +74,6 @@ void UnsupportedTableClause() :
 {
 }
 {
-    LOOKAHEAD(2)
-    <PARTITION> <BY>
-    { throw ParseError.unsupported(getPos(), "PARTITION BY is not supported", "TIERING ON (column) places rows by age"); }
-|
     LOOKAHEAD({ wordAhead("INHERITS") })
     SimpleIdentifier()
     {
@@ -455,6 +459,7 @@ Statement AlterTableStatement(Span s) :
     final List<SqlNode> actions = new ArrayList<SqlNode>();
     SqlNode action;
     final SqlIdentifier role;
+    final Statement partition;
 }
 {
     <TABLE> ifExists = IfExists()
@@ -464,6 +469,11 @@ Statement AlterTableStatement(Span s) :
         LOOKAHEAD({ wordAhead("OWNER") })
         role = OwnerTo()
         { return new AlterOwner(s.end(this), GrantTarget.RELATION, "TABLE", table, role); }
+    ]
+    [
+        LOOKAHEAD({ wordAhead("ATTACH") || wordAhead("DETACH") })
+        partition = AttachmentTail(s, table)
+        { return partition; }
     ]
     action = AlterTableAction() { actions.add(action); }
     ( <COMMA> action = AlterTableAction() { actions.add(action); } )*

@@ -88,6 +88,9 @@ SqlNode SqlStmt() :
         LOOKAHEAD({ wordAhead("LOCK") })
         statement = LockTableStatement()
     |
+        LOOKAHEAD({ wordAhead("ADVANCE") && getToken(2).image.equalsIgnoreCase("CONSUMER") })
+        statement = AdvanceConsumerStatement()
+    |
         LOOKAHEAD({ wordAhead("REINDEX") })
         statement = ReindexStatement()
     |

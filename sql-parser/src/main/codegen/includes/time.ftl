@@ -141,3 +141,146 @@ SqlNode DeleteHistoryStatement() :
     [ <BEFORE> [ LOOKAHEAD(1) <SYSTEM_TIME> ] before = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
     { return new DeleteHistory(s.end(this), table, before); }
 }
+
+/** REFRESH CONTINUOUS [EVERY interval] [FINAL AFTER interval], or TimescaleDB's words for the first two. */
+ContinuousRefresh ContinuousRefresh() :
+{
+    final Span s;
+    final List<SqlNode> options = new ArrayList<SqlNode>();
+    final SqlIdentifier option;
+    SqlNode every = null;
+    SqlNode finalAfter = null;
+}
+{
+    <REFRESH> { s = span(); } option = SimpleIdentifier() { ContinuousRefresh.requireWord(option); }
+    [ <EVERY> every = Interval() ]
+    [ <FINAL> <AFTER> finalAfter = Interval() ]
+    { return new ContinuousRefresh(s.end(this), every, finalAfter); }
+|
+    <WITH> { s = span(); } <LPAREN>
+    AddViewOption(options) ( <COMMA> AddViewOption(options) )*
+    <RPAREN>
+    { return ContinuousRefresh.ofOptions(s.end(this), options); }
+}
+
+/** name[.name] [= value]. */
+void AddViewOption(List<SqlNode> options) :
+{
+    final SqlIdentifier name;
+    SqlNode value = null;
+}
+{
+    name = CompoundIdentifier() [ <EQ> value = OptionValue() ]
+    { options.add(ContinuousRefresh.option(name, value)); }
+}
+
+/** PARTITION BY {RANGE | LIST} (column, ...) [interval]. */
+PartitionClause Partitioning() :
+{
+    final Span s;
+    final SqlIdentifier method;
+    final SqlNodeList key;
+    SqlNode width = null;
+}
+{
+    <PARTITION> { s = span(); } <BY>
+    ( <RANGE> { method = new SqlIdentifier("range", getPos()); } | method = SimpleIdentifier() )
+    key = PartitionValues()
+    [ width = Interval() ]
+    { return PartitionClause.of(s.end(this), method, key, width); }
+}
+
+SqlNodeList PartitionValues() :
+{
+    final Span s;
+    final List<SqlNode> values = new ArrayList<SqlNode>();
+}
+{
+    <LPAREN> { s = span(); }
+    AddExpression(values, ExprContext.ACCEPT_NON_QUERY)
+    ( <COMMA> AddExpression(values, ExprContext.ACCEPT_NON_QUERY) )*
+    <RPAREN>
+    { return new SqlNodeList(values, s.end(this)); }
+}
+
+/** FOR VALUES {FROM (...) TO (...) | IN (...)} or DEFAULT. */
+PartitionBound PartitionBound() :
+{
+    final Span s;
+    final SqlNodeList values;
+    SqlNodeList to = null;
+}
+{
+    <DEFAULT_> { return new PartitionBound(getPos(), null, null); }
+|
+    <FOR> { s = span(); } <VALUES>
+    (
+        <FROM> values = PartitionValues() <TO> to = PartitionValues()
+    |
+        <IN> values = PartitionValues()
+    )
+    { return new PartitionBound(s.end(this), values, to); }
+}
+
+/** What follows CREATE TABLE name PARTITION OF. */
+Statement PartitionOfTail(Span s, SqlIdentifier name, boolean ifNotExists) :
+{
+    final SqlIdentifier table;
+    final PartitionBound bound;
+}
+{
+    table = CompoundIdentifier()
+    [
+        <LPAREN>
+        {
+            throw ParseError.unsupported(getPos(), "a partition has no constraints or defaults of its own",
+                "declare them for its table");
+        }
+    ]
+    bound = PartitionBound()
+    [
+        <PARTITION>
+        {
+            throw ParseError.unsupported(getPos(), "a partition cannot be partitioned",
+                "partition its table by both columns");
+        }
+    ]
+    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
+    {
+        return new PartitionStatement(s.end(this),
+            ifNotExists ? PartitionStatement.Action.CREATE_IF_ABSENT : PartitionStatement.Action.CREATE,
+            table, name, bound);
+    }
+}
+
+/** ATTACH PARTITION name bound, or DETACH PARTITION name [CONCURRENTLY], behind ALTER TABLE table. */
+Statement AttachmentTail(Span s, SqlIdentifier table) :
+{
+    final SqlIdentifier name;
+    final PartitionBound bound;
+}
+{
+    LOOKAHEAD({ wordAhead("ATTACH") })
+    SimpleIdentifier() <PARTITION> name = CompoundIdentifier() bound = PartitionBound()
+    { return new PartitionStatement(s.end(this), PartitionStatement.Action.ATTACH, table, name, bound); }
+|
+    SimpleIdentifier() <PARTITION> name = CompoundIdentifier()
+    [ LOOKAHEAD({ wordAhead("CONCURRENTLY") }) SimpleIdentifier() ]
+    { return new PartitionStatement(s.end(this), PartitionStatement.Action.DETACH, table, name, null); }
+}
+
+/** ADVANCE CONSUMER name ON table TO commit. */
+Statement AdvanceConsumerStatement() :
+{
+    final Span s;
+    final SqlNode consumer;
+    final SqlIdentifier table;
+    final SqlNode commit;
+}
+{
+    SimpleIdentifier() { s = span(); } SimpleIdentifier()
+    ( consumer = StringLiteral() | consumer = DynamicParam() )
+    <ON> table = CompoundIdentifier()
+    <TO> commit = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    { return new AdvanceConsumer(s.end(this), consumer, table, commit); }
+}

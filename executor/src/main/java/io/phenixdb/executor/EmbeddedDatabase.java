@@ -19,6 +19,7 @@ import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.parallel.RoundThread;
 import io.phenixdb.executor.parallel.WorkerPool;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -33,6 +34,7 @@ import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
 import io.phenixdb.executor.system.SystemTableProvider;
 import io.phenixdb.executor.system.ViewColumns;
+import io.phenixdb.executor.time.BackgroundRefresh;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.PlanningContext;
@@ -49,6 +51,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A database in this process: the composition root that wires storage, planner, executor and
@@ -60,6 +63,7 @@ public final class EmbeddedDatabase implements Database {
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
   private final TierMirrors mirrors;
+  private final RoundThread aggregates;
   private final SessionServices services;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -70,7 +74,11 @@ public final class EmbeddedDatabase implements Database {
    *     be opened; nothing was changed then
    */
   public static Database open(DatabaseOptions options) {
-    StorageEngine engine = DatabaseFiles.open(options.storage());
+    return over(DatabaseFiles.open(options.storage()), options);
+  }
+
+  /** The database of an engine that was opened with the same options; it closes the engine. */
+  public static Database over(StorageEngine engine, DatabaseOptions options) {
     try {
       StatementPlanner planner = new CalcitePlanner(new LocalFiles());
       if (options.storage().shared() != null) {
@@ -98,6 +106,7 @@ public final class EmbeddedDatabase implements Database {
             options.storage().readOnly() ? null : engine.directory(), engine.encryption() != null);
     this.workers = WorkerPool.forAllCores();
     this.mirrors = new TierMirrors(engine, options.storage().clock(), options.storage().readOnly());
+    BackgroundRefresh refreshes = new BackgroundRefresh(engine, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
     MemoryBudget memory =
@@ -112,7 +121,7 @@ public final class EmbeddedDatabase implements Database {
             statistics,
             runner,
             new SystemTableProvider(
-                engine, registry, meters, settings, mirrors, viewColumns(planner)),
+                engine, registry, meters, settings, mirrors, refreshes, viewColumns(planner)),
             new Commands(runner, statistics, mirrors),
             values,
             registry,
@@ -125,9 +134,13 @@ public final class EmbeddedDatabase implements Database {
             options.storage().clock(),
             settings,
             defaults);
-    TierPolicyRun policies =
-        new TierPolicyRun(
-            engine, () -> new EmbeddedSession(services, AccessControl.NO_USER, () -> {}));
+    Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
+    TierPolicyRun policies = new TierPolicyRun(engine, sessions);
+    this.aggregates =
+        new RoundThread(
+            "aggregates",
+            BackgroundRefresh.LOOK_WITHOUT_VIEWS,
+            hurried -> refreshes.run(sessions, closed::get));
     engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
     EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);
@@ -137,6 +150,9 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindCluster(meters, engine);
     if (options.storage().background()) {
       mirrors.start();
+    }
+    if (options.storage().background() && !options.storage().readOnly()) {
+      aggregates.start();
     }
   }
 
@@ -231,6 +247,7 @@ public final class EmbeddedDatabase implements Database {
       return;
     }
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
+    aggregates.close();
     services.writerTurns().close();
     mirrors.close();
     workers.close();

@@ -45,6 +45,7 @@ class ArchitectureTest {
           List.of("rewrite.call"),
           List.of("rewrite"),
           List.of("resolve"),
+          List.of("time"),
           List.of("selectivity"),
           List.of("adapter.segment"),
           List.of("estimate"),

@@ -135,6 +135,10 @@ final class ChangeRows {
     }
   }
 
+  int count() {
+    return count;
+  }
+
   Batch build() {
     List<ColumnVector> columns = new ArrayList<>();
     columns.add(change.build());

@@ -5,50 +5,74 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Slices;
 import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.BatchCursor;
-import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.FeedRequest;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
-/** CHANGES: what commits have done to a table since a moment, oldest first. */
+/** CHANGES: what commits have done to a table, oldest first; it may wait for the first of them. */
 public final class ChangesOperator implements Operator {
   private static final long MICROS_PER_MILLI = 1_000;
 
-  private final PhysicalPlan.Changes plan;
-  private final @Nullable Evaluator since;
+  /** How soon a statement that waits notices that it is cancelled. */
+  private static final long LONGEST_SLEEP_NANOS = 50_000_000;
 
-  /**
-   * An operator.
-   *
-   * @param since a timestamp of the session's zone, or null for all changes
-   */
-  public ChangesOperator(PhysicalPlan.Changes plan, @Nullable Evaluator since) {
+  private final PhysicalPlan.Changes plan;
+  private final List<Evaluator> arguments;
+
+  /** An operator with the evaluators of its plan's arguments. */
+  public ChangesOperator(PhysicalPlan.Changes plan, List<Evaluator> arguments) {
     this.plan = plan;
-    this.since = since;
+    this.arguments = List.copyOf(arguments);
   }
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    long sinceMillis = 0;
-    if (since != null) {
-      Object value = since.value(context);
-      if (value == null) {
-        return new Slices(new ChangeRows(plan.table(), context).build(), null);
-      }
-      long utc = DateTimes.toUtc((Long) value, context.zone());
-      // Rounded up: a commit before the moment must not be among them.
-      sinceMillis = Math.max(0, Math.ceilDiv(utc, MICROS_PER_MILLI));
-    }
     ChangeRows rows = new ChangeRows(plan.table(), context);
-    context
-        .systemTables()
-        .journal()
-        .changes(
-            plan.table().id(),
-            sinceMillis,
-            (logIndex, timestamp, changes) -> {
-              context.checkCancelled();
-              rows.add(logIndex, timestamp, changes);
-            });
+    if (arguments.get(0).value(context) instanceof Long since
+        && arguments.get(1).value(context) instanceof Long after
+        && arguments.get(2).value(context) instanceof Long waitMicros
+        && arguments.get(3).value(context) instanceof Long enough) {
+      if (enough < 1) {
+        throw Errors.invalidArgument("MAX_ROWS of CHANGES must be at least 1, not " + enough);
+      }
+      // Rounded up: a commit before the moment must not be among them.
+      long sinceMillis =
+          Math.max(0, Math.ceilDiv(DateTimes.toUtc(since, context.zone()), MICROS_PER_MILLI));
+      FeedRequest request =
+          new FeedRequest(
+              plan.table().id(),
+              sinceMillis,
+              after,
+              plan.ofConsumer(),
+              () -> rows.count() >= enough);
+      read(request, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
+    }
     return new Slices(rows.build(), null);
+  }
+
+  private static void read(
+      FeedRequest request, long waitNanos, ChangeRows rows, ExecutionContext context) {
+    EventJournal journal = context.systemTables().journal();
+    long start = System.nanoTime();
+    long left;
+    do {
+      long seen = journal.lastChange(request.tableId());
+      journal.changes(
+          request,
+          (logIndex, timestamp, changes) -> {
+            context.checkCancelled();
+            rows.add(logIndex, timestamp, changes);
+          });
+      left = rows.count() > 0 ? 0 : waitNanos - (System.nanoTime() - start);
+      while (left > 0
+          && !journal.awaitChange(request.tableId(), seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
+        context.checkCancelled();
+        left = waitNanos - (System.nanoTime() - start);
+      }
+    } while (left > 0);
   }
 }

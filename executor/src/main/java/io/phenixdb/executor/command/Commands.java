@@ -60,7 +60,9 @@ public final class Commands implements CommandRunner {
       case Command.ChangeCatalog ignored -> Placement.WRITING;
       case Command.ChangeAndFill ignored -> Placement.WRITING;
       case Command.CreateTableAs ignored -> Placement.WRITING;
+      case Command.InSteps ignored -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
+      case Command.RefreshContinuous ignored -> Placement.WRITING;
       case Command.Truncate ignored -> Placement.WRITING;
       case Command.RestartSequence ignored -> Placement.WRITING;
       case Command.CopyFrom ignored -> Placement.WRITING;
@@ -107,7 +109,15 @@ public final class Commands implements CommandRunner {
       case Command.ChangeCatalog change -> definitions.change(change, context);
       case Command.ChangeAndFill change -> definitions.changeAndFill(change, context);
       case Command.CreateTableAs create -> definitions.createTableAs(create, parameters, context);
+      case Command.InSteps all -> {
+        Outcome last = Outcome.DONE;
+        for (Command step : all.steps().apply(definitions.texts(all.valuesSql(), context))) {
+          last = run(step, parameters, context);
+        }
+        yield last;
+      }
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);
+      case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
       case Command.Truncate truncate -> definitions.truncate(truncate, context);
       case Command.RestartSequence restart -> definitions.restart(restart, context);
       case Command.Begin begin -> context.begin(begin.isolation(), begin.readOnly());

@@ -4,10 +4,12 @@ import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.time.AggregateRefresh;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -18,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,12 @@ import org.jspecify.annotations.Nullable;
 final class DefinitionCommands {
   private final PlanRunner runner;
   private final TierMirrors mirrors;
+  private final AggregateRefresh aggregates;
 
   DefinitionCommands(PlanRunner runner, TierMirrors mirrors) {
     this.runner = runner;
     this.mirrors = mirrors;
+    this.aggregates = new AggregateRefresh(runner);
   }
 
   Outcome change(Command.ChangeCatalog change, CommandContext context) {
@@ -98,7 +101,11 @@ final class DefinitionCommands {
   private boolean addWithoutFilling(Command.ChangeAndFill change, CommandContext context) {
     Map<Integer, String> values = new HashMap<>();
     for (Map.Entry<Integer, String> constant : change.constants().entrySet()) {
-      String value = InitialValue.text(value("SELECT " + constant.getValue(), context));
+      String value =
+          InitialValue.text(
+              rows(context.planUnlimited("SELECT " + constant.getValue()), context)
+                  .getFirst()
+                  .column(0));
       if (value == null) {
         return false;
       }
@@ -127,15 +134,21 @@ final class DefinitionCommands {
     return true;
   }
 
-  /** The one value of a query. */
-  private ColumnVector value(String sql, CommandContext context) {
-    if (!(context.planUnlimited(sql) instanceof PlannedStatement.Query query)) {
-      throw new IllegalStateException("planned as no query: " + sql);
+  private List<Batch> rows(PlannedStatement planned, CommandContext context) {
+    if (!(planned instanceof PlannedStatement.Query query)) {
+      throw new IllegalStateException("planned as no query: " + planned);
     }
-    try (BatchCursor cursor =
-        runner.open(query.plan(), context.execution(new @Nullable Object[0], null))) {
-      return Objects.requireNonNull(cursor.next()).column(0);
+    return runner.rows(query.plan(), context.execution(new @Nullable Object[0], null));
+  }
+
+  /** The texts in the one row of a query; none without a query. */
+  List<@Nullable String> texts(@Nullable String sql, CommandContext context) {
+    List<@Nullable String> texts = new ArrayList<>();
+    Batch row = sql == null ? Batch.of(1) : rows(context.plan(sql), context).getFirst();
+    for (int i = 0; i < row.width(); i++) {
+      texts.add(row.column(i).isNull(0) ? null : ((BytesColumn) row.column(i)).string(0));
     }
+    return texts;
   }
 
   private static TableDefinition withColumns(
@@ -173,7 +186,15 @@ final class DefinitionCommands {
   Outcome createTableAs(
       Command.CreateTableAs create, @Nullable Object[] parameters, CommandContext context) {
     apply(create.changes(), context);
-    return Outcome.count(modify(context.plan(create.insertSql()), parameters, context));
+    PlannedStatement filling = context.plan(create.insertSql());
+    return filling instanceof Command.RefreshContinuous refresh
+        ? refresh(refresh, context)
+        : Outcome.count(modify(filling, parameters, context));
+  }
+
+  /** The number of rows that were written. */
+  Outcome refresh(Command.RefreshContinuous refresh, CommandContext context) {
+    return Outcome.count(aggregates.run(refresh, context));
   }
 
   /** The number of rows that the view has then. */
@@ -187,6 +208,12 @@ final class DefinitionCommands {
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
     for (TableDefinition table : truncate.tables()) {
       context.transaction().truncate(table);
+    }
+    for (Command.SomeRows partition : truncate.partitions()) {
+      for (Batch ids : rows(context.planUnlimited(partition.rowIdsSql()), context)) {
+        long[] rowIds = ((LongColumn) ids.column(0)).values();
+        context.transaction().delete(partition.table(), rowIds, ids.size());
+      }
     }
     truncate.restarts().forEach(restart -> restart(restart, context));
     return Outcome.DONE;

@@ -15,6 +15,7 @@ import io.phenixdb.executor.function.comparison.DistinctFromEvaluator;
 import io.phenixdb.executor.function.comparison.NullIfEvaluator;
 import io.phenixdb.executor.function.comparison.OnlyRowEvaluator;
 import io.phenixdb.executor.function.datetime.DatetimeFunctions;
+import io.phenixdb.executor.function.datetime.SpanFunctions;
 import io.phenixdb.executor.function.json.JsonFunctions;
 import io.phenixdb.executor.function.number.ArithmeticOperation;
 import io.phenixdb.executor.function.number.DecimalArithmetic;
@@ -43,6 +44,7 @@ import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
+import io.phenixdb.planner.builtin.SpanFunction;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.builtin.TimeSeriesFunction;
@@ -86,6 +88,7 @@ final class FunctionCompiler {
           call(value, ValueFunctions.of(value), values(value, arguments), type);
       case DatetimeFunction datetime ->
           call(datetime, DatetimeFunctions.of(datetime), arguments, type);
+      case SpanFunction span -> call(span, SpanFunctions.of(span), arguments, type);
       case ArrayFunction array -> call(array, ArrayFunctions.of(array), arguments, type);
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);

@@ -153,7 +153,8 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.GraphAlgorithm algorithm ->
           new GraphAlgorithmOperator(algorithm, arguments(algorithm));
       case PhysicalPlan.Changes changes ->
-          new ChangesOperator(changes, expressions.compileOptional(changes.since()));
+          new ChangesOperator(
+              changes, changes.arguments().stream().map(expressions::compile).toList());
       case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan);
       case PhysicalPlan.FileScan scan -> new FileScanOperator(scan);
       case PhysicalPlan.Records records ->
@@ -357,7 +358,8 @@ public final class PlanCompiler implements PlanRunner {
           new SegmentScanOperator.Range(
               range.column(),
               expressions.compileOptional(range.lower()),
-              expressions.compileOptional(range.upper())));
+              expressions.compileOptional(range.upper()),
+              expressions.compileOptional(range.spans())));
     }
     return out;
   }

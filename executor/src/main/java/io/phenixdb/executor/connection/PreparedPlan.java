@@ -154,7 +154,9 @@ record PreparedPlan(
       case Command.ChangeCatalog ignored -> StatementKind.DEFINITION;
       case Command.ChangeAndFill ignored -> StatementKind.DEFINITION;
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
+      case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
+      case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
       case Command.Truncate ignored -> StatementKind.MODIFICATION;
       case Command.RestartSequence ignored -> StatementKind.DEFINITION;
       case Command.CopyFrom ignored -> StatementKind.MODIFICATION;

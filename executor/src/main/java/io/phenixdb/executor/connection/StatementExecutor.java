@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Transaction;
@@ -85,12 +86,12 @@ final class StatementExecutor {
   private <T> T racing(PreparedPlan plan, Cancellation cancellation, Supplier<T> statement) {
     boolean ownTransaction = transactions.eachCommits();
     try {
-      if (!(plan.body() instanceof ModificationBody body)) {
+      if (!races(plan)) {
         return statement.get();
       }
       return ownTransaction
-          ? racingAlone(plan, body, cancellation, statement)
-          : racingWithin(body, statement);
+          ? racingAlone(plan, cancellation, statement)
+          : racingWithin(plan, statement);
     } catch (DatabaseException failure) {
       transactions.failed(failure);
       throw failure;
@@ -99,9 +100,16 @@ final class StatementExecutor {
     }
   }
 
+  /** A refresh races with that in the background. */
+  private static boolean races(PreparedPlan plan) {
+    return plan.body() instanceof ModificationBody
+        || (plan.body() instanceof CommandBody body
+            && body.command() instanceof Command.RefreshContinuous);
+  }
+
   /** A step of the open transaction. */
-  private <T> T racingWithin(ModificationBody body, Supplier<T> statement) {
-    Predicate<DatabaseException> lostRace = lostRace(body);
+  private <T> T racingWithin(PreparedPlan plan, Supplier<T> statement) {
+    Predicate<DatabaseException> lostRace = lostRace(plan);
     for (int run = 1; ; run++) {
       try {
         return statement.get();
@@ -114,12 +122,11 @@ final class StatementExecutor {
   }
 
   /** A transaction of its own. */
-  private <T> T racingAlone(
-      PreparedPlan plan, ModificationBody body, Cancellation cancellation, Supplier<T> statement) {
+  private <T> T racingAlone(PreparedPlan plan, Cancellation cancellation, Supplier<T> statement) {
     try {
       return statement.get();
     } catch (DatabaseException failure) {
-      Predicate<DatabaseException> lostRace = lostRace(body).or(StatementExecutor::isDeadlock);
+      Predicate<DatabaseException> lostRace = lostRace(plan).or(StatementExecutor::isDeadlock);
       if (!lostRace.test(failure)) {
         throw failure;
       }
@@ -146,8 +153,10 @@ final class StatementExecutor {
    * Whether another transaction was quicker. A duplicate key is a lost race too where the statement
    * says what to do with the row that has it; when it comes twice more, it is of another key.
    */
-  private static Predicate<DatabaseException> lostRace(ModificationBody body) {
-    boolean upsert = resolvesConflicts(body.modification().plan());
+  private static Predicate<DatabaseException> lostRace(PreparedPlan plan) {
+    boolean upsert =
+        plan.body() instanceof ModificationBody body
+            && resolvesConflicts(body.modification().plan());
     int[] duplicates = new int[1];
     return failure ->
         failure.state() == SqlState.SERIALIZATION_FAILURE

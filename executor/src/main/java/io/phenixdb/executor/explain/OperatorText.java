@@ -425,7 +425,13 @@ record OperatorText(String name, String subject, Map<String, String> details) {
     }
     return scan.ranges().stream()
         .map(range -> {
+          if (range.column() < 0) {
+            return "new rows";
+          }
           String name = scan.table().columns().get(range.column()).title();
+          if (range.spans() != null) {
+            return "stale spans of " + name;
+          }
           String lower =
               range.lower() == null ? "" : ExpressionText.of(range.lower(), List.of()) + " <= ";
           String upper =

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.mirror;
 
+import io.phenixdb.executor.parallel.RoundThread;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -17,6 +18,7 @@ import io.phenixdb.storage.tier.RemoteStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TierMirrors implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(TierMirrors.class);
+  private static final Duration PAUSE = Duration.ofSeconds(30);
 
   /** A mirror takes one part in so many of the time at most. */
   private static final int REST = 10;
@@ -53,7 +56,14 @@ public final class TierMirrors implements AutoCloseable {
   private final Map<Key, Known> known = new ConcurrentHashMap<>();
   private final Map<Place, ReentrantLock> turns =
       Map.of(Place.FOLDER, new ReentrantLock(), Place.STORE, new ReentrantLock());
-  private final MirrorThread thread = new MirrorThread(this::runAll);
+  private final RoundThread thread =
+      new RoundThread(
+          "mirrors",
+          PAUSE,
+          hurried -> {
+            runAll(hurried);
+            return PAUSE;
+          });
 
   /** Where mirrors are. */
   private enum Place {

@@ -39,7 +39,8 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
     for (Check check : checks) {
       boolean ofView = check.rule() == Rule.CHECK_OPTION;
       boolean ofDomain = check.rule() == Rule.DOMAIN_NOT_NULL;
-      if (!ofView && !ofDomain && check.rule() != Rule.CONSTRAINT) {
+      boolean ofPartition = check.rule() == Rule.PARTITION;
+      if (!ofView && !ofDomain && !ofPartition && check.rule() != Rule.CONSTRAINT) {
         continue;
       }
       LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
@@ -50,6 +51,12 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
               "a new row violates the CHECK OPTION of view "
                   + check.name()
                   + " or of one that it reads");
+        }
+        if (ofPartition && (result.isNull(i) || result.get(i) == 0)) {
+          throw new DatabaseException(
+              SqlState.CHECK_VIOLATION,
+              "a row of %s is not within the bound of %s; create a partition for it"
+                  .formatted(table.name(), check.name()));
         }
         if (ofDomain && result.get(i) == 0) {
           throw new DatabaseException(

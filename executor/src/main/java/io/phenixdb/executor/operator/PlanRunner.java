@@ -2,7 +2,10 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Runs physical plans; {@code compile.PlanCompiler} is the implementation. Thread-safe.
@@ -30,5 +33,16 @@ public interface PlanRunner {
   /** Compiles and runs a modification. */
   default ModifyResult modify(ModifyPlan plan, ExecutionContext context) {
     return compile(plan).run(context);
+  }
+
+  /** All rows of a query, which are few or narrow. */
+  default List<Batch> rows(PhysicalPlan query, ExecutionContext context) {
+    List<Batch> batches = new ArrayList<>();
+    try (BatchCursor cursor = open(query, context)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        batches.add(batch);
+      }
+    }
+    return batches;
   }
 }

@@ -1,4 +1,7 @@
-/** The threads that help statements. Uses nothing of the executor. */
+/**
+ * The threads that help statements, and those that work in the background. Uses nothing of the
+ * executor.
+ */
 @NullMarked
 package io.phenixdb.executor.parallel;
 

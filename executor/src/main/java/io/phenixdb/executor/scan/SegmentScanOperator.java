@@ -1,19 +1,23 @@
 package io.phenixdb.executor.scan;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.function.datetime.SpanFunctions;
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.FilterOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.ColumnRange;
 import io.phenixdb.storage.engine.PartitionedScan;
 import io.phenixdb.storage.engine.ScanRequest;
 import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.engine.TimeSpans;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a table, skipping blocks by the ranges and rows by the filter. */
@@ -24,8 +28,13 @@ public final class SegmentScanOperator implements Operator {
    *
    * @param lower constant, or null for no bound
    * @param upper constant, or null for no bound
+   * @param spans constant, or null where there are bounds
    */
-  public record Range(int column, @Nullable Evaluator lower, @Nullable Evaluator upper) {}
+  public record Range(
+      int column,
+      @Nullable Evaluator lower,
+      @Nullable Evaluator upper,
+      @Nullable Evaluator spans) {}
 
   /** Smaller tables are read in less time than it takes to wake another thread. */
   private static final long LEAST_ROWS = 32_768;
@@ -104,7 +113,17 @@ public final class SegmentScanOperator implements Operator {
       return plain;
     }
     List<ColumnRange> bounds = bounds(ranges, context);
-    return bounds == null ? null : new ScanRequest(columns, bounds, plan.tiers());
+    if (bounds == null) {
+      return null;
+    }
+    ScanRequest request = new ScanRequest(columns, bounds, plan.tiers());
+    for (Range range : ranges) {
+      if (range.column() == ScanRequest.ROW_ID
+          && Objects.requireNonNull(range.lower()).value(context) instanceof Long first) {
+        request = request.from(first);
+      }
+    }
+    return request;
   }
 
   /** The ranges of a run, or null for no rows: a comparison with NULL is true for none. */
@@ -113,12 +132,21 @@ public final class SegmentScanOperator implements Operator {
     for (Range range : ranges) {
       Object lower = range.lower() == null ? null : range.lower().value(context);
       Object upper = range.upper() == null ? null : range.upper().value(context);
+      TimeSpans spans =
+          range.spans() == null
+              ? null
+              : SpanFunctions.spans(
+                  (ArrayColumn) range.spans().evaluate(Evaluator.ONE_ROW, context), 0);
       boolean empty =
-          (range.lower() != null && lower == null) || (range.upper() != null && upper == null);
+          (range.lower() != null && lower == null)
+              || (range.upper() != null && upper == null)
+              || (spans != null && spans.isEmpty());
       if (empty) {
         return null;
       }
-      bounds.add(new ColumnRange(range.column(), lower, upper));
+      if (range.column() != ScanRequest.ROW_ID) {
+        bounds.add(new ColumnRange(range.column(), lower, upper, spans));
+      }
     }
     return bounds;
   }

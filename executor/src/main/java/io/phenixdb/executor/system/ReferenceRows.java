@@ -28,6 +28,7 @@ import java.sql.DatabaseMetaData;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import io.phenixdb.planner.builtin.SpanFunction;
 
 /** Rows that are the same in every database: functions and types. */
 final class ReferenceRows {
@@ -55,7 +56,7 @@ final class ReferenceRows {
     return switch (function) {
       case ArithmeticOperator _, MathFunction _, NumberFunction _ -> "NUMERIC";
       case TextFunction _, PatternFunction _, EncodingFunction _, SearchFunction _ -> "STRING";
-      case DatetimeFunction _ -> "TIMEDATE";
+      case DatetimeFunction _, SpanFunction _ -> "TIMEDATE";
       case SessionFunction _, CatalogFunction _ -> "SYSTEM";
       case VectorFunction _ -> "VECTOR";
       case LogicOperator _,

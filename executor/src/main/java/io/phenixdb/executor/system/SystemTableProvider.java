@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
+import io.phenixdb.executor.time.BackgroundRefresh;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.batch.Batch;
@@ -38,6 +39,7 @@ public final class SystemTableProvider implements SystemTables {
       MeterRegistry meters,
       SystemSettings settings,
       TierMirrors mirrors,
+      BackgroundRefresh refreshes,
       ViewColumns columnsOfViews) {
     ViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
@@ -49,6 +51,7 @@ public final class SystemTableProvider implements SystemTables {
     ReplicationRows replication = new ReplicationRows(engine);
     own("nodes", replication::nodes);
     own("replication", replication::replication);
+    own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
     own("settings", new SettingRows(settings)::settings);
   }
 

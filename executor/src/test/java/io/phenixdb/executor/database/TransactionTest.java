@@ -67,6 +67,16 @@ class TransactionTest {
   }
 
   @Test
+  void aTableThatWasDroppedAfterTheSnapshotIsNotTakenForAnEmptyOne() {
+    run(session, "CREATE TABLE first (id INT)");
+    run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+    run(session, "SELECT * FROM first");
+    run(other, "DROP TABLE account");
+    assertState(SqlState.SERIALIZATION_FAILURE, () -> rows(session, "SELECT * FROM account"));
+    run(session, "ROLLBACK");
+  }
+
+  @Test
   void aRowSelectedForUpdateConflictsWithOtherWriters() {
     run(session, "BEGIN");
     assertEquals(

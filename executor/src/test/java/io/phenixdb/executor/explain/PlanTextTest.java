@@ -177,7 +177,7 @@ class PlanTextTest {
         new PhysicalPlan.SegmentScan(
             PAPER,
             List.of(0, 1),
-            List.of(new PhysicalPlan.Range(0, number(5), null)),
+            List.of(new PhysicalPlan.Range(0, number(5), null, null)),
             EnumSet.of(Tier.HOT, Tier.WARM),
             condition(
                 LogicOperator.AND,

@@ -335,7 +335,7 @@ class OperatorsTest {
             List.of(2, 1),
             List.of(
                 new PhysicalPlan.Range(
-                    0, number(70), new Expression.Parameter(0, DataType.BIGINT))),
+                    0, number(70), new Expression.Parameter(0, DataType.BIGINT), null)),
             Plans.ALL_TIERS,
             filter,
             columns(List.of(DataType.DOUBLE, DataType.VARCHAR)),

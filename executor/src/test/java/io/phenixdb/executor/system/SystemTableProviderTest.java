@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.time.BackgroundRefresh;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -31,6 +32,7 @@ class SystemTableProviderTest {
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),
               new TierMirrors(engine, Clock.systemUTC(), false),
+              new BackgroundRefresh(engine, Clock.systemUTC()),
               (view, run) -> List.of());
       Set<QualifiedName> defined =
           SystemTableDefinitions.all().stream()

@@ -58,6 +58,15 @@ public final class StatementAuthorization {
    */
   public static PlannedStatement authorize(
       PlannedStatement statement, PlanningContext context, Predicate<ModifyPlan> authorized) {
+    if (statement instanceof Command.InSteps all) {
+      return new Command.InSteps(
+          all.tag(),
+          all.valuesSql(),
+          values ->
+              all.steps().apply(values).stream()
+                  .map(step -> (Command) authorize(step, context, authorized))
+                  .toList());
+    }
     StatementAuthorization authorization = new StatementAuthorization(context, authorized);
     if (!context.catalog().access().isSuperuser(context.user()) || !context.externalAccess()) {
       authorization.require(statement);
@@ -118,11 +127,15 @@ public final class StatementAuthorization {
       case Command.CreateTableAs create -> changes(create.changes());
       case Command.SetTier move -> owner(move.table());
       case Command.RefreshView refresh -> owner(refresh.view());
+      case Command.RefreshContinuous refresh -> owner(refresh.view());
       case Command.PrepareNamed ignored -> {} // what it names is planned when it is executed
       case Command.ExecuteNamed ignored -> {}
       case Command.DeallocateNamed ignored -> {}
-      case Command.Truncate truncate ->
-          truncate.tables().forEach(table -> check.require(Privilege.TRUNCATE, table));
+      case Command.Truncate truncate -> {
+        truncate.tables().forEach(table -> check.require(Privilege.TRUNCATE, table));
+        truncate.partitions().forEach(rows -> check.require(Privilege.TRUNCATE, rows.table()));
+      }
+      case Command.InSteps ignored -> {} // each is authorized when it is made
       case Command.RestartSequence restart -> sequence(restart.sequence(), Set.of());
       case Command.CopyFrom copy -> {
         if (copy.file() != null) { // else the INSERT is checked when it is planned

@@ -18,6 +18,7 @@ public sealed interface ScalarFunction
         EncodingFunction,
         ValueFunction,
         DatetimeFunction,
+        SpanFunction,
         ArrayFunction,
         JsonFunction,
         VectorFunction,

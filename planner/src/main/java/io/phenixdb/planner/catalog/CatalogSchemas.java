@@ -1,7 +1,6 @@
 package io.phenixdb.planner.catalog;
 
 import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.calcite.jdbc.CalciteSchema;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -28,17 +28,18 @@ public final class CatalogSchemas {
   /**
    * The root schema: one sub-schema a schema of the catalog, and the system schemas.
    *
+   * @param bases tells what the name of a table stands for
    * @param viewRowTypes tells the row type of a view's query
    * @param guard asked before anything is read
    */
   public static CalciteSchema root(
       Catalog catalog,
-      TableStatistics statistics,
+      Function<TableDefinition, Table> bases,
       BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes,
       ReadGuard guard) {
     Map<String, Schema> schemas = new HashMap<>();
     for (String name : catalog.schemas()) {
-      schemas.put(name, new UserSchema(name, catalog, statistics, viewRowTypes, guard));
+      schemas.put(name, new UserSchema(name, catalog, bases, viewRowTypes, guard));
     }
     Schema usual = schemas.get(Catalog.DEFAULT_SCHEMA);
     if (usual != null) {
@@ -80,19 +81,19 @@ public final class CatalogSchemas {
   private static final class UserSchema extends LazySchema {
     private final String name;
     private final Catalog catalog;
-    private final TableStatistics statistics;
+    private final Function<TableDefinition, Table> bases;
     private final BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes;
     private final ReadGuard guard;
 
     UserSchema(
         String name,
         Catalog catalog,
-        TableStatistics statistics,
+        Function<TableDefinition, Table> bases,
         BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes,
         ReadGuard guard) {
       this.name = name;
       this.catalog = catalog;
-      this.statistics = statistics;
+      this.bases = bases;
       this.viewRowTypes = viewRowTypes;
       this.guard = guard;
     }
@@ -103,7 +104,7 @@ public final class CatalogSchemas {
       for (Map.Entry<QualifiedName, TableDefinition> entry : catalog.tables().entrySet()) {
         if (entry.getKey().schema().equals(name)) {
           TableDefinition table = entry.getValue();
-          tables.put(entry.getKey().name(), new BaseTable(table, statistics, guard));
+          tables.put(entry.getKey().name(), bases.apply(table));
         }
       }
       for (Map.Entry<QualifiedName, ViewDefinition> entry : catalog.views().entrySet()) {

@@ -10,18 +10,25 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 
 /**
  * The changes of a table as a table: what was done, when and by which commit, then the table's
- * columns. Its operand, if any, is the moment from which on. Immutable.
+ * columns. Its operands are those of {@link io.phenixdb.planner.physical.PhysicalPlan.Changes}.
+ * Immutable.
  */
 final class ChangesFunction extends TableOperator {
   private final TableDefinition table;
+  private final boolean ofConsumer;
 
-  ChangesFunction(TableDefinition table) {
+  ChangesFunction(TableDefinition table, boolean ofConsumer) {
     super("CHANGES(" + table.name() + ")");
     this.table = table;
+    this.ofConsumer = ofConsumer;
   }
 
   TableDefinition table() {
     return table;
+  }
+
+  boolean isOfConsumer() {
+    return ofConsumer;
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.phenixdb.planner.convention.PhenixConvention;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
@@ -17,15 +16,18 @@ import org.apache.calcite.rex.RexNode;
 final class ChangesRel extends AbstractRelNode implements PhenixRel {
   private static final double GUESSED_CHANGES = 10_000;
 
-  private final TableDefinition table;
-  private final List<RexNode> since;
+  private final ChangesFunction function;
+  private final List<RexNode> operands;
 
   ChangesRel(
-      RelOptCluster cluster, RelDataType rowType, TableDefinition table, List<RexNode> since) {
+      RelOptCluster cluster,
+      RelDataType rowType,
+      ChangesFunction function,
+      List<RexNode> operands) {
     super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
     this.rowType = rowType;
-    this.table = table;
-    this.since = List.copyOf(since);
+    this.function = function;
+    this.operands = List.copyOf(operands);
   }
 
   @Override
@@ -35,14 +37,17 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
 
   @Override
   public RelWriter explainTerms(RelWriter writer) {
-    return super.explainTerms(writer).item("table", table.name()).item("since", since);
+    return super.explainTerms(writer)
+        .item("table", function.table().name())
+        .item("operands", operands);
   }
 
   @Override
   public PhysicalPlan lower(PlanLowering lowering) {
     return new PhysicalPlan.Changes(
-        table,
-        since.isEmpty() ? null : lowering.expression(since.getFirst()),
+        function.table(),
+        operands.stream().map(lowering::expression).toList(),
+        function.isOfConsumer(),
         lowering.columns(getRowType()),
         lowering.notes(this));
   }

@@ -6,13 +6,18 @@ import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.rewrite.call.FunctionSpellings;
+import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -22,10 +27,12 @@ import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves {@code TABLE(CHANGES('t', SINCE => TIMESTAMP '...'))} in FROM. Stateless. */
+/** Resolves {@code TABLE(CHANGES('t', name => value, ...))} in FROM. Stateless. */
 public final class ChangesRewriter {
   private static final String NAME = "CHANGES";
-  private static final String SINCE = "SINCE";
+  private static final String CONSUMER = "CONSUMER";
+  private static final Set<String> ARGUMENTS =
+      Set.of("SINCE", "AFTER", CONSUMER, "WAIT", "MAX_ROWS");
 
   private ChangesRewriter() {}
 
@@ -76,7 +83,7 @@ public final class ChangesRewriter {
   }
 
   private static SqlNode resolve(SqlCall call, CatalogNames names, PlanningContext context) {
-    if (call.operandCount() < 1 || call.operandCount() > 2) {
+    if (call.operandCount() < 1) {
       throw wrong(call);
     }
     if (!(call.operand(0) instanceof SqlCharStringLiteral literal)) {
@@ -87,8 +94,9 @@ public final class ChangesRewriter {
           "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
     }
     String text = Objects.requireNonNull(literal.getValueAs(String.class));
-    TableDefinition table =
-        names.table(new SqlIdentifier(List.of(text.split("\\.", -1)), literal.getParserPosition()));
+    SqlIdentifier name =
+        new SqlIdentifier(List.of(text.split("\\.", -1)), literal.getParserPosition());
+    TableDefinition table = names.allStored(name, "tell its changes");
     new AccessCheck(context).require(Privilege.SELECT, table);
     if (RowConditions.of(context, table) != null) {
       throw StatementErrors.unsupported(
@@ -96,31 +104,51 @@ public final class ChangesRewriter {
           "the changes of a table under row level security are not supported",
           "read them as its owner");
     }
-    List<SqlNode> since = call.operandCount() == 2 ? List.of(since(call)) : List.of();
-    return new ChangesFunction(table).table(call.getParserPosition(), since);
+    Map<String, SqlNode> given = arguments(call);
+    SqlNode consumer = given.get(CONSUMER);
+    if (consumer != null) {
+      given.put("AFTER", Consumers.of(name, context).position(consumer));
+    }
+    given.computeIfPresent("WAIT", (key, wait) -> FunctionSpellings.interval(wait));
+    List<SqlNode> operands =
+        List.of(
+            typed(given.get("SINCE"), "TIMESTAMP '1970-01-01 00:00:00'", DataType.TIMESTAMP),
+            typed(given.get("AFTER"), "0", DataType.BIGINT),
+            typed(given.get("WAIT"), "INTERVAL '0' SECOND", DataType.INTERVAL_MICROS),
+            typed(given.get("MAX_ROWS"), Long.toString(Long.MAX_VALUE), DataType.BIGINT));
+    return new ChangesFunction(table, consumer != null).table(call.getParserPosition(), operands);
   }
 
-  private static SqlNode since(SqlCall call) {
-    SqlNode operand = call.operand(1);
-    if (operand.getKind() != SqlKind.ARGUMENT_ASSIGNMENT) {
-      throw wrong(operand);
+  /** The arguments behind the table, by their names in upper case. */
+  private static Map<String, SqlNode> arguments(SqlCall call) {
+    Map<String, SqlNode> given = new HashMap<>();
+    for (SqlNode operand : call.getOperandList().subList(1, call.operandCount())) {
+      if (operand.getKind() != SqlKind.ARGUMENT_ASSIGNMENT) {
+        throw wrong(operand);
+      }
+      SqlCall assignment = (SqlCall) operand;
+      String name = CatalogNames.last(assignment.operand(1)).toUpperCase(Locale.ROOT);
+      if (!ARGUMENTS.contains(name) || given.put(name, assignment.operand(0)) != null) {
+        throw wrong(operand);
+      }
     }
-    SqlCall assignment = (SqlCall) operand;
-    String name = CatalogNames.last((SqlIdentifier) assignment.operand(1));
-    if (!name.toUpperCase(Locale.ROOT).equals(SINCE)) {
-      throw wrong(operand);
+    if (given.containsKey(CONSUMER) && given.containsKey("AFTER")) {
+      throw wrong(call);
     }
-    SqlCall cast =
-        (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + DataType.TIMESTAMP + ")");
-    cast.setOperand(0, assignment.operand(0));
-    return cast;
+    return given;
+  }
+
+  private static SqlNode typed(@Nullable SqlNode value, String otherwise, DataType type) {
+    return value == null
+        ? PhenixParser.parseExpression("CAST(" + otherwise + " AS " + type + ")")
+        : Placeholders.expression("CAST(\"$value\" AS " + type + ")", Map.of("$value", value));
   }
 
   private static RuntimeException wrong(SqlNode place) {
     return StatementErrors.at(
         place,
         SqlState.UNDEFINED_FUNCTION,
-        "CHANGES takes a table and SINCE",
+        "CHANGES takes a table, then by name SINCE, AFTER or CONSUMER, WAIT and MAX_ROWS",
         "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
   }
 }

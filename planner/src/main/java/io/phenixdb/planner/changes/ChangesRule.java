@@ -25,8 +25,7 @@ public final class ChangesRule extends RelOptRule {
     if (scan.getCall() instanceof RexCall function
         && function.getOperator() instanceof ChangesFunction changes) {
       call.transformTo(
-          new ChangesRel(
-              scan.getCluster(), scan.getRowType(), changes.table(), function.getOperands()));
+          new ChangesRel(scan.getCluster(), scan.getRowType(), changes, function.getOperands()));
     }
   }
 }

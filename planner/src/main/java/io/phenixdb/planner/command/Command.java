@@ -1,5 +1,6 @@
 package io.phenixdb.planner.command;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A statement that is neither a query nor a modification of rows. */
@@ -66,7 +68,7 @@ public sealed interface Command extends PlannedStatement {
     }
   }
 
-  /** CREATE TABLE AS: the change, then an INSERT as SQL text, planned after the change. */
+  /** CREATE TABLE AS: the change, then an INSERT or a REFRESH as text, planned after the change. */
   record CreateTableAs(List<CatalogChange> changes, String insertSql, List<DataType> parameters)
       implements Command {}
 
@@ -76,6 +78,27 @@ public sealed interface Command extends PlannedStatement {
    * @param insertSql an INSERT, or null to leave the view empty
    */
   record RefreshView(TableDefinition view, @Nullable String insertSql) implements Command {}
+
+  /**
+   * REFRESH MATERIALIZED VIEW of a continuous aggregate: its stale rows are replaced.
+   *
+   * @param withData false to forget all rows that are not final, and compute none
+   * @param staleSql a query for the ids of the rows that are replaced
+   * @param insertSql an INSERT of those that replace them
+   * @param progressSql a query for one row: the largest id of the rows that are added, and the time
+   *     before which buckets are final now; each NULL where there is none
+   */
+  record RefreshContinuous(
+      TableDefinition view, boolean withData, String staleSql, String insertSql, String progressSql)
+      implements Command {
+    /** The statement for a view. */
+    public static String sql(TableDefinition view) {
+      return "REFRESH MATERIALIZED VIEW "
+          + Identifiers.text(view.name().schema())
+          + '.'
+          + Identifiers.text(view.name().name());
+    }
+  }
 
   /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */
   record PrepareNamed(String name, NamedStatement statement) implements Command {}
@@ -90,8 +113,27 @@ public sealed interface Command extends PlannedStatement {
   record SetTier(TableDefinition table, TierPlace target, PlannedStatement.Query rows)
       implements Command {}
 
-  /** TRUNCATE, with the sequences that RESTART IDENTITY sets back. */
-  record Truncate(List<TableDefinition> tables, List<RestartSequence> restarts)
+  /**
+   * TRUNCATE, with the sequences that RESTART IDENTITY sets back.
+   *
+   * @param partitions rows of other tables that go, too
+   */
+  record Truncate(
+      List<TableDefinition> tables, List<RestartSequence> restarts, List<SomeRows> partitions)
+      implements Command {}
+
+  /** Rows of a table: {@code rowIdsSql} is a query for their ids. */
+  record SomeRows(TableDefinition table, String rowIdsSql) {}
+
+  /**
+   * A definition that takes several commands, which may depend on what a query gives.
+   *
+   * @param tag what the statement did, in upper case
+   * @param valuesSql a query for one row of texts, or null
+   * @param steps the commands for these texts, each authorized; or it raises what is wrong
+   */
+  record InSteps(
+      String tag, @Nullable String valuesSql, Function<List<@Nullable String>, List<Command>> steps)
       implements Command {}
 
   /** ALTER SEQUENCE RESTART: the sequence goes on with {@code value}. */

@@ -65,9 +65,11 @@ public final class StatementTag {
   private static String command(Command command) {
     return switch (command) {
       case Command.ChangeCatalog change -> change.tag();
+      case Command.InSteps all -> all.tag();
       case Command.ChangeAndFill change -> changeAndFill(change.changes());
       case Command.CreateTableAs ignored -> SELECT;
       case Command.RefreshView ignored -> "REFRESH MATERIALIZED VIEW";
+      case Command.RefreshContinuous ignored -> "REFRESH MATERIALIZED VIEW";
       case Command.Truncate ignored -> "TRUNCATE TABLE";
       case Command.RestartSequence ignored -> "ALTER SEQUENCE";
       case Command.CopyFrom ignored -> COPY;

@@ -39,11 +39,15 @@ final class ActingUser {
 
   /** Plans the inside of a view in the name of its owner. */
   <T> T inside(@Nullable ViewDefinition view, Supplier<T> planning) {
+    return view == null || view.invoker()
+        ? planning.get()
+        : asOwnerOf(SecuredObject.of(SecuredObject.Kind.VIEW, view.id()), planning);
+  }
+
+  /** Plans in the name of an object's owner. */
+  <T> T asOwnerOf(SecuredObject object, Supplier<T> planning) {
     PlanningContext outer = acting;
-    if (view != null && !view.invoker()) {
-      SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
-      acting = own.withUser(own.catalog().access().owner(object));
-    }
+    acting = own.withUser(own.catalog().access().owner(object));
     try {
       return planning.get();
     } finally {
@@ -75,16 +79,16 @@ final class ActingUser {
     };
   }
 
-  /** Lets read one table, the history of another, whoever may read that one. */
-  ReadGuard guardOfHistory(TableDefinition table) {
+  /** Lets read a table that belongs to another, such as its history, whoever may read that one. */
+  ReadGuard guardOfParts(TableDefinition table) {
     return new Guard() {
       @Override
-      public void read(TableDefinition history) {
+      public void read(TableDefinition part) {
         super.read(table);
       }
 
       @Override
-      public RelNode visible(TableDefinition history, LogicalTableScan scan) {
+      public RelNode visible(TableDefinition part, LogicalTableScan scan) {
         return super.visible(table, scan);
       }
     };

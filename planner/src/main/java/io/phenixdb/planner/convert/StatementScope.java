@@ -30,6 +30,7 @@ import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.rewrite.SyntaxRewriter;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.time.AggregateTexts;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.planner.validate.PhenixValidator;
@@ -139,9 +140,18 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     this.context = context;
     this.user = new ActingUser(context, new PolicyFilters(this::planned));
     this.graphs = graphs;
+    ContinuousViews views = new ContinuousViews(context, user, this::planned);
+    ReadGuard guard = user.guard();
     this.root =
         CatalogSchemas.root(
-            context.catalog(), context.statistics(), this::viewRowType, user.guard());
+            context.catalog(),
+            table ->
+                table.continuous() == null
+                    ? new BaseTable(table, context.statistics(), guard)
+                    : views.current(table),
+            this::viewRowType,
+            guard);
+    root.add(AggregateTexts.SCHEMA, views.parts());
     this.operators = SqlOperatorTables.chain(graphs.operators(context), PhenixOperators.table());
     VolcanoPlanner planner = new VolcanoPlanner();
     planner.addRelTraitDef(ConventionTraitDef.INSTANCE);
@@ -371,7 +381,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     TableDefinition past =
         Objects.requireNonNull(context.catalog().table(versioning.historyTableId()));
-    BaseTable rows = new BaseTable(past, context.statistics(), user.guardOfHistory(table));
+    BaseTable rows = new BaseTable(past, context.statistics(), user.guardOfParts(table));
     return SqlStdOperatorTable.AS.createCall(
         SqlParserPos.ZERO,
         ofStatement("history$" + workingTables++, rows),

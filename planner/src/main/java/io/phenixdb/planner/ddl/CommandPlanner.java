@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl;
 
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
 import io.phenixdb.parser.access.DropRole;
@@ -66,8 +67,11 @@ import io.phenixdb.parser.statement.VerifyBackup;
 import io.phenixdb.parser.tier.AlterTier;
 import io.phenixdb.parser.tier.CreateTier;
 import io.phenixdb.parser.tier.ExplainTierPolicy;
+import io.phenixdb.parser.time.AdvanceConsumer;
+import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.changes.Consumers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.access.GrantPlanner;
@@ -82,6 +86,8 @@ import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
 import io.phenixdb.planner.ddl.schema.FunctionPlanner;
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
+import io.phenixdb.planner.ddl.schema.PartitionPlanner;
+import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.SchemaPlanner;
 import io.phenixdb.planner.ddl.schema.TierPlanner;
 import io.phenixdb.planner.ddl.schema.TriggerPlanner;
@@ -132,6 +138,8 @@ public final class CommandPlanner {
       case ExplainStatement explain -> null;
       case CreateTable create -> new CreateTablePlanner(scope).plan(create);
       case AlterTable alter -> new AlterTablePlanner(scope).plan(alter);
+      case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
+      case AdvanceConsumer advance -> firstConsumer(advance, scope);
       case CreateIndex create -> new IndexPlanner(scope).plan(create);
       case CreateVectorIndex create -> new VectorIndexPlanner(scope).plan(create);
       case CreateTextIndex create -> new TextIndexPlanner(scope).plan(create);
@@ -209,6 +217,17 @@ public final class CommandPlanner {
     };
   }
 
+  /** ADVANCE CONSUMER in a schema that has no table for consumers yet. */
+  private static Command firstConsumer(AdvanceConsumer advance, DdlScope scope) {
+    Consumers consumers = Consumers.of(advance.table(), scope.context());
+    CreateTable create = (CreateTable) PhenixParser.parseStatement(consumers.createSql());
+    var unused = scope.queries().columns(PhenixParser.parseQuery(consumers.positionSql(advance)));
+    return new Command.CreateTableAs(
+        ((Command.ChangeCatalog) new CreateTablePlanner(scope).plan(create)).changes(),
+        consumers.advanceSql(advance),
+        scope.queries().parameters());
+  }
+
   private static Command analyze(AnalyzeTable statement, DdlScope scope) {
     SqlIdentifier table = statement.table();
     return new Command.Analyze(table == null ? null : scope.names().table(table));
@@ -217,12 +236,16 @@ public final class CommandPlanner {
   /** With CASCADE the tables that refer to a truncated one are emptied too. */
   private static Command truncate(TruncateTable statement, DdlScope scope) {
     Map<Long, TableDefinition> tables = new LinkedHashMap<>();
-    statement
-        .tables()
-        .forEach(node -> {
-          TableDefinition table = scope.names().filledByUsers((SqlIdentifier) node);
-          tables.put(table.id(), table);
-        });
+    List<Command.SomeRows> partitions = new ArrayList<>();
+    for (SqlNode node : statement.tables()) {
+      Command.SomeRows partition = Partitions.rows((SqlIdentifier) node, scope);
+      if (partition != null) {
+        partitions.add(partition);
+      } else {
+        TableDefinition table = scope.names().filledByUsers((SqlIdentifier) node);
+        tables.put(table.id(), table);
+      }
+    }
     Dependencies dependencies = new Dependencies(scope);
     List<TableDefinition> open = new ArrayList<>(tables.values());
     for (int i = 0; i < open.size(); i++) {
@@ -245,6 +268,7 @@ public final class CommandPlanner {
         List.copyOf(tables.values()),
         statement.restartIdentity()
             ? SequencePlanner.restartOwned(scope.catalog(), tables.keySet())
-            : List.of());
+            : List.of(),
+        partitions);
   }
 }

@@ -1,12 +1,15 @@
 package io.phenixdb.planner.dml;
 
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeStatement;
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.parser.time.AdvanceConsumer;
 import io.phenixdb.parser.time.DeleteHistory;
+import io.phenixdb.planner.changes.Consumers;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
 import org.apache.calcite.sql.SqlNode;
@@ -30,6 +33,12 @@ public final class ModificationPlanner {
       case UpdateStatement update -> new ChangePlanner(scope).update(update);
       case DeleteStatement delete -> new ChangePlanner(scope).delete(delete);
       case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
+      case AdvanceConsumer advance -> {
+        Consumers consumers = Consumers.of(advance.table(), scope.context());
+        yield consumers.areKept()
+            ? plan(PhenixParser.parseStatement(consumers.advanceSql(advance)), scope)
+            : null; // a command, which makes their table first
+      }
       case MergeStatement merge -> new MergePlanner(merge, scope).plan();
       case RowLock lock -> new LockPlanner(scope).plan(lock);
       case WithStatement with -> new WithPlanner(scope).plan(with);

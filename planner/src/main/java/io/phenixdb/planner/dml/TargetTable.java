@@ -10,6 +10,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -228,6 +229,14 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
         addChecks(checks, domain, column, scope);
       }
     }
+    if (definition.partitioning() != null
+        && new PartitionConditions(definition).ofTable() instanceof String inAny) {
+      checks.add(
+          new ModifyPlan.Check(
+              "any partition",
+              condition(PhenixParser.parseExpression(inAny), scope),
+              ModifyPlan.Check.Rule.PARTITION));
+    }
     if (view != null && !view.checks().isEmpty()) {
       List<SqlNode> conditions = new ArrayList<>();
       view.checks().forEach(check -> conditions.add(qualified(check)));
@@ -236,7 +245,11 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
           .expressions()
           .forEach(condition ->
               checks.add(
-                  new ModifyPlan.Check(alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
+                  view.partition()
+                      ? new ModifyPlan.Check(
+                          "partition " + alias, condition, ModifyPlan.Check.Rule.PARTITION)
+                      : new ModifyPlan.Check(
+                          alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
     }
     return checks;
   }

@@ -86,7 +86,8 @@ final class ViewReader {
         scope.readingAs(view, rows.rows(), true),
         scope.readingAs(view, rows.shown(), true),
         scope.readingAs(view, rows.checked(), false),
-        rows.checks());
+        rows.checks(),
+        user.catalog().partitioned(view.id()) != null);
   }
 
   /** A table or view that a view reads. */
@@ -118,7 +119,7 @@ final class ViewReader {
         columns.put(column.name(), i);
       }
     }
-    return new ViewRows(table, columns, name, name, name, List.of());
+    return new ViewRows(table, columns, name, name, name, List.of(), false);
   }
 
   /**
@@ -170,7 +171,8 @@ final class ViewReader {
         query(rows, lower.rows(), alias, condition),
         query(items, lower.shown(), alias, null),
         query(tests, lower.checked(), alias, null),
-        checks);
+        checks,
+        false);
   }
 
   /** The select list without stars; notes what each column is. */

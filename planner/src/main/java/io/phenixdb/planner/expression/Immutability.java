@@ -33,6 +33,24 @@ public final class Immutability {
     };
   }
 
+  /** Whether an expression has one value throughout a statement, whatever the row is. */
+  public static boolean isSteadyInStatement(Expression expression) {
+    return switch (expression) {
+      case Expression.Call call ->
+          call.function().isSteadyFor(Stability.STATEMENT)
+              && call.arguments().stream().allMatch(Immutability::isSteadyInStatement);
+      case Expression.Cast cast -> isSteadyInStatement(cast.operand());
+      case Expression.Constant constant -> true;
+      case Expression.Parameter parameter -> true;
+      case Expression.ScalarSubquery subquery -> true;
+      case Expression.ExistsSubquery subquery -> true;
+      case Expression.Case choice -> false;
+      case Expression.InList list -> false;
+      case Expression.Column column -> false;
+      case Expression.NextValue next -> false;
+    };
+  }
+
   private static boolean areImmutable(List<Expression> expressions) {
     return expressions.stream().allMatch(Immutability::isImmutable);
   }
@@ -56,6 +74,8 @@ public final class Immutability {
       // These compare moments, or choose among them.
       case LogicOperator operator -> true;
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
+      // Its zone is an argument, or UTC.
+      case DatetimeFunction.TIME_BUCKET -> true;
       // Without a second moment it is the age of today.
       case DatetimeFunction.AGE, DatetimeFunction.AGE_LENGTH ->
           call.arguments().size() > 1 && !zoned;

@@ -115,7 +115,9 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       /** Row policies for rows that updates leave behind: must be true (42501). */
       UPDATE_POLICY,
       /** The condition of a view with CHECK OPTION: must be true (44000). */
-      CHECK_OPTION
+      CHECK_OPTION,
+      /** That a partition takes the row, or the one that is written to: must be true (23514). */
+      PARTITION
     }
   }
 

@@ -72,11 +72,16 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
   /**
    * A bound on a table column, used to skip blocks; the plan filters again where it must.
    *
-   * @param column ordinal in the table
-   * @param lower inclusive bound: a constant or parameter of the column's type, or null
+   * @param column ordinal in the table; or the row id's pseudo-column, with a lower bound
+   * @param lower inclusive bound of the column's type that is the same for all rows, or null
    * @param upper inclusive bound, or null
+   * @param spans in the place of bounds, the spans of time that values lie in; or null
    */
-  record Range(int column, @Nullable Expression lower, @Nullable Expression upper) {}
+  record Range(
+      int column,
+      @Nullable Expression lower,
+      @Nullable Expression upper,
+      @Nullable Expression spans) {}
 
   /**
    * How the rows that pass a filter are found without a look at all others.
@@ -374,10 +379,16 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * What commits have done to a table, oldest first: change, moment, commit, then the table's
    * columns.
    *
-   * @param since a timestamp of the session's zone: a constant or parameter, or null for all
+   * @param arguments the same for all rows: the timestamp of the session's zone from which on; the
+   *     commit behind which; the interval to wait for the first change; how many rows are enough
+   * @param ofConsumer whether that commit is the position of a consumer
    */
   record Changes(
-      TableDefinition table, @Nullable Expression since, List<PlanColumn> columns, PlanNotes notes)
+      TableDefinition table,
+      List<Expression> arguments,
+      boolean ofConsumer,
+      List<PlanColumn> columns,
+      PlanNotes notes)
       implements Leaf {}
 
   /** A table of information_schema or sys, computed when it is read. */

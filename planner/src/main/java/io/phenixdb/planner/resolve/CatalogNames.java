@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,13 @@ public final class CatalogNames {
   public TableDefinition table(SqlIdentifier name) {
     TableDefinition table = findTable(name);
     if (table == null) {
+      if (find(name, catalog::view) instanceof ViewDefinition view
+          && catalog.partitioned(view.id()) instanceof TableDefinition whole) {
+        throw StatementErrors.unsupported(
+            name,
+            "this cannot be done for the partition " + view.name() + " alone",
+            "do it for its table, " + whole.name());
+      }
       throw find(name, catalog::view) == null
           ? undefinedTable(name)
           : StatementErrors.at(
@@ -104,6 +112,22 @@ public final class CatalogNames {
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + text(name) + "\" is a materialized view, not a table",
           "its query gives its columns and rows: drop and create it to change the query");
+    }
+    return table;
+  }
+
+  /**
+   * The base table of a name whose stored rows are those that it shows: no continuous aggregate.
+   *
+   * @param use what cannot be done with one
+   */
+  public TableDefinition allStored(SqlIdentifier name, String use) {
+    TableDefinition table = table(name);
+    if (table.continuous() != null) {
+      throw StatementErrors.unsupported(
+          name,
+          "the continuous aggregate " + table.name() + " cannot " + use,
+          "a part of its rows is computed when it is read");
     }
     return table;
   }

@@ -13,19 +13,24 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code CREATE MATERIALIZED VIEW [IF NOT EXISTS] name [(a, b)] AS query [WITH NO DATA]}. */
+/**
+ * {@code CREATE MATERIALIZED VIEW [IF NOT EXISTS] name [(a, b)] [REFRESH ...] AS query [WITH NO
+ * DATA]}.
+ */
 public final class CreateMaterializedView extends Statement {
 
   /**
    * The clauses.
    *
    * @param columns simple names, or null where the query names the columns
+   * @param refresh how a continuous aggregate follows its sources; null for other views
    * @param withData whether the view is filled at once
    */
   public record Clauses(
       SqlIdentifier name,
       boolean ifNotExists,
       @Nullable SqlNodeList columns,
+      @Nullable ContinuousRefresh refresh,
       SqlNode query,
       boolean withData) {}
 
@@ -49,7 +54,7 @@ public final class CreateMaterializedView extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(clauses.name(), clauses.columns(), clauses.query());
+    return Arrays.asList(clauses.name(), clauses.columns(), clauses.refresh(), clauses.query());
   }
 
   @Override
@@ -60,7 +65,8 @@ public final class CreateMaterializedView extends Statement {
             children.name(0),
             clauses.ifNotExists(),
             children.findList(1),
-            children.node(2),
+            children.find(2, ContinuousRefresh.class),
+            children.node(3),
             clauses.withData()));
   }
 
@@ -75,6 +81,7 @@ public final class CreateMaterializedView extends Statement {
     Texts.wordsIf(clauses.ifNotExists(), writer, "IF NOT EXISTS");
     Texts.write(writer, clauses.name());
     Texts.listClause(writer, "", clauses.columns());
+    Texts.clause(writer, "", clauses.refresh());
     Texts.queryClause(writer, clauses.query());
     Texts.wordsIf(!clauses.withData(), writer, "WITH NO DATA");
   }

@@ -4,6 +4,7 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
@@ -33,6 +34,7 @@ public final class CreateTable extends Statement {
    * @param elements {@link ColumnDefinition}s, {@link LikeTable}s, {@link PeriodDefinition}s and
    *     {@link TableConstraint}s in the order of the text; for {@code AS query} simple names of the
    *     columns, or empty where the query names them
+   * @param partitioning what its partitions go by, or null
    * @param versioning how the table keeps its history, or null
    * @param withData whether {@code AS query} also fills the table
    * @param onCommit what happens to a temporary table at the end of a transaction
@@ -42,6 +44,7 @@ public final class CreateTable extends Statement {
       boolean temporary,
       boolean ifNotExists,
       SqlNodeList elements,
+      @Nullable PartitionClause partitioning,
       @Nullable TieringClause tiering,
       @Nullable VersioningClause versioning,
       @Nullable SqlNode query,
@@ -157,6 +160,7 @@ public final class CreateTable extends Statement {
     return Arrays.asList(
         clauses.name(),
         clauses.elements(),
+        clauses.partitioning(),
         clauses.tiering(),
         clauses.versioning(),
         clauses.query());
@@ -171,9 +175,10 @@ public final class CreateTable extends Statement {
             clauses.temporary(),
             clauses.ifNotExists(),
             children.list(1),
-            children.find(2, TieringClause.class),
-            children.find(3, VersioningClause.class),
-            children.findNode(4),
+            children.find(2, PartitionClause.class),
+            children.find(3, TieringClause.class),
+            children.find(4, VersioningClause.class),
+            children.findNode(5),
             clauses.withData(),
             clauses.onCommit()));
   }
@@ -190,6 +195,7 @@ public final class CreateTable extends Statement {
     wordsIf(clauses.ifNotExists(), writer, "IF NOT EXISTS");
     Texts.write(writer, clauses.name());
     listClause(writer, "", clauses.elements().isEmpty() ? null : clauses.elements());
+    clause(writer, "", clauses.partitioning());
     clause(writer, "", clauses.tiering());
     clause(writer, "WITH", clauses.versioning());
     wordsIf(

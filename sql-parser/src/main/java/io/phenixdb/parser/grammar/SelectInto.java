@@ -44,6 +44,7 @@ record SelectInto(SqlParserPos select, SqlIdentifier table, boolean temporary) {
             SqlNodeList.EMPTY,
             null,
             null,
+            null,
             query,
             true,
             CreateTable.CommitAction.PRESERVE_ROWS));

@@ -116,6 +116,15 @@ public interface Catalog {
         .toList();
   }
 
+  /** The table of which a view is a partition; null for other views. Linear in the tables. */
+  default @Nullable TableDefinition partitioned(long viewId) {
+    return tables().values().stream()
+        .filter(
+            table -> table.partitioning() instanceof Partitioning all && all.ofView(viewId) != null)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Roles, owners and privileges. */
   AccessControl access();
 

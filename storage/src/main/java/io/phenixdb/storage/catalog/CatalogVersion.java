@@ -44,6 +44,9 @@ public final class CatalogVersion implements Catalog {
   /** How tables keep their history, by the ids of their history tables. */
   private final Map<Long, SystemVersioning> histories;
 
+  /** The continuous aggregates that follow a table, by its id. */
+  private final Map<Long, List<StaleTable.Follower>> followers;
+
   CatalogVersion(long version, CatalogEditor from) {
     this.version = version;
     this.schemas = Collections.unmodifiableSortedSet(from.schemas);
@@ -70,6 +73,10 @@ public final class CatalogVersion implements Catalog {
         byId.put(history.id(), history);
         kept.put(history.id(), table.versioning());
       }
+      TableDefinition stale = StaleTable.of(table);
+      if (stale != null) {
+        byId.put(stale.id(), stale);
+      }
     }
     Set<Long> learned = new HashSet<>();
     for (PropertyGraphDefinition graph : from.graphs.values()) {
@@ -84,6 +91,7 @@ public final class CatalogVersion implements Catalog {
     this.tablesById = byId;
     this.learnedFrom = Set.copyOf(learned);
     this.histories = Map.copyOf(kept);
+    this.followers = StaleTable.followers(from.tables.values());
   }
 
   /** The catalog of a new database: the default schema alone. */
@@ -247,8 +255,8 @@ public final class CatalogVersion implements Catalog {
   }
 
   /**
-   * All tables that have rows: those that are listed, each {@link LearnedTable} and each {@link
-   * HistoryTable}.
+   * All tables that have rows: those that are listed, each {@link LearnedTable}, {@link
+   * HistoryTable} and {@link StaleTable}.
    */
   public Collection<TableDefinition> storedTables() {
     return Collections.unmodifiableCollection(tablesById.values());
@@ -257,6 +265,11 @@ public final class CatalogVersion implements Catalog {
   /** How the table keeps its history whose history table has an id; null for other tables. */
   public @Nullable SystemVersioning versioningOfHistory(long tableId) {
     return histories.isEmpty() ? null : histories.get(tableId);
+  }
+
+  /** The continuous aggregates that follow a table. */
+  public List<StaleTable.Follower> followersOf(long tableId) {
+    return followers.isEmpty() ? List.of() : followers.getOrDefault(tableId, List.of());
   }
 
   /** Whether it is learned from what is read of a table. */

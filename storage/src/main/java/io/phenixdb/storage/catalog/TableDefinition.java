@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param onCommit for a temporary table that does not keep its rows, what happens; else null
  * @param versioning for a table that keeps its history, where and how; else null
  * @param validTime for a table with a period of its own, that period; else null
+ * @param continuous for a materialized view that follows its sources, how; else null
+ * @param partitioning for a table with partitions, which they are; else null
  */
 public record TableDefinition(
     long id,
@@ -29,7 +31,9 @@ public record TableDefinition(
     @Nullable String query,
     @Nullable OnCommit onCommit,
     @Nullable SystemVersioning versioning,
-    @Nullable ValidTime validTime) {
+    @Nullable ValidTime validTime,
+    @Nullable ContinuousAggregate continuous,
+    @Nullable Partitioning partitioning) {
   public TableDefinition {
     columns = List.copyOf(columns);
     uniqueKeys = List.copyOf(uniqueKeys);
@@ -61,6 +65,8 @@ public record TableDefinition(
         null,
         null,
         null,
+        null,
+        null,
         null);
   }
 
@@ -79,7 +85,9 @@ public record TableDefinition(
         query,
         onCommit,
         versioning,
-        validTime);
+        validTime,
+        continuous,
+        partitioning);
   }
 
   /** The table with other foreign keys in the place of its own. */
@@ -97,7 +105,9 @@ public record TableDefinition(
         query,
         onCommit,
         versioning,
-        validTime);
+        validTime,
+        continuous,
+        partitioning);
   }
 
   /** The ordinal of a column, or -1. Linear in the number of columns. */

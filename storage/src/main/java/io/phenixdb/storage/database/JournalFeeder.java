@@ -9,6 +9,7 @@ import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -27,6 +28,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
+import io.phenixdb.storage.table.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -378,7 +380,24 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   }
 
   @Override
-  public void changes(long tableId, long sinceMillis, ChangeConsumer consumer) {
+  public long lastChange(long tableId) {
+    TableStore store = state.table(tableId);
+    return store == null ? 0 : store.lastCommitTimestamp();
+  }
+
+  @Override
+  public boolean awaitChange(long tableId, long seen, long nanos) {
+    return state.commits().await(() -> lastChange(tableId) != seen, nanos);
+  }
+
+  @Override
+  public void changes(FeedRequest request, ChangeConsumer consumer) {
+    if (request.kept() && log.isShared()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "CONSUMER is not supported in a cluster, where each node numbers its commits itself; keep"
+              + " to one node, and give the last commit_id as AFTER");
+    }
     if (!options.changes()) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -388,8 +407,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     log.sync();
     // Beyond what a timestamp can hold there is no commit.
     long latest = Long.MAX_VALUE >> COUNTER_BITS;
-    long from = Math.min(sinceMillis, latest) << COUNTER_BITS;
-    OwnThread.run(() -> Objects.requireNonNull(fed().feed()).read(tableId, from, consumer));
+    long from = Math.min(request.sinceMillis(), latest) << COUNTER_BITS;
+    OwnThread.run(() -> Objects.requireNonNull(fed().feed()).read(request, from, consumer));
   }
 
   /** What is wrong with the journal. */

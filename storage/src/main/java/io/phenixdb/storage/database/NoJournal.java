@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -45,7 +46,17 @@ record NoJournal(String reason) implements EventJournal {
   }
 
   @Override
-  public void changes(long tableId, long sinceMillis, ChangeConsumer consumer) {
+  public long lastChange(long tableId) {
+    return 0;
+  }
+
+  @Override
+  public boolean awaitChange(long tableId, long seen, long nanos) {
+    return false;
+  }
+
+  @Override
+  public void changes(FeedRequest request, ChangeConsumer consumer) {
     throw new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the database keeps no change feed; " + reason);
   }

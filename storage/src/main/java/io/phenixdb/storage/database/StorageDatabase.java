@@ -324,6 +324,11 @@ final class StorageDatabase implements StorageEngine {
   }
 
   @Override
+  public Transaction beginUnrecorded() {
+    return transactions.beginUnrecorded(true);
+  }
+
+  @Override
   public long moveTo(
       TableDefinition table,
       RowIdSet rowIds,

@@ -4,6 +4,8 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -12,6 +14,7 @@ import io.phenixdb.storage.engine.ColumnRange;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.ScanRequest;
 import io.phenixdb.storage.engine.ScanStatistics;
+import io.phenixdb.storage.engine.Staleness;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -221,6 +224,10 @@ final class TierMover {
     }
     RowIdList doomed = new RowIdList();
     try (Transaction transaction = transactions.beginUnrecorded(false)) {
+      if (steps.getLast().tier() == null) {
+        int last = thresholds.length - 1;
+        thresholds[last] = Math.min(thresholds[last], latestNotNeeded(table, transaction));
+      }
       ScanRequest request =
           new ScanRequest(
               new int[] {tiering.column(), ScanRequest.ROW_ID, ScanRequest.TIER},
@@ -248,6 +255,24 @@ final class TierMover {
       }
       throw e;
     }
+  }
+
+  /** Continuous aggregates whose buckets become final need the rows of those that are not yet. */
+  private long latestNotNeeded(TableDefinition table, Transaction transaction) {
+    long latest = Long.MAX_VALUE;
+    for (StaleTable.Follower follower : state.published().catalog().followersOf(table.id())) {
+      if (follower.becomesFinal()
+          && follower.source().timeColumnId() != ContinuousAggregate.Source.NO_TIME) {
+        // One that is newer than the transaction keeps it from committing.
+        TableDefinition stale = transaction.catalog().table(follower.stale().id());
+        Long before =
+            stale == null
+                ? null
+                : Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
+        latest = Math.min(latest, before == null ? Long.MIN_VALUE : before - 1);
+      }
+    }
+    return latest;
   }
 
   /** Tiers whose rows a step may move on or delete. */

@@ -11,5 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lower inclusive lower bound, or null
  * @param upper inclusive upper bound, or null
+ * @param spans in the place of bounds, the times that the value must be among, perhaps NULL; or
+ *     null
  */
-public record ColumnRange(int column, @Nullable Object lower, @Nullable Object upper) {}
+public record ColumnRange(
+    int column, @Nullable Object lower, @Nullable Object upper, @Nullable TimeSpans spans) {
+  /** All values between two bounds. */
+  public ColumnRange(int column, @Nullable Object lower, @Nullable Object upper) {
+    this(column, lower, upper, null);
+  }
+}

@@ -34,7 +34,23 @@ public interface EventJournal {
    * @param sinceMillis commits before this moment are left out, in milliseconds since 1970
    * @throws io.phenixdb.storage.error.DatabaseException 55000 when there is no change feed
    */
-  void changes(long tableId, long sinceMillis, ChangeConsumer consumer);
+  default void changes(long tableId, long sinceMillis, ChangeConsumer consumer) {
+    changes(new FeedRequest(tableId, sinceMillis, 0, false, () -> false), consumer);
+  }
+
+  /**
+   * Gives some of those commits to the consumer.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 also when the commit to go on behind
+   *     is not in the feed: changes could be missing
+   */
+  void changes(FeedRequest request, ChangeConsumer consumer);
+
+  /** A number that is another one once a commit has changed a table. */
+  long lastChange(long tableId);
+
+  /** Waits for at most some time until {@link #lastChange} is not what it was; false when it is. */
+  boolean awaitChange(long tableId, long seen, long nanos);
 
   /** Whether it is recorded what transactions read. */
   boolean recordingAccesses();

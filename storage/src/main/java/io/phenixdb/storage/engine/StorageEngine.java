@@ -43,6 +43,9 @@ public interface StorageEngine extends AutoCloseable {
   /** Begins a transaction whose snapshot holds every commit acknowledged before. */
   Transaction begin(IsolationLevel isolation, boolean readOnly);
 
+  /** Begins a transaction that only reads, for the database's own ends: what it reads is no use. */
+  Transaction beginUnrecorded();
+
   /**
    * Whether transactions may write: not in a database that is open for reading alone, nor on a
    * machine that follows another one.

@@ -9,6 +9,9 @@ import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.EventJournal.ChangeConsumer;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
 import io.phenixdb.storage.type.DataType;
@@ -18,7 +21,10 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The change feed: for each commit the rows that it removed, as they were, and those that it added.
@@ -33,8 +39,16 @@ import java.util.TreeMap;
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
+  private static final int BYTES_A_MARK = 256 << 10;
+
+  /** What passing an entry costs beside its content, as bytes. */
+  private static final int ENTRY_BYTES = 1 << 10;
 
   private final JournalQueue queue;
+
+  /** Where some commits begin, by log index, as readers have found it: later ones start there. */
+  private final NavigableMap<Long, JournalQueue.Place> marks = new ConcurrentSkipListMap<>();
+
   private long lastLogIndex;
 
   /**
@@ -162,43 +176,80 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
-  /** Gives the commits from a timestamp on to the consumer, with their changes of one table. */
-  public void read(long tableId, long fromTimestamp, ChangeConsumer consumer) {
+  /**
+   * Gives the commits that a request asks for to the consumer, with their changes of its table.
+   *
+   * @param fromTimestamp stands for the request's moment
+   */
+  public void read(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
+    if (request.afterIndex() != 0) {
+      requireKept(request.afterIndex());
+    }
     if (!unordered) {
-      readAsWritten(tableId, fromTimestamp, consumer);
+      readAsWritten(request, fromTimestamp, consumer);
       return;
     }
     TreeMap<Long, Runnable> commits = new TreeMap<>();
     readAsWritten(
-        tableId,
+        request,
         fromTimestamp,
         (index, timestamp, changes) ->
             commits.put(index, () -> consumer.commit(index, timestamp, changes)));
-    commits.values().forEach(Runnable::run);
+    commits.values().stream()
+        .takeWhile(next -> !request.enough().getAsBoolean())
+        .forEach(Runnable::run);
   }
 
-  private void readAsWritten(long tableId, long fromTimestamp, ChangeConsumer consumer) {
-    Pieces pieces = new Pieces();
+  private void requireKept(long index) {
+    long[] first = {Long.MAX_VALUE};
     queue.read((number, in) -> {
-      long index = in.getLong();
-      long timestamp = in.getLong();
-      int part = in.getInt();
-      boolean last = in.getByte() == 1;
-      if (timestamp < fromTimestamp) {
-        return true;
-      }
-      if (part == 0) {
-        pieces.begin(index);
-      }
-      if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
-        for (TableChanges table : decode(pieces.content())) {
-          if (table.tableId() == tableId) {
-            consumer.commit(index, timestamp, table);
-          }
-        }
-      }
-      return true;
+      first[0] = in.getLong();
+      return false;
     });
+    if (index > lastLogIndex() || (index < first[0] && !unordered)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "commit "
+              + index
+              + " is not in the change feed, so changes behind it may be missing: it is older than"
+              + " journal_keep_days, or of another database; go on behind commit 0 for all that is kept");
+    }
+  }
+
+  private void readAsWritten(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
+    Pieces pieces = new Pieces();
+    Map.Entry<Long, JournalQueue.Place> mark =
+        unordered ? null : marks.floorEntry(request.afterIndex());
+    long[] unmarkedBytes = {0};
+    queue.readFrom(
+        mark == null ? JournalQueue.Place.START : mark.getValue(),
+        (place, in) -> {
+          long index = in.getLong();
+          long timestamp = in.getLong();
+          int part = in.getInt();
+          boolean last = in.getByte() == 1;
+          if (part == 0 && unmarkedBytes[0] >= BYTES_A_MARK) {
+            unmarkedBytes[0] = 0;
+            if (marks.ceilingKey(index) == null) {
+              marks.put(index, place);
+            }
+          }
+          unmarkedBytes[0] += in.remaining() + ENTRY_BYTES;
+          if (timestamp < fromTimestamp || index <= request.afterIndex()) {
+            return true;
+          }
+          if (part == 0) {
+            pieces.begin(index);
+          }
+          if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
+            for (TableChanges table : decode(pieces.content())) {
+              if (table.tableId() == request.tableId()) {
+                consumer.commit(index, timestamp, table);
+              }
+            }
+          }
+          return !request.enough().getAsBoolean();
+        });
   }
 
   /** The parts of a commit so far. */

@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.queue.ChronicleQueue;
@@ -350,6 +351,36 @@ final class JournalQueue implements AutoCloseable {
                 });
         if (!more[0]) {
           return;
+        }
+      }
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot list the journal in " + folder, e);
+    }
+  }
+
+  /**
+   * An entry that stays where it is when older days are deleted; its number in its day is from 0.
+   */
+  record Place(long day, long entry) {
+    static final Place START = new Place(Long.MIN_VALUE, 0);
+  }
+
+  /** Gives the entries from one on to a consumer, which returns whether it wants more. */
+  void readFrom(Place first, BiPredicate<Place, ByteReader> consumer) {
+    boolean[] more = {true};
+    try {
+      for (Path file : seals.days()) {
+        long day = dayOf(file);
+        if (more[0] && day >= first.day()) {
+          var unused =
+              entries.read(
+                  day,
+                  day == first.day() ? first.entry() : 0,
+                  0,
+                  (at, entry) -> {
+                    more[0] = consumer.test(new Place(day, at - 1), entry);
+                    return more[0];
+                  });
         }
       }
     } catch (IOException e) {

@@ -46,11 +46,16 @@ final class QueueEntries {
 
   /** Reads the entries of a day that count and returns how many there were. */
   long read(long day, long before, JournalQueue.EntryConsumer consumer) {
+    return read(day, 0, before, consumer);
+  }
+
+  /** The same without the first entries of the day, which count for the result. */
+  long read(long day, long skipped, long before, JournalQueue.EntryConsumer consumer) {
     long most = counted(day);
-    long count = 0;
+    long count = skipped;
     try (ExcerptTailer tailer = queue.createTailer()) {
       Bytes<byte[]> bytes = Bytes.allocateElasticOnHeap(4096);
-      boolean more = tailer.moveToIndex(RollCycles.FAST_DAILY.toIndex((int) day, 0));
+      boolean more = tailer.moveToIndex(RollCycles.FAST_DAILY.toIndex((int) day, skipped));
       while (more && count < most && tailer.readBytes(bytes.clear())) {
         if (RollCycles.FAST_DAILY.toCycle(tailer.lastReadIndex()) != day) {
           break;

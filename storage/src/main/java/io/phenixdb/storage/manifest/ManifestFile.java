@@ -27,7 +27,13 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 9;
+  private static final long FORMAT_VERSION = 10;
+
+  /**
+   * What a catalog is written as that has no continuous aggregate or partitions, which came with
+   * version 10.
+   */
+  private static final long NINTH_VERSION = 9;
 
   /**
    * What a catalog is written as that has no period of a table's own, which came with version 9.
@@ -71,8 +77,12 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (catalog.tables().stream().anyMatch(table -> table.validTime() != null)) {
+    if (catalog.tables().stream()
+        .anyMatch(table -> table.continuous() != null || table.partitioning() != null)) {
       return FORMAT_VERSION;
+    }
+    if (catalog.tables().stream().anyMatch(table -> table.validTime() != null)) {
+      return NINTH_VERSION;
     }
     if (catalog.tables().stream().anyMatch(table -> table.versioning() != null)) {
       return EIGHTH_VERSION;

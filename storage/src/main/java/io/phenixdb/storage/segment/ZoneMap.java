@@ -9,6 +9,7 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.ColumnRange;
+import io.phenixdb.storage.engine.TimeSpans;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -109,8 +110,15 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
 
   /** Whether a row of the block may lie in a range; false is a promise. */
   public boolean mayMatch(ColumnRange range, int rows) {
+    TimeSpans spans = range.spans();
+    if (spans != null && nullCount > 0 && spans.overlaps(TimeSpans.NULL, TimeSpans.NULL)) {
+      return true;
+    }
     if (nullCount == rows) {
       return false;
+    }
+    if (spans != null && min instanceof Long first && max instanceof Long last) {
+      return spans.overlaps(first, last);
     }
     Object smallest = min;
     Object largest = max;

@@ -44,6 +44,7 @@ public final class DatabaseState {
   private final HotBudget hotBudget;
   private final KeySpill spill;
   private final IndexFollowers followers;
+  private final CommitSignal commits = new CommitSignal();
   private volatile Published published = new Published(0, CatalogVersion.empty());
   private volatile long nextObjectId;
   private boolean following;
@@ -102,6 +103,11 @@ public final class DatabaseState {
   /** The last commits that somebody may ask for. */
   public NamedCommits namedCommits() {
     return namedCommits;
+  }
+
+  /** Where to wait for commits. */
+  public CommitSignal commits() {
+    return commits;
   }
 
   /** Live snapshots. */
@@ -254,6 +260,7 @@ public final class DatabaseState {
     }
     published = new Published(effects.commitTimestamp(), catalog);
     namedCommits.add(effects.transactionId(), effects.commitTimestamp());
+    commits.signal();
   }
 
   /** This machine appends to the log after others have: the ceilings that it wrote may be lost. */

@@ -19,6 +19,10 @@ final class ObjectIds {
                     .filter(Objects::nonNull)
                     .mapToLong(versioning -> versioning.historyTableId()),
                 catalog.tables().stream()
+                    .map(table -> table.continuous())
+                    .filter(Objects::nonNull)
+                    .mapToLong(continuous -> continuous.staleTableId()),
+                catalog.tables().stream()
                     .flatMap(table -> table.columns().stream())
                     .mapToLong(column -> column.id()),
                 catalog.views().stream().mapToLong(view -> view.id()),

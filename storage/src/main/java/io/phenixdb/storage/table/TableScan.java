@@ -199,7 +199,10 @@ public final class TableScan implements BatchCursor {
     RowRange rows = null;
     for (int i = 0; i < rangeColumnIds.length; i++) {
       ColumnRange range = request.ranges().get(i);
-      RowRange found = segment.sortedRange(rangeColumnIds[i], range.lower(), range.upper());
+      RowRange found =
+          range.spans() == null
+              ? segment.sortedRange(rangeColumnIds[i], range.lower(), range.upper())
+              : null;
       if (found != null) {
         rows = rows == null ? found : rows.intersect(found);
       }

@@ -65,6 +65,10 @@ final class CommitValidator {
     CatalogVersion latest = state.published().catalog();
     if (writes.hasCatalogChanges()) {
       checkDefinitions(transaction, latest);
+      if (FollowerRules.concernOthers(writes, latest)) {
+        throw conflict("what a continuous aggregate reads");
+      }
+      new StaleSpans(transaction).committing(tableId -> contended(tableId, transaction));
     }
     transaction
         .reads()
@@ -81,6 +85,9 @@ final class CommitValidator {
       TableDefinition base = own.base();
       if (base != null && !base.equals(latest.table(own.tableId()))) {
         throw conflict("the definition of table " + base.name());
+      }
+      if (!FollowerRules.wereKnown(own, latest)) {
+        throw conflict("the continuous aggregates of table " + table.name());
       }
       if (contended(own.tableId(), transaction)) {
         checkEnded(own, table);

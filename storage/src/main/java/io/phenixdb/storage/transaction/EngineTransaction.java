@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -41,6 +42,7 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -399,6 +401,10 @@ final class EngineTransaction implements Transaction, RowSource {
       writes.rollbackTo(position);
       throw e;
     }
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new StaleSpans(this).added(table, followers, rows);
+    }
     return rowIds;
   }
 
@@ -431,6 +437,14 @@ final class EngineTransaction implements Transaction, RowSource {
     if (table.versioning() != null
         && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
       new RowVersions(this, table).keep(ended.rowIds());
+    }
+    tellFollowers(table, rowIds, count);
+  }
+
+  private void tellFollowers(TableDefinition table, long[] endedRowIds, int count) {
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new StaleSpans(this).ended(table, followers, endedRowIds, count);
     }
   }
 
@@ -466,6 +480,7 @@ final class EngineTransaction implements Transaction, RowSource {
       if (versions != null && replaced != null) {
         versions.keep(replaced.ended());
       }
+      tellFollowers(table, rowIds, rows.size());
       return added;
     } catch (DatabaseException e) {
       writes.rollbackTo(position);
@@ -528,6 +543,9 @@ final class EngineTransaction implements Transaction, RowSource {
     CatalogVersion after = before.apply(change, system.nextPrivateVersion());
     new CatalogChecks(this, system).check(change, before, after);
     writes.changeCatalog(change, after);
+    if (change instanceof CatalogChange.CreateTable create) {
+      new StaleSpans(this).created(create.table());
+    }
     readers.clear();
   }
 

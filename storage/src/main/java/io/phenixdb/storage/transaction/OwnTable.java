@@ -3,6 +3,8 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.ChunkFiles;
@@ -49,6 +51,7 @@ final class OwnTable {
   private final @Nullable ScratchFiles files;
   private final long tableId;
   private final @Nullable TableDefinition base;
+  private final List<StaleTable.Follower> followers;
   private final List<DeltaChunk> chunks = new ArrayList<>();
   private final List<RowBlock> blocks = new ArrayList<>();
   private final List<OwnKeys> indexes = new ArrayList<>();
@@ -99,23 +102,26 @@ final class OwnTable {
   /**
    * Nothing yet.
    *
-   * @param base the committed definition, null for a table of this transaction
+   * @param committed the catalog that the transaction has started from
    * @param files where rows go that do not fit into the memory, or null
    */
   OwnTable(
-      long tableId,
-      @Nullable TableDefinition base,
-      HotBudget hotBudget,
-      @Nullable ScratchFiles files) {
+      long tableId, CatalogVersion committed, HotBudget hotBudget, @Nullable ScratchFiles files) {
     this.hotBudget = hotBudget;
     this.files = files;
     this.tableId = tableId;
-    this.base = base;
+    this.base = committed.table(tableId);
+    this.followers = committed.followersOf(tableId);
   }
 
   /** The committed definition under which the first row was written. */
   @Nullable TableDefinition base() {
     return base;
+  }
+
+  /** The committed continuous aggregates that followed the table when the first row was written. */
+  List<StaleTable.Follower> followers() {
+    return followers;
   }
 
   long tableId() {

@@ -124,13 +124,8 @@ final class RowVersions {
 
   /** Writes old versions into the history. */
   void keep(Batch ended) {
-    if (ended.size() == 0) {
-      return;
+    if (ended.size() > 0) {
+      transaction.writeSet().append(historyTableId, table.columnIds(), ended);
     }
-    WriteSet writes = transaction.writeSet();
-    OwnTable own = writes.table(historyTableId);
-    int from = own.ordinals();
-    long[] unused = own.append(table.columnIds(), TransactionReader.columns(ended), ended.size());
-    writes.inserted(own, from);
   }
 }

@@ -14,6 +14,8 @@ import io.phenixdb.storage.engine.ScanRequest;
 import io.phenixdb.storage.engine.ScanStatistics;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TierUsage;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.LongKeyIndex;
@@ -122,6 +124,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public BatchCursor scan(ScanRequest request, ScanStatistics statistics) {
     transaction.checkActive();
+    requireNotDropped();
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
     OwnTable own = own();
     AccessTrace trace = transaction.trace();
@@ -291,9 +294,19 @@ final class TransactionReader implements TableReader, LongPredicate {
     return standing(rowId) && (own == null || !own.hasEnded(rowId));
   }
 
+  /** The rows of a table go with it, also for snapshots that are older. */
+  private void requireNotDropped() {
+    if (store == null && transaction.writeSet().base().table(table.id()) != null) {
+      throw new DatabaseException(
+          SqlState.SERIALIZATION_FAILURE,
+          "a concurrent transaction has dropped " + table.name() + "; run the transaction again");
+    }
+  }
+
   private @Nullable KeyIndex committedIndex(KeyProbe probe) {
     TableStore committed = store;
     if (committed == null) {
+      requireNotDropped();
       return null;
     }
     StoredIndex index = committed.keys().find(probe.columnIds);

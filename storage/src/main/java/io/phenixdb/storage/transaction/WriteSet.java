@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.delta.HotBudget;
@@ -127,8 +128,7 @@ final class WriteSet {
   }
 
   OwnTable table(long tableId) {
-    return tables.computeIfAbsent(
-        tableId, id -> new OwnTable(id, base.table(id), hotBudget, files));
+    return tables.computeIfAbsent(tableId, id -> new OwnTable(id, base, hotBudget, files));
   }
 
   /** The rows no longer count as memory: the transaction has ended. */
@@ -152,6 +152,14 @@ final class WriteSet {
       }
     }
     return true;
+  }
+
+  /** Appends rows that need no check: those that the engine keeps beside a table's own. */
+  void append(long tableId, int[] columnIds, Batch rows) {
+    OwnTable own = table(tableId);
+    int from = own.ordinals();
+    long[] unused = own.append(columnIds, TransactionReader.columns(rows), rows.size());
+    inserted(own, from);
   }
 
   /** Rows were appended from an ordinal on. */

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -140,6 +142,14 @@ class ManifestFormatTest {
 
   private static TableDefinition table(
       @Nullable SystemVersioning versioning, @Nullable ValidTime validTime) {
+    return table(versioning, validTime, null, null);
+  }
+
+  private static TableDefinition table(
+      @Nullable SystemVersioning versioning,
+      @Nullable ValidTime validTime,
+      @Nullable ContinuousAggregate continuous,
+      @Nullable Partitioning partitioning) {
     return new TableDefinition(
         1,
         new QualifiedName("main", "t"),
@@ -153,7 +163,9 @@ class ManifestFormatTest {
         null,
         null,
         versioning,
-        validTime);
+        validTime,
+        continuous,
+        partitioning);
   }
 
   @Test
@@ -177,6 +189,30 @@ class ManifestFormatTest {
     assertEquals(9L, writtenVersion(catalog));
     CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
     assertEquals(table, read.table(1));
+  }
+
+  @Test
+  void continuousAggregatesAndPartitionsNeedTheVersionThatTheyCameWith() throws IOException {
+    ContinuousAggregate continuous =
+        new ContinuousAggregate(
+            9,
+            1,
+            List.of(new ContinuousAggregate.Source(7, 0, 60, 0)),
+            List.of(new ContinuousAggregate.AdditiveColumn("a", null)),
+            5,
+            new ContinuousAggregate.Age(1, 0));
+    Partitioning partitioning =
+        new Partitioning(
+            List.of(1),
+            false,
+            null,
+            List.of(new Partitioning.Partition(8, List.of("MINVALUE"), List.of("MAXVALUE"))));
+    for (TableDefinition table :
+        List.of(table(null, null, continuous, null), table(null, null, null, partitioning))) {
+      assertEquals(
+          10L,
+          writtenVersion(CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1)));
+    }
   }
 
   private static ColumnDefinition column(int id, String name) {

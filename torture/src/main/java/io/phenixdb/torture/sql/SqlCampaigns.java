@@ -9,6 +9,7 @@ public final class SqlCampaigns {
 
   /** All of them. */
   public static List<Campaign> all() {
-    return List.of(new RandomQueriesCampaign(), new DyingClientsCampaign());
+    return List.of(
+        new RandomQueriesCampaign(), new DyingClientsCampaign(), new AggregatesCampaign());
   }
 }

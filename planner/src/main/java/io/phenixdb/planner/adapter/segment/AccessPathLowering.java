@@ -15,16 +15,13 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
@@ -51,7 +48,8 @@ final class AccessPathLowering {
   }
 
   PhysicalPlan lower() {
-    PhysicalPlan lookup = lookup();
+    // What is stale of a continuous aggregate is less than an index finds over all of time.
+    PhysicalPlan lookup = path.conjuncts().stream().anyMatch(ScanRanges::isStale) ? null : lookup();
     return lookup == null ? scan() : lookup;
   }
 
@@ -224,69 +222,12 @@ final class AccessPathLowering {
     return narrowed(read, output, notes);
   }
 
-  /**
-   * Ranges that conjuncts of the form column op constant imply, one a column, for skipping blocks.
-   */
   private List<PhysicalPlan.Range> ranges() {
-    Map<Integer, Expression[]> bounds = new LinkedHashMap<>();
-    for (RexNode conjunct : path.conjuncts()) {
-      RexNode expanded =
-          conjunct.getKind() == SqlKind.SEARCH
-              ? RexUtil.expandSearch(rexBuilder(), null, conjunct)
-              : conjunct;
-      for (RexNode part : RelOptUtil.conjunctions(expanded)) {
-        addBound(part, bounds);
-      }
-    }
-    List<PhysicalPlan.Range> ranges = new ArrayList<>();
-    bounds.forEach((column, pair) -> ranges.add(new PhysicalPlan.Range(column, pair[0], pair[1])));
-    return ranges;
+    return new ScanRanges(path, this, lowering, rexBuilder()).all();
   }
 
   private RexBuilder rexBuilder() {
     return rel.getCluster().getRexBuilder();
-  }
-
-  private void addBound(RexNode part, Map<Integer, Expression[]> bounds) {
-    if (!(part instanceof RexCall call) || call.getOperands().size() != 2) {
-      return;
-    }
-    RexNode left = call.getOperands().get(0);
-    RexNode right = call.getOperands().get(1);
-    SqlKind kind = call.getKind();
-    if (right instanceof RexInputRef && !(left instanceof RexInputRef)) {
-      RexNode swap = left;
-      left = right;
-      right = swap;
-      kind = kind.reverse();
-    }
-    if (!(left instanceof RexInputRef reference)
-        || reference.getIndex() >= path.table().columns().size()
-        || !isPlainConstant(right)
-        || !sameLayout(reference.getIndex(), right)) {
-      return;
-    }
-    boolean lower =
-        kind == SqlKind.EQUALS
-            || kind == SqlKind.GREATER_THAN
-            || kind == SqlKind.GREATER_THAN_OR_EQUAL;
-    boolean upper =
-        kind == SqlKind.EQUALS || kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL;
-    if (!lower && !upper) {
-      return;
-    }
-    Expression bound = lowering.expression(right);
-    Expression[] pair = bounds.computeIfAbsent(reference.getIndex(), key -> new Expression[2]);
-    if (lower && pair[0] == null) {
-      pair[0] = bound;
-    }
-    if (upper && pair[1] == null) {
-      pair[1] = bound;
-    }
-  }
-
-  private static boolean isPlainConstant(RexNode node) {
-    return node instanceof RexLiteral || node instanceof org.apache.calcite.rex.RexDynamicParam;
   }
 
   /**

@@ -40,6 +40,7 @@ import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.TableRenaming;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.time.AggregateTexts;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -231,6 +232,9 @@ public final class AlterTablePlanner {
     if (!type.equals(column.type())) {
       refuseGenerating(draft, set, column);
     }
+    if (!type.equals(column.type()) || set.using() != null) {
+      refuseFollowed(alteration.table, set, column);
+    }
     boolean widens = ColumnChanges.widens(column.type(), type);
     SqlNode using = set.using();
     if (using != null || (!widens && !type.equals(column.type()))) {
@@ -349,6 +353,20 @@ public final class AlterTablePlanner {
     }
   }
 
+  /** What a continuous aggregate has stored is of the old type. */
+  private void refuseFollowed(TableDefinition table, SetColumnType set, ColumnDefinition column) {
+    for (ViewDefinition view : new Dependencies(scope).viewsOnColumn(table.name(), column.name())) {
+      TableDefinition stored = scope.catalog().table(view.id());
+      if (stored != null && stored.continuous() != null) {
+        throw StatementErrors.unsupported(
+            set,
+            "column \"%s\" cannot change its type: the continuous aggregate %s reads it"
+                .formatted(column.name(), view.name()),
+            "drop that first");
+      }
+    }
+  }
+
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {
     RowSecurity known = scope.catalog().rowPolicies().security(alteration.table.id());
     for (CatalogChange change : alteration.after) {
@@ -402,7 +420,9 @@ public final class AlterTablePlanner {
     TierPlace target = TieringPlanner.place(node.tier(), scope.catalog());
     SqlParserPos position = node.getParserPosition();
     SqlIdentifier full =
-        new SqlIdentifier(List.of(table.name().schema(), table.name().name()), position);
+        table.continuous() == null
+            ? new SqlIdentifier(List.of(table.name().schema(), table.name().name()), position)
+            : AggregateTexts.Part.STORED.identifier(table);
     SqlNodeList tiers = new SqlNodeList(position);
     for (Tier other : Tier.values()) {
       // Rows of COLD may lie in a tier of one's own.

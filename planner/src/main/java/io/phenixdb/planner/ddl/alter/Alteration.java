@@ -9,7 +9,9 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +102,7 @@ public final class Alteration {
 
   /** The statement's command. */
   public Command command(String tag) {
+    requirePartitionKey();
     List<CatalogChange> changes = new ArrayList<>(before);
     if (!converted.isEmpty()) {
       changes.addAll(converted.before(draft));
@@ -124,6 +127,22 @@ public final class Alteration {
     }
     return new Command.ChangeAndFill(
         changes, List.of(filling()), List.of(), filled == constants.size() ? constants : Map.of());
+  }
+
+  /** The bounds of partitions are values of the types that the key has. */
+  private void requirePartitionKey() {
+    Partitioning partitioning = table.partitioning();
+    for (int id : partitioning == null ? List.<Integer>of() : partitioning.columnIds()) {
+      ColumnDefinition key = table.columns().get(table.ordinalOf(id));
+      if (draft.columns.stream()
+          .noneMatch(now -> now.id() == id && now.type().kind() == key.type().kind())) {
+        throw StatementErrors.at(
+            null,
+            SqlState.INVALID_TABLE_DEFINITION,
+            "column \"%s\" is part of the partition key of %s: it stays, and keeps its type"
+                .formatted(key.name(), table.name()));
+      }
+    }
   }
 
   private String filling() {

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -59,6 +60,11 @@ public final class DropSet {
   /** Takes a table away, and all that belongs to it. */
   public void add(TableDefinition table) {
     tables.put(table.id(), table);
+    if (table.partitioning() instanceof Partitioning partitioning) {
+      scope.catalog().views().values().stream()
+          .filter(view -> partitioning.ofView(view.id()) != null)
+          .forEach(views::add);
+    }
   }
 
   /** Takes a view away. */

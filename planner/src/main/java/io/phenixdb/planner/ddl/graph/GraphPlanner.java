@@ -67,7 +67,7 @@ public final class GraphPlanner {
   }
 
   private void addVertexTable(VertexTable node) {
-    TableDefinition table = scope.names().table(node.table());
+    TableDefinition table = scope.names().allStored(node.table(), "be part of a graph");
     String alias = alias(node);
     List<Integer> key = vertexKey(node, table);
     vertices.add(
@@ -126,7 +126,7 @@ public final class GraphPlanner {
 
   private PropertyGraphDefinition.EdgeTable edgeTable(EdgeTable node) {
     VertexTable element = node.element();
-    TableDefinition table = scope.names().table(element.table());
+    TableDefinition table = scope.names().allStored(element.table(), "be part of a graph");
     String alias = alias(element);
     End source = end(node.source(), table, "SOURCE");
     End destination = end(node.destination(), table, "DESTINATION");

@@ -18,6 +18,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -56,10 +57,13 @@ public final class DropPlanner {
                 name, SqlState.SYNTAX_ERROR, "write ALTER TABLE ... DROP COLUMN");
       }
     }
-    return new Command.ChangeCatalog(
-        statement.title(),
-        Stream.concat(drops.changes(statement).stream(), tiers.stream()).toList(),
-        notices.isEmpty() ? null : String.join("; ", notices));
+    return Partitions.dropping(
+        statement,
+        new Command.ChangeCatalog(
+            statement.title(),
+            Stream.concat(drops.changes(statement).stream(), tiers.stream()).toList(),
+            notices.isEmpty() ? null : String.join("; ", notices)),
+        scope);
   }
 
   private void tier(DropStatement statement, SqlIdentifier name) {
@@ -72,10 +76,12 @@ public final class DropPlanner {
   }
 
   private void table(DropSet drops, DropStatement statement, SqlIdentifier name) {
-    if (scope.names().findTable(name) == null) {
-      absent(statement, name, SqlState.UNDEFINED_TABLE);
-    } else {
+    if (scope.names().findTable(name) != null) {
       drops.add(scope.names().filledByUsers(name));
+    } else if (Partitions.tableOf(name, scope) != null) {
+      drops.add(Objects.requireNonNull(scope.names().find(name, scope.catalog()::view)));
+    } else {
+      absent(statement, name, SqlState.UNDEFINED_TABLE);
     }
   }
 
@@ -92,6 +98,7 @@ public final class DropPlanner {
 
   private void view(DropSet drops, DropStatement statement, SqlIdentifier name) {
     Catalog catalog = scope.catalog();
+    Partitions.refuseAsView(name, scope);
     ViewDefinition view = scope.names().find(name, catalog::view);
     if (view == null) {
       absent(statement, name, SqlState.UNDEFINED_TABLE);

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
 import io.phenixdb.planner.command.Command;
@@ -8,6 +9,7 @@ import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.time.AggregateTexts;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -40,10 +42,16 @@ public final class MaterializedViewPlanner {
     TableDraft draft = new TableDraft(scope.newId(), name);
     draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
     draft.query = query.sql();
+    ContinuousRefresh refresh = clauses.refresh();
+    if (refresh != null) {
+      new ContinuousAggregatePlanner(scope, query.sql()).plan(draft, refresh);
+    }
     TableDefinition table = draft.definition();
     List<CatalogChange> changes = List.of(new CatalogChange.CreateTable(table));
+    String filling =
+        refresh == null ? filling(table, query.sql()) : Command.RefreshContinuous.sql(table);
     return clauses.withData()
-        ? new Command.CreateTableAs(changes, filling(table, query.sql()), List.of())
+        ? new Command.CreateTableAs(changes, filling, List.of())
         : DdlScope.changed(statement.title(), changes);
   }
 
@@ -53,6 +61,9 @@ public final class MaterializedViewPlanner {
     String query = table == null ? null : table.query();
     if (table == null || query == null) {
       throw undefined(scope, statement.name());
+    }
+    if (table.continuous() != null) {
+      return new AggregateTexts(table, scope.catalog()).refresh(statement.withData());
     }
     return new Command.RefreshView(table, statement.withData() ? filling(table, query) : null);
   }

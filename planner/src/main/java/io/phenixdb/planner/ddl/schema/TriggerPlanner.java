@@ -29,7 +29,10 @@ public final class TriggerPlanner {
   public Command create(CreateTrigger statement) {
     CreateTrigger.Clauses clauses = statement.clauses();
     TableDefinition table =
-        scope.names().table(new SqlIdentifier(clauses.table(), statement.getParserPosition()));
+        scope
+            .names()
+            .allStored(
+                new SqlIdentifier(clauses.table(), statement.getParserPosition()), "have triggers");
     TriggerDefinition known = find(table, clauses.name());
     if (known != null && !clauses.replace()) {
       throw StatementErrors.at(

@@ -47,6 +47,7 @@ public final class ViewPlanner {
     }
     StoredQuery query = StoredQuery.of(clauses.query(), scope);
     if (replaces) {
+      Partitions.refuseAsView(clauses.name(), scope);
       requireNoCycle(clauses.name(), name, query.relations());
     }
     ViewDefinition view =

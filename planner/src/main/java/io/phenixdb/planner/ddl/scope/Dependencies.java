@@ -4,17 +4,21 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
@@ -62,11 +66,20 @@ public final class Dependencies {
 
   /** The views that read a table and name a column of it, or all columns. */
   public Set<ViewDefinition> viewsOnColumn(QualifiedName table, String column) {
+    // A partition has the columns that its table has, and passes them on.
+    Set<QualifiedName> same = new HashSet<>(Set.of(table));
+    if (scope.catalog().table(table) instanceof TableDefinition found
+        && found.partitioning() instanceof Partitioning partitioning) {
+      views().keySet().stream()
+          .filter(view -> partitioning.ofView(view.id()) != null)
+          .forEach(view -> same.add(view.name()));
+    }
     Set<ViewDefinition> result = new LinkedHashSet<>();
     views()
         .forEach((view, text) -> {
-          if (text.relations().contains(table)
-              && (text.names().contains(column) || text.names().contains(""))) {
+          boolean all = text.names().contains("") && !same.contains(view.name());
+          if (!Collections.disjoint(text.relations(), same)
+              && (all || text.names().contains(column))) {
             result.add(view);
           }
         });
@@ -151,6 +164,17 @@ public final class Dependencies {
 
     NameCollector(Set<String> names) {
       this.names = names;
+    }
+
+    @Override
+    public @Nullable Void visit(SqlCall call) {
+      boolean countsRows =
+          call.getOperator().getName().equalsIgnoreCase("COUNT")
+              && call.operandCount() == 1
+              && call.operand(0) instanceof SqlIdentifier operand
+              && operand.isStar()
+              && operand.names.size() == 1;
+      return countsRows ? null : super.visit(call);
     }
 
     @Override

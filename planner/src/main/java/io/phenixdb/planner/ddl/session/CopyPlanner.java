@@ -9,6 +9,7 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.ShownResults;
+import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
@@ -101,7 +102,9 @@ public final class CopyPlanner {
           statement.source(), SqlState.SYNTAX_ERROR, "COPY FROM needs a table, not a query");
     }
     SqlNode file = statement.file();
-    TableDefinition table = scope.names().filledByUsers((SqlIdentifier) statement.source());
+    SqlIdentifier name = (SqlIdentifier) statement.source();
+    TableDefinition whole = Partitions.tableOf(name, scope);
+    TableDefinition table = whole != null ? whole : scope.names().filledByUsers(name);
     return new Command.CopyFrom(
         table,
         columns(table, statement),

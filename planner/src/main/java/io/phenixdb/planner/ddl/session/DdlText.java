@@ -4,14 +4,17 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.tiering.TierAge;
+import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -53,6 +56,7 @@ public final class DdlText {
               .filter(column -> !column.isHidden())
               .map(column -> Identifiers.text(column.name()))
               .collect(Collectors.joining(", ", " (", ")"))
+          + refresh(table.continuous())
           + " AS "
           + table.query();
     }
@@ -108,8 +112,30 @@ public final class DdlText {
             + "\n)";
     TieringDefinition tiering = table.tiering();
     return text
+        + partitioning(table)
         + (tiering == null ? "" : ' ' + tiering(table, tiering))
         + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning));
+  }
+
+  private static String partitioning(TableDefinition table) {
+    Partitioning partitioning = table.partitioning();
+    if (partitioning == null) {
+      return "";
+    }
+    return (partitioning.byList() ? " PARTITION BY LIST (" : " PARTITION BY RANGE (")
+        + String.join(", ", new PartitionConditions(table).key())
+        + (partitioning.widthSql() == null ? ")" : ") " + partitioning.widthSql());
+  }
+
+  private static String refresh(@Nullable ContinuousAggregate continuous) {
+    if (continuous == null) {
+      return "";
+    }
+    ContinuousAggregate.Age age = continuous.finalAfter();
+    long every = continuous.everyMicros();
+    return " REFRESH CONTINUOUS"
+        + (every == 0 ? "" : " EVERY " + new TierAge(0, every).sql())
+        + (age == null ? "" : " FINAL AFTER " + new TierAge(age.months(), age.micros()).sql());
   }
 
   private static String ages(SystemVersioning versioning) {
@@ -229,6 +255,15 @@ public final class DdlText {
 
   /** {@code CREATE VIEW}. */
   public String of(ViewDefinition view) {
+    if (catalog.partitioned(view.id()) instanceof TableDefinition table
+        && Objects.requireNonNull(table.partitioning()).ofView(view.id())
+            instanceof Partitioning.Partition partition) {
+      return "CREATE TABLE %s PARTITION OF %s %s"
+          .formatted(
+              ObjectText.name(view.name()),
+              ObjectText.name(table.name()),
+              PartitionConditions.text(partition));
+    }
     String columns =
         view.columnNames().isEmpty()
             ? ""

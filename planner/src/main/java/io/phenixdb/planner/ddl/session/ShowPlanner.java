@@ -10,6 +10,7 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
+import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -28,6 +29,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -187,7 +189,10 @@ public final class ShowPlanner {
     DdlText text = new DdlText(catalog);
     String ddl =
         switch (statement.object()) {
-          case TABLE -> table(text, scope.names().table(name));
+          case TABLE ->
+              Partitions.tableOf(name, scope) == null
+                  ? table(text, scope.names().table(name))
+                  : text.of(Objects.requireNonNull(scope.names().find(name, catalog::view)));
           case PROPERTY_GRAPH -> text.of(scope.names().graph(name));
           case VIEW -> {
             ViewDefinition view = scope.names().find(name, catalog::view);

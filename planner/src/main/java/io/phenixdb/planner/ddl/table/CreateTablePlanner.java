@@ -6,6 +6,7 @@ import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.ddl.LikeTable;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
+import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -15,6 +16,7 @@ import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.OnCommit;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -52,7 +54,8 @@ public final class CreateTablePlanner {
     return query == null ? fromColumns(statement, name) : fromQuery(statement, name, query);
   }
 
-  private Command fromColumns(CreateTable statement, QualifiedName name) {
+  /** Plans a table from its columns, under a name that is free by the time that it is made. */
+  public Command fromColumns(CreateTable statement, QualifiedName name) {
     TableDraft draft = new TableDraft(scope.newId(), name);
     List<CatalogChange> changes = schema(statement);
     LikePlanner models = new LikePlanner(scope, draft);
@@ -74,6 +77,7 @@ public final class CreateTablePlanner {
     constraints.addConditions(draft, ofTable(statement), null);
     List<CatalogChange> after = new ArrayList<>();
     firstColumns.forEach((like, first) -> models.addConstraints(like, first, after));
+    addPartitioning(draft, statement);
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
     draft.onCommit = onCommit(statement);
@@ -114,6 +118,29 @@ public final class CreateTablePlanner {
     }
   }
 
+  private static void addPartitioning(TableDraft draft, CreateTable statement) {
+    PartitionClause clause = statement.clauses().partitioning();
+    if (clause == null) {
+      return;
+    }
+    List<Integer> key = CatalogNames.columns(draft.definition(), clause.columns());
+    if (statement.temporary() || statement.query() != null) {
+      throw StatementErrors.unsupported(
+          clause, "temporary tables and those of a query cannot have partitions", null);
+    }
+    if (clause.byList() && (key.size() > 1 || clause.width() != null)) {
+      throw StatementErrors.at(
+          clause, SqlState.INVALID_OBJECT_DEFINITION, "PARTITION BY LIST takes one column alone");
+    }
+    SqlNode width = clause.width();
+    draft.partitioning =
+        new Partitioning(
+            key.stream().map(ordinal -> draft.columns.get(ordinal).id()).toList(),
+            clause.byList(),
+            width == null ? null : CanonicalText.of(width),
+            List.of());
+  }
+
   private static void addTiering(TableDraft draft, CreateTable statement) {
     TieringClause tiering = statement.tiering();
     if (tiering != null) {
@@ -139,6 +166,7 @@ public final class CreateTablePlanner {
       ColumnPlanner.requireNewName(draft, place, column);
       draft.addColumns(List.of(column), List.of(results.get(i)));
     }
+    addPartitioning(draft, statement);
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
     draft.onCommit = onCommit(statement);

@@ -57,6 +57,10 @@ public final class IndexPlanner {
     refuseUnsupported(clauses);
     TableDraft draft = new TableDraft(table);
     IndexedColumns columns = columns(statement, draft);
+    if (clauses.unique() || !columns.added().isEmpty()) {
+      var unused =
+          scope.names().allStored(clauses.table(), "have unique, partial or expression indexes");
+    }
     QualifiedName name = name(clauses.name(), table, columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {

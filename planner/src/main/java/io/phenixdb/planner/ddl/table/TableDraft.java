@@ -3,10 +3,12 @@ package io.phenixdb.planner.ddl.table;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.OnCommit;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -57,6 +59,12 @@ public final class TableDraft {
   /** The period of the table's own, or null. */
   public @Nullable ValidTime validTime;
 
+  /** How a materialized view follows its sources, or null. */
+  public @Nullable ContinuousAggregate continuous;
+
+  /** The table's partitions, or null. */
+  public @Nullable Partitioning partitioning;
+
   @Nullable String comment;
   @Nullable OnCommit onCommit;
 
@@ -85,6 +93,8 @@ public final class TableDraft {
     this.onCommit = table.onCommit();
     this.versioning = table.versioning();
     this.validTime = table.validTime();
+    this.continuous = table.continuous();
+    this.partitioning = table.partitioning();
   }
 
   /** The definition as it stands. */
@@ -102,7 +112,9 @@ public final class TableDraft {
         query,
         onCommit,
         versioning,
-        validTime);
+        validTime,
+        continuous,
+        partitioning);
   }
 
   /** Appends columns that hold a query's results; an untyped NULL becomes text. */

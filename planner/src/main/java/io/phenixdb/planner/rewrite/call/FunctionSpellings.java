@@ -1,6 +1,7 @@
 package io.phenixdb.planner.rewrite.call;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.Aggregates;
@@ -80,6 +81,13 @@ public final class FunctionSpellings {
                   && field.getTypeName() == SqlTypeName.CHAR
               ? extraction(field.getValueAs(String.class), call, operands.get(1))
               : call;
+      case "time_bucket" -> {
+        List<SqlNode> typed = new ArrayList<>(operands);
+        if (!typed.isEmpty()) {
+          typed.set(0, interval(typed.getFirst()));
+        }
+        yield (SqlCall) call.getOperator().createCall(position, typed);
+      }
       case "date" ->
           operands.size() == 1
               ? (SqlCall)
@@ -117,6 +125,13 @@ public final class FunctionSpellings {
         yield json == call ? FilteredAggregates.guarded(JsonAggregates.lifted(call)) : json;
       }
     };
+  }
+
+  /** A text where an interval has to be, as that interval; any other node as it is. */
+  public static SqlNode interval(SqlNode width) {
+    return width instanceof SqlCharStringLiteral text
+        ? IntervalLiterals.of(text.getParserPosition(), text.getValueAs(String.class))
+        : width;
   }
 
   /**

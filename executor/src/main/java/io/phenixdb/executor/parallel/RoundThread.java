@@ -1,35 +1,53 @@
-package io.phenixdb.executor.mirror;
+package io.phenixdb.executor.parallel;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that looks after mirrors, with a pause before each round. Thread-safe. */
-final class MirrorThread implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(MirrorThread.class);
-  private static final long PAUSE_NANOS = 30_000_000_000L;
+/**
+ * A thread that looks after something in the background, with a pause before each round.
+ * Thread-safe.
+ */
+public final class RoundThread implements AutoCloseable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RoundThread.class);
 
+  private final String name;
+  private final Duration usualPause;
   private final Round round;
   private volatile boolean closing;
   private boolean hurried;
   private @Nullable Thread thread;
 
-  /** A look at all mirrors. */
-  interface Round {
-    /** Takes it; {@code atOnce}: also at those that have been looked at just now. */
-    void run(boolean atOnce);
+  /** A look at all that there is to look after. */
+  public interface Round {
+    /**
+     * Takes it.
+     *
+     * @param hurried whether somebody has asked for it
+     * @return the pause before the next one
+     */
+    Duration run(boolean hurried);
   }
 
-  MirrorThread(Round round) {
+  /**
+   * A thread that has not started.
+   *
+   * @param name of what it looks after, in the plural
+   * @param usualPause before the first round, and after one that has failed
+   */
+  public RoundThread(String name, Duration usualPause, Round round) {
+    this.name = name;
+    this.usualPause = usualPause;
     this.round = round;
   }
 
-  synchronized void start() {
-    thread = Thread.ofPlatform().daemon().name("phenix-mirrors").start(this::repeat);
+  public synchronized void start() {
+    thread = Thread.ofPlatform().daemon().name("phenix-" + name).start(this::repeat);
   }
 
   /** Has the next round begin without a pause; false when there is no thread. */
-  synchronized boolean hurry() {
+  public synchronized boolean hurry() {
     hurried = true;
     notifyAll();
     return thread != null;
@@ -42,26 +60,28 @@ final class MirrorThread implements AutoCloseable {
   }
 
   /** Whether a round that is under way has to end. */
-  boolean isClosing() {
+  public boolean isClosing() {
     return closing;
   }
 
   private void repeat() {
-    while (pause()) {
+    Duration pause = usualPause;
+    while (pause(pause)) {
+      pause = usualPause;
       try {
-        round.run(takeHurry());
+        pause = round.run(takeHurry());
       } catch (RuntimeException | Error e) { // Nobody would go on if the thread ended.
         if (!closing) {
-          LOGGER.warn("mirrors of tiers will be tried again: {}", e.toString());
+          LOGGER.warn("{} will be tried again: {}", name, e.toString());
         }
       }
     }
   }
 
   /** Waits; false when it is time to end. */
-  private synchronized boolean pause() {
-    long end = System.nanoTime() + PAUSE_NANOS;
-    long rest = PAUSE_NANOS;
+  private synchronized boolean pause(Duration length) {
+    long end = System.nanoTime() + length.toNanos();
+    long rest = length.toNanos();
     while (rest > 0 && !closing && !hurried) {
       try {
         wait(rest / 1_000_000 + 1);

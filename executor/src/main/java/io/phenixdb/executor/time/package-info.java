@@ -1,0 +1,8 @@
+/**
+ * Refreshes continuous aggregates, by statement and in the background. Their readers need nothing
+ * from here: the planner gives them ordinary plans.
+ */
+@NullMarked
+package io.phenixdb.executor.time;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,166 @@
+package io.phenixdb.planner.ddl.schema;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.Dependencies;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.Partitioning.Partition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that give a table other partitions. Stateless. */
+public final class Partitions {
+  private Partitions() {}
+
+  /** The table of which a name is a partition; null for other names. */
+  public static @Nullable TableDefinition tableOf(SqlIdentifier name, DdlScope scope) {
+    ViewDefinition view = scope.names().find(name, scope.catalog()::view);
+    return view == null ? null : scope.catalog().partitioned(view.id());
+  }
+
+  /** Refuses the name of a partition where a view's is wanted (42809). */
+  static void refuseAsView(SqlIdentifier name, DdlScope scope) {
+    TableDefinition table = tableOf(name, scope);
+    if (table != null) {
+      throw StatementErrors.at(
+          name,
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + CatalogNames.text(name) + "\" is a partition of " + table.name() + ", no view",
+          "DROP TABLE drops it with its rows");
+    }
+  }
+
+  /** The rows of the partition of a name; null for other names. */
+  public static Command.@Nullable SomeRows rows(SqlIdentifier name, DdlScope scope) {
+    TableDefinition table = tableOf(name, scope);
+    ViewDefinition view = scope.names().find(name, scope.catalog()::view);
+    return table == null || view == null ? null : rows(name, table, view.id(), scope);
+  }
+
+  /**
+   * Rows that leave with their partition are not deleted in the eyes of those that refer to them.
+   */
+  static Command.SomeRows rows(SqlNode place, TableDefinition table, long viewId, DdlScope scope) {
+    for (TableDefinition other : scope.catalog().tables().values()) {
+      if (Dependencies.foreignKeys(other, table.id())
+          .anyMatch(key ->
+              key.onDelete() != ForeignKeyDefinition.ReferentialAction.NO_ACTION
+                  && key.onDelete() != ForeignKeyDefinition.ReferentialAction.RESTRICT)) {
+        throw StatementErrors.unsupported(
+            place,
+            "a partition cannot be taken away while a foreign key of "
+                + other.name()
+                + " has ON DELETE",
+            "DELETE its rows, which does what the key says; or drop the key first");
+      }
+    }
+    Partition partition = Objects.requireNonNull(partitioning(table).ofView(viewId));
+    return new Command.SomeRows(
+        table,
+        "SELECT \"$row_id\" FROM %s WHERE %s"
+            .formatted(
+                ObjectText.name(table.name()), new PartitionConditions(table).of(partition)));
+  }
+
+  static Partitioning partitioning(TableDefinition table) {
+    return Objects.requireNonNull(table.partitioning());
+  }
+
+  /** A table with other partitions. */
+  static TableDefinition with(TableDefinition table, List<Partition> partitions) {
+    TableDraft draft = new TableDraft(table);
+    draft.partitioning = partitioning(table).with(partitions);
+    return draft.definition();
+  }
+
+  /** A table without the partitions of some views. */
+  static TableDefinition without(TableDefinition table, Set<Long> viewIds) {
+    return with(
+        table,
+        partitioning(table).partitions().stream()
+            .filter(partition -> !viewIds.contains(partition.viewId()))
+            .toList());
+  }
+
+  /** The view of a partition: it has the columns that the table has at any time. */
+  static ViewDefinition view(TableDefinition table, Partition partition, QualifiedName name) {
+    String query =
+        "SELECT * FROM %s WHERE %s"
+            .formatted(ObjectText.name(table.name()), new PartitionConditions(table).of(partition));
+    return new ViewDefinition(
+        partition.viewId(),
+        name,
+        CanonicalText.of(PhenixParser.parseQuery(query)),
+        List.of(),
+        false,
+        ViewDefinition.CheckOption.LOCAL);
+  }
+
+  /** A table's new definition, and that of the partition which has what no other has. */
+  static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
+    List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
+    for (ViewDefinition view : catalog.views().values()) {
+      if (partitioning(table).ofView(view.id()) instanceof Partition rest
+          && rest.values().isEmpty()) {
+        changes.add(new CatalogChange.CreateView(view(table, rest, view.name()), true));
+      }
+    }
+    return changes;
+  }
+
+  /** A DROP that takes the rows of partitions along whose tables stay. */
+  static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
+    Set<Long> viewIds = new LinkedHashSet<>();
+    Map<Long, TableDefinition> tables = new HashMap<>();
+    scope.catalog().tables().values().forEach(table -> tables.put(table.id(), table));
+    for (CatalogChange change : drop.changes()) {
+      switch (change) {
+        case CatalogChange.DropView dropped -> viewIds.add(dropped.viewId());
+        case CatalogChange.AlterTable alter -> tables.put(alter.table().id(), alter.table());
+        case CatalogChange.DropTable dropped -> tables.remove(dropped.tableId());
+        default -> {}
+      }
+    }
+    List<Command.SomeRows> rows = new ArrayList<>();
+    Set<TableDefinition> losing = new LinkedHashSet<>();
+    for (long viewId : viewIds) {
+      TableDefinition table = scope.catalog().partitioned(viewId);
+      if (table != null && tables.get(table.id()) instanceof TableDefinition staying) {
+        rows.add(rows(place, table, viewId, scope));
+        losing.add(staying);
+      }
+    }
+    if (rows.isEmpty()) {
+      return drop;
+    }
+    List<CatalogChange> changes = new ArrayList<>(drop.changes());
+    losing.forEach(table -> changes.addAll(changes(without(table, viewIds), scope.catalog())));
+    List<Command> steps =
+        List.of(
+            new Command.Truncate(List.of(), List.of(), rows),
+            new Command.ChangeCatalog(drop.tag(), changes, drop.notice()));
+    return new Command.InSteps(drop.tag(), null, values -> steps);
+  }
+}

@@ -1,0 +1,65 @@
+package io.phenixdb.parser.time;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ADVANCE CONSUMER 'name' ON table TO commit}. */
+public final class AdvanceConsumer extends Statement {
+  private final SqlNode consumer;
+  private final SqlIdentifier table;
+  private final SqlNode commit;
+
+  /** Creates a statement. */
+  public AdvanceConsumer(
+      SqlParserPos position, SqlNode consumer, SqlIdentifier table, SqlNode commit) {
+    super(position);
+    this.consumer = consumer;
+    this.table = table;
+    this.commit = commit;
+  }
+
+  /** Returns the consumer's name: a text or a parameter. */
+  public SqlNode consumer() {
+    return consumer;
+  }
+
+  /** Returns the name of the table that it follows. */
+  public SqlIdentifier table() {
+    return table;
+  }
+
+  /** Returns the last commit that it is done with. */
+  public SqlNode commit() {
+    return commit;
+  }
+
+  @Override
+  public String title() {
+    return "ADVANCE CONSUMER";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(consumer, table, commit);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new AdvanceConsumer(position, children.node(0), children.name(1), children.node(2));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), consumer);
+    Texts.clause(writer, "ON", table);
+    Texts.clause(writer, "TO", commit);
+  }
+}

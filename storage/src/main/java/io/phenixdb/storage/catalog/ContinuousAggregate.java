@@ -1,0 +1,61 @@
+package io.phenixdb.storage.catalog;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What makes a materialized view a continuous aggregate: its rows fall into buckets of time, and
+ * whoever changes one of its sources notes in a {@link StaleTable} which times that concerns.
+ *
+ * @param staleTableId id of the {@link StaleTable}
+ * @param bucketColumnId id of the view's column that holds where a row's bucket begins
+ * @param sources the base tables that it follows, also through other continuous aggregates; the one
+ *     whose time makes the buckets comes first
+ * @param additive for each column of the view how new rows are added to it; empty when a bucket is
+ *     computed anew for them
+ * @param everyMicros the pause between refreshes in the background; 0 for the usual one
+ * @param finalAfter the age from which on a bucket stays as it is, or null for never
+ */
+public record ContinuousAggregate(
+    long staleTableId,
+    int bucketColumnId,
+    List<Source> sources,
+    List<AdditiveColumn> additive,
+    long everyMicros,
+    @Nullable Age finalAfter) {
+
+  public ContinuousAggregate {
+    sources = List.copyOf(sources);
+    additive = List.copyOf(additive);
+  }
+
+  /**
+   * A table that is followed. Lengths are in the unit of its time: days or microseconds.
+   *
+   * @param timeColumnId id of the column that makes the buckets; {@link #NO_TIME} where any change
+   *     concerns all of them
+   * @param gap times that lie no further apart have no bucket between them
+   * @param margin how far a change of clocks can put buckets out of the order of their times
+   */
+  public record Source(long tableId, int timeColumnId, long gap, long margin) {
+    /** In the place of a column's id. */
+    public static final int NO_TIME = -1;
+  }
+
+  /**
+   * A column as canonical SQL. One that groups rows has a part alone, one that follows from other
+   * columns a merge alone.
+   *
+   * @param part its value for some rows of the sources, or null
+   * @param merge its value for several such parts, whose columns are {@code c0, c1, ...}, or null
+   */
+  public record AdditiveColumn(@Nullable String part, @Nullable String merge) {}
+
+  /** A length of time. */
+  public record Age(long months, long micros) {}
+
+  /** The table whose time makes the buckets. */
+  public Source timed() {
+    return sources.getFirst();
+  }
+}

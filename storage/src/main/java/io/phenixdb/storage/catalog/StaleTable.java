@@ -1,0 +1,150 @@
+package io.phenixdb.storage.catalog;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table that says where a {@link ContinuousAggregate} is behind its sources. Like a {@link
+ * HistoryTable} it follows from the definition of the view, is found by its id alone, and never
+ * listed. Stateless.
+ *
+ * <p>Writers only ever append to it, so that they do not wait for each other; a refresh deletes the
+ * rows that it has seen, and replaces the one of {@link Kind#STATE}.
+ */
+public final class StaleTable {
+  /** Ordinal of the {@link Kind}. */
+  public static final int KIND = 0;
+
+  /** Ordinal of the earliest time of a span; NULL, as the latest, for rows without a time. */
+  public static final int EARLIEST = 1;
+
+  /** Ordinal of the latest time of a span. */
+  public static final int LATEST = 2;
+
+  /** Ordinal of the time before which buckets are final, in the state; NULL while none is. */
+  public static final int FINAL_BEFORE = 3;
+
+  /** Ordinal of the first row id of the source that the view has not added, in the state. */
+  public static final int NEXT_ROW_ID = 4;
+
+  /** Ordinal of when the last refresh began, in the state. */
+  public static final int REFRESHED_AT = 5;
+
+  /** Ordinal of how many rows the last refresh wrote, in the state. */
+  public static final int REFRESH_ROWS = 6;
+
+  /** Ordinal of how long the last refresh took, in the state. */
+  public static final int REFRESH_MICROS = 7;
+
+  private static final int COLUMNS = 8;
+
+  /** What a row says; it is stored as its ordinal. */
+  public enum Kind {
+    /** How far the view is. There is one such row. */
+    STATE,
+    /** Rows have been inserted within a span of time. */
+    ADDED,
+    /** The buckets of a span of time have to be computed anew. */
+    CHANGED,
+    /** All buckets have. */
+    EVERYTHING
+  }
+
+  /**
+   * A continuous aggregate as the writers of one of its sources see it.
+   *
+   * @param additive whether inserted rows are {@link Kind#ADDED}, or else {@link Kind#CHANGED}
+   * @param becomesFinal whether it needs the source's rows until their buckets are final
+   */
+  public record Follower(
+      TableDefinition stale,
+      ContinuousAggregate.Source source,
+      boolean additive,
+      boolean becomesFinal) {}
+
+  private StaleTable() {}
+
+  /** The definition for a continuous aggregate; null for other tables. */
+  public static @Nullable TableDefinition of(TableDefinition view) {
+    ContinuousAggregate continuous = view.continuous();
+    if (continuous == null) {
+      return null;
+    }
+    DataType time = view.columns().get(view.ordinalOf(continuous.bucketColumnId())).type();
+    return new TableDefinition(
+        continuous.staleTableId(),
+        new QualifiedName(view.name().schema(), "$stale_of_" + view.name().name()),
+        List.of(
+            column(KIND, "kind", DataType.INTEGER),
+            column(EARLIEST, "earliest", time),
+            column(LATEST, "latest", time),
+            column(FINAL_BEFORE, "final_before", time),
+            column(NEXT_ROW_ID, "next_row_id", DataType.BIGINT),
+            column(REFRESHED_AT, "refreshed_at", DataType.TIMESTAMP_TZ),
+            column(REFRESH_ROWS, "refresh_rows", DataType.BIGINT),
+            column(REFRESH_MICROS, "refresh_micros", DataType.BIGINT)),
+        null,
+        List.of(),
+        List.of(),
+        List.of(),
+        null,
+        null);
+  }
+
+  private static ColumnDefinition column(int id, String name, DataType type) {
+    return new ColumnDefinition(id, name, type, true, null, IdentityKind.NONE, 0, null);
+  }
+
+  /** The continuous aggregates among some tables, by the ids of the tables that they follow. */
+  static Map<Long, List<Follower>> followers(Collection<TableDefinition> tables) {
+    Map<Long, List<Follower>> followers = new HashMap<>();
+    for (TableDefinition view : tables) {
+      ContinuousAggregate continuous = view.continuous();
+      if (continuous != null) {
+        TableDefinition stale = Objects.requireNonNull(of(view));
+        boolean additive = !continuous.additive().isEmpty();
+        for (ContinuousAggregate.Source source : continuous.sources()) {
+          followers
+              .computeIfAbsent(source.tableId(), id -> new ArrayList<>())
+              .add(new Follower(stale, source, additive, continuous.finalAfter() != null));
+        }
+      }
+    }
+    followers.replaceAll((id, list) -> List.copyOf(list));
+    return Map.copyOf(followers);
+  }
+
+  /** A row of a kind, by ordinal, with NULL in all else. */
+  public static @Nullable Long[] row(Kind kind) {
+    @Nullable Long[] row = new Long[COLUMNS];
+    row[KIND] = (long) kind.ordinal();
+    return row;
+  }
+
+  /** Some {@link #row}s as a batch of a table. */
+  public static Batch batch(TableDefinition stale, List<@Nullable Long[]> rows) {
+    ColumnVector[] columns = new ColumnVector[COLUMNS];
+    for (int i = 0; i < COLUMNS; i++) {
+      ColumnBuilder column = new ColumnBuilder(stale.columns().get(i).type(), rows.size());
+      for (@Nullable Long[] row : rows) {
+        Long value = row[i];
+        if (value == null) {
+          column.appendNull();
+        } else {
+          column.appendLong(value);
+        }
+      }
+      columns[i] = column.build();
+    }
+    return Batch.of(rows.size(), columns);
+  }
+}

@@ -1,0 +1,14 @@
+package io.phenixdb.storage.engine;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * What to read of the change feed.
+ *
+ * @param sinceMillis commits before this moment are left out, in milliseconds since 1970
+ * @param afterIndex so are this commit and those before it; 0 for none
+ * @param kept whether that commit was kept in the database, so that other nodes find it, too
+ * @param enough asked behind each commit that is told: whether no more are wanted
+ */
+public record FeedRequest(
+    long tableId, long sinceMillis, long afterIndex, boolean kept, BooleanSupplier enough) {}
