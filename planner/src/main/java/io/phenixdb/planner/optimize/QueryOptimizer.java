@@ -90,13 +90,14 @@ public final class QueryOptimizer {
       rel = new RelFieldTrimmer(null, builder).trim(rel);
     }
     rel = run(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
+    rel = run(rel, new FirstPlacesRule());
     rel = run(rel, new VectorTopKRule(context), new VectorRangeRule(context));
     rel = run(rel, new TextTopKRule(context), new TextMatchRule(context));
     rel = run(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
     rel = run(rel, graphRules.toArray(RelOptRule[]::new));
     rel = run(rel, PgmRules.finishingRules().toArray(RelOptRule[]::new));
     rel = new GraphTrimmer(builder).trimGraphs(rel);
-    rel = new JoinReordering().reorder(rel).accept(new WantedGroups());
+    rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
     return run(rel, new SegmentScanRule());
   }
 
