@@ -18,7 +18,10 @@ Statement CreateTextIndexStatement(Span s) :
     { return new CreateTextIndex(s.end(this), name, table, ifNotExists, columns, options); }
 }
 
-/** MATCH (column, ...) AGAINST (query [IN NATURAL LANGUAGE MODE | IN BOOLEAN MODE]). */
+/**
+ * MATCH (column, ...) AGAINST (query [IN NATURAL LANGUAGE MODE | IN BOOLEAN MODE] [WITH TYPOS]
+ * [WITH SYNONYMS text]).
+ */
 SqlNode MatchCall() :
 {
     final Span s;
@@ -26,6 +29,8 @@ SqlNode MatchCall() :
     SqlIdentifier column;
     final SqlNode query;
     MatchFunction function = MatchFunction.NATURAL;
+    boolean typos = false;
+    SqlNode synonyms = null;
 }
 {
     <MATCH> { s = span(); }
@@ -33,7 +38,7 @@ SqlNode MatchCall() :
     ( <COMMA> column = CompoundIdentifier() { operands.add(column); } )*
     <RPAREN>
     { requireWord("AGAINST"); } SimpleIdentifier()
-    <LPAREN> query = MatchQuery() { operands.add(0, query); }
+    <LPAREN> query = MatchQuery()
     [
         <IN>
         (
@@ -43,15 +48,32 @@ SqlNode MatchCall() :
         )
         { requireWord("MODE"); } SimpleIdentifier()
     ]
-    [
-        <WITH>
-        {
-            throw ParseError.unsupported(getPos(), "WITH QUERY EXPANSION is not supported",
-                "add words of the best rows to the query");
-        }
-    ]
+    (
+        <WITH> { requireMatchOption(typos, synonyms != null); }
+        (
+            LOOKAHEAD({ wordAhead("TYPOS") }) SimpleIdentifier() { typos = true; }
+        |
+            SimpleIdentifier() synonyms = MatchQuery()
+        )
+    )*
     <RPAREN>
-    { return function.createCall(s.end(this), operands); }
+    {
+        operands.add(0, query);
+        operands.add(1, SqlLiteral.createBoolean(typos, s.pos()));
+        operands.add(2, synonyms == null ? SqlLiteral.createCharString("", s.pos()) : synonyms);
+        return function.createCall(s.end(this), operands);
+    }
+}
+
+JAVACODE void requireMatchOption(boolean hasTypos, boolean hasSynonyms) {
+    if (wordAhead("QUERY")) {
+        throw ParseError.unsupported(getPos(), "WITH QUERY EXPANSION is not supported",
+            "add words of the best rows to the query");
+    }
+    if (!(wordAhead("TYPOS") && !hasTypos) && !(wordAhead("SYNONYMS") && !hasSynonyms)) {
+        throw ParseError.syntax(getPos(), "TYPOS or SYNONYMS must follow, each once",
+            "write AGAINST (query WITH TYPOS WITH SYNONYMS 'car, automobile; nyc, new york')");
+    }
 }
 
 /** An expression before IN: texts may be put together, any other operator needs parentheses. */

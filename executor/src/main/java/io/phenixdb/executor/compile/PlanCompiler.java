@@ -133,12 +133,7 @@ public final class PlanCompiler implements PlanRunner {
               radius(search.radius()),
               filter(search));
       case PhysicalPlan.TextSearch search ->
-          new TextSearchOperator(
-              search,
-              expressions.compile(search.query()),
-              expressions.compileOptional(search.limit()),
-              expressions.compileOptional(search.offset()),
-              filter(search));
+          new TextSearchOperator(search, expressions::compile, filter(search));
       case PhysicalPlan.Expand expand ->
           new ExpandOperator(
               expand,

@@ -203,7 +203,9 @@ record OperatorText(String name, String subject, Map<String, String> details) {
 
   private static OperatorText textSearch(PhysicalPlan.TextSearch search) {
     return of("TextSearch", table(search.table()) + " using index " + search.index().name().name())
-        .with("query", ExpressionText.of(search.query(), List.of()))
+        .with("query", ExpressionText.of(search.query().text(), List.of()))
+        .with("typos", search.query().typos() ? "yes" : null)
+        .with("synonyms", condition(search.query().synonyms(), List.of()))
         .with("best", condition(search.limit(), List.of()))
         .with("offset", condition(search.offset(), List.of()))
         .with("filter", condition(search.filter(), columns(search.table(), search.filterColumns())))

@@ -3,7 +3,7 @@ package io.phenixdb.executor.expression;
 import io.phenixdb.storage.engine.LearnedEdges;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.TextReader;
-import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,7 @@ public interface EvaluationContext {
   VectorIndexProbe vectorIndex(String name);
 
   /** A query of the full-text index with an id, the same for all of the statement. */
-  TextReader.Prepared textQuery(long indexId, QueryMode mode, String text);
+  TextReader.Prepared textQuery(long indexId, QueryText text);
 
   /** How likely edges of a graph's edge table are to lead on, by the id of the graph. */
   LearnedEdges learnedEdges(long graphId, int edgeTable);

@@ -25,7 +25,7 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.type.DataType;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -400,8 +400,8 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public TextReader.Prepared textQuery(long indexId, QueryMode mode, String text) {
-    return once(TextQueries.class, TextQueries::new).prepared(indexId, mode, text, transaction);
+  public TextReader.Prepared textQuery(long indexId, QueryText text) {
+    return once(TextQueries.class, TextQueries::new).prepared(indexId, text, transaction);
   }
 
   @Override

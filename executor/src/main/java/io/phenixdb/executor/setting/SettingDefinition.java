@@ -55,6 +55,7 @@ public record SettingDefinition(
   public static final String AUTOCOMMIT = "autocommit";
   public static final String WORK_MEM = "work_mem";
   public static final String TEMP_FILE_LIMIT = "temp_file_limit";
+  public static final String EMBED_LATER = "embed_later";
   public static final String ENABLE_REWRITES = "enable_rewrites";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
@@ -209,6 +210,11 @@ public record SettingDefinition(
             "256GB",
             "Disk space that the temporary files of one statement may take.",
             value -> size(TEMP_FILE_LIMIT, value, 0)),
+        new SettingDefinition(
+            EMBED_LATER,
+            "on",
+            "Whether EMBED_LATER leaves vectors to the background; off makes them at once.",
+            bool(EMBED_LATER)),
         new SettingDefinition(
             ENABLE_REWRITES,
             "on",

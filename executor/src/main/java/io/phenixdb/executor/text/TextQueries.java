@@ -7,7 +7,7 @@ import io.phenixdb.storage.engine.TextReader;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,12 +21,11 @@ public final class TextQueries {
 
   private final Map<Query, TextReader.Prepared> queries = new ConcurrentHashMap<>();
 
-  private record Query(long indexId, QueryMode mode, String text) {}
+  private record Query(long indexId, QueryText text) {}
 
   /** A query of the index with an id. */
-  public TextReader.Prepared prepared(
-      long indexId, QueryMode mode, String text, Transaction transaction) {
-    Query query = new Query(indexId, mode, text);
+  public TextReader.Prepared prepared(long indexId, QueryText text, Transaction transaction) {
+    Query query = new Query(indexId, text);
     TextReader.Prepared known = queries.get(query);
     if (known == null && queries.size() < MOST) {
       known = queries.computeIfAbsent(query, wanted -> prepare(wanted, transaction));
@@ -35,9 +34,7 @@ public final class TextQueries {
   }
 
   private static TextReader.Prepared prepare(Query query, Transaction transaction) {
-    return transaction
-        .read(index(query.indexId(), transaction.catalog()))
-        .prepare(query.mode(), query.text());
+    return transaction.read(index(query.indexId(), transaction.catalog())).prepare(query.text());
   }
 
   private static TextIndexDefinition index(long id, Catalog catalog) {

@@ -10,14 +10,18 @@ import io.phenixdb.executor.search.AskedRows;
 import io.phenixdb.executor.search.CandidateFilter;
 import io.phenixdb.executor.search.RowCondition;
 import io.phenixdb.executor.search.SearchFilter;
+import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TextReader;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.index.TextMatches;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,29 +33,37 @@ import org.jspecify.annotations.Nullable;
 public final class TextSearchOperator implements Operator {
   private final PhysicalPlan.TextSearch plan;
   private final Evaluator query;
+  private final @Nullable Evaluator synonyms;
   private final @Nullable Evaluator limit;
   private final @Nullable Evaluator offset;
   private final SearchFilter filter;
 
-  /** A search; query, limit and offset are constant. */
+  /**
+   * A search.
+   *
+   * @param constants compiles the query, the limit and the offset
+   */
   public TextSearchOperator(
       PhysicalPlan.TextSearch plan,
-      Evaluator query,
-      @Nullable Evaluator limit,
-      @Nullable Evaluator offset,
+      Function<Expression, Evaluator> constants,
       SearchFilter filter) {
     this.plan = plan;
-    this.query = query;
-    this.limit = limit;
-    this.offset = offset;
+    this.query = constants.apply(plan.query().text());
+    this.synonyms = Optional.ofNullable(plan.query().synonyms()).map(constants).orElse(null);
+    this.limit = Optional.ofNullable(plan.limit()).map(constants).orElse(null);
+    this.offset = Optional.ofNullable(plan.offset()).map(constants).orElse(null);
     this.filter = filter;
   }
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    byte[] text = (byte[]) query.value(context);
-    String words = text == null ? "" : new String(text, StandardCharsets.UTF_8);
-    TextReader.Prepared prepared = context.textQuery(plan.index().id(), plan.mode(), words);
+    QueryText words =
+        new QueryText(
+            plan.query().mode(),
+            text(query, context),
+            plan.query().typos(),
+            text(synonyms, context));
+    TextReader.Prepared prepared = context.textQuery(plan.index().id(), words);
     TextReader index = context.transaction().read(plan.index());
     TableReader table = context.transaction().read(plan.table());
     RowCondition condition = new RowCondition(plan, List.of(), filter.condition(), context);
@@ -79,6 +91,11 @@ public final class TextSearchOperator implements Operator {
             : new UnmatchedRows(table, candidates, context.statistics(plan)).added(best, most),
         null,
         context);
+  }
+
+  private static String text(@Nullable Evaluator constant, ExecutionContext context) {
+    byte[] text = constant == null ? null : (byte[]) constant.value(context);
+    return text == null ? "" : new String(text, StandardCharsets.UTF_8);
   }
 
   private static TextMatches best(

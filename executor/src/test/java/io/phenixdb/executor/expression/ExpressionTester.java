@@ -12,7 +12,7 @@ import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -44,7 +44,7 @@ final class ExpressionTester {
       }
 
       @Override
-      public TextReader.Prepared textQuery(long indexId, QueryMode mode, String text) {
+      public TextReader.Prepared textQuery(long indexId, QueryText text) {
         throw new UnsupportedOperationException();
       }
 

@@ -13,11 +13,16 @@ public interface TextEmbedder {
   int dimension();
 
   /**
-   * The vector of a text, always the same.
+   * The vector of a text that is not blank, always the same.
    *
    * @throws DatabaseException 58030 when the model cannot be reached
    */
   float[] embed(String text);
+
+  /** Whether there is one on the class path. */
+  static boolean isInstalled() {
+    return InstalledEmbedder.FOUND != null;
+  }
 
   /**
    * The one on the class path.

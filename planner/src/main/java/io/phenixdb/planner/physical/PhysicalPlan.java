@@ -11,7 +11,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.vector.Distance;
 import java.util.List;
 import java.util.Set;
@@ -207,7 +206,6 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * The rows of a table whose texts match a query. Output: table columns, then the score (DOUBLE),
    * which is above 0 where they match. With a limit the best come first.
    *
-   * @param query a constant or parameter: the text of the query
    * @param limit how many rows, or null for all that match
    * @param offset rows wanted beyond the limit, because so many are skipped above, or null
    * @param matchesOnly whether rows that do not match are left out where the limit is not met
@@ -216,8 +214,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
   record TextSearch(
       TableDefinition table,
       TextIndexDefinition index,
-      QueryMode mode,
-      Expression query,
+      TextQueryPlan query,
       @Nullable Expression limit,
       @Nullable Expression offset,
       boolean matchesOnly,

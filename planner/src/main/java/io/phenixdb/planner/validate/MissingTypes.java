@@ -32,10 +32,7 @@ final class MissingTypes {
           case "money" -> "use NUMERIC(19, 2)";
           case "int4range", "int8range", "numrange", "daterange", "tsrange", "tstzrange" ->
               "use two columns, for where it begins and where it ends";
-          case "tsvector" ->
-              "make an index over the text: CREATE INDEX ON t USING gin (to_tsvector('english', c))";
-          case "tsquery" -> "write to_tsquery('english', ...)";
-          case "ts_rank_cd", "setweight", "ts_rewrite", "ts_delete", "ts_filter", "numnode" ->
+          case "ts_rank_cd", "ts_rewrite", "ts_delete", "ts_filter", "numnode" ->
               "to_tsvector, websearch_to_tsquery, ts_rank and ts_headline are there";
           case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
           default -> null;

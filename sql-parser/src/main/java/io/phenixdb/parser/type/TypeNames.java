@@ -69,6 +69,9 @@ public final class TypeNames {
       case "float4" -> basic(SqlTypeName.REAL, position);
       case "float8" -> basic(SqlTypeName.DOUBLE, position);
       case "bytea", "longvarbinary" -> basic(SqlTypeName.VARBINARY, position);
+      case "regconfig" -> basic(SqlTypeName.VARCHAR, position);
+      case "tsvector" -> new SearchTypeNameSpec(position, false);
+      case "tsquery" -> new SearchTypeNameSpec(position, true);
       case "json" -> new JsonTypeNameSpec(position);
       case "jsonb" -> new JsonTypeNameSpec(position, true);
       case "serial", "bigserial", "smallserial" ->

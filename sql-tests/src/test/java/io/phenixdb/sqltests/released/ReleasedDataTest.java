@@ -189,6 +189,19 @@ class ReleasedDataTest {
     }
   }
 
+  /** Commit 6a97b0a1 saved posting lists with other English stems, "boi" for "boys". */
+  @Test
+  void postingListsWithOlderStemsAreMadeAnew() throws Exception {
+    Path database = unzipped("text-index-6a97b0a1.zip", folder.resolve("texts"));
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + database);
+        Statement statement = connection.createStatement()) {
+      assertEquals(
+          "The boys play",
+          answer(statement, "SELECT text FROM note WHERE MATCH (text) AGAINST ('boy')"));
+      assertEquals("", answer(statement, "CHECK DATABASE"));
+    }
+  }
+
   /** Commit 92eab17a encrypted all schemas with one key; from now on each has its own. */
   @Test
   void whatWasEncryptedWithOneKeyGetsAnotherForEachSchema() throws Exception {

@@ -6,8 +6,8 @@ import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TextReader;
-import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.text.QueryReader;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
 import io.phenixdb.storage.text.TextQuery;
 import io.phenixdb.storage.text.TextScorer;
@@ -39,8 +39,8 @@ final class IndexTextReader implements TextReader {
   }
 
   @Override
-  public Prepared prepare(QueryMode mode, String text) {
-    TextQuery query = QueryReader.read(mode, text, index.analyzer());
+  public Prepared prepare(QueryText text) {
+    TextQuery query = QueryReader.read(text, index.analyzer());
     QueryWeights weights = index.weights(query);
     return new Prepared(query, weights, new TextScorer(query, index.analyzer(), weights));
   }

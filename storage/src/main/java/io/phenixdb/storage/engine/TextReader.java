@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
 import io.phenixdb.storage.text.TextQuery;
 import io.phenixdb.storage.text.TextScorer;
@@ -28,7 +28,7 @@ public interface TextReader {
    * @throws io.phenixdb.storage.error.DatabaseException as {@link
    *     io.phenixdb.storage.text.QueryReader} says
    */
-  Prepared prepare(QueryMode mode, String text);
+  Prepared prepare(QueryText text);
 
   /**
    * The visible rows that match best, best first, fewer only when fewer match.

@@ -4,7 +4,8 @@ package io.phenixdb.storage.text;
  * How well a text fits a word: BM25 (Robertson and Zaragoza, 2009) with k1 = 1.2 and b = 0.75.
  *
  * <p>The length of a text is kept in a byte: exact up to 63 words, within an eighth beyond. What is
- * found by an index and what is computed from a text are the same number.
+ * found by an index and what is computed from a text are the same number: scores are multiples of
+ * 2<sup>-32</sup>, so that their sums do not depend on the order.
  */
 public final class Bm25 {
   private static final double K1 = 1.2;
@@ -13,6 +14,7 @@ public final class Bm25 {
   /** Lengths below are their own codes. */
   private static final int EXACT_BITS = 6;
 
+  private static final double GRAIN = 0x1p-32;
   private static final int STEP_BITS = 3;
   private static final int MOST_EXPONENT = 29;
 
@@ -52,7 +54,7 @@ public final class Bm25 {
    * @param lengthCode of the text
    */
   public double score(double weight, int frequency, int lengthCode) {
-    return weight * frequency / (frequency + norms[lengthCode]);
+    return Math.ceil(weight * frequency / (frequency + norms[lengthCode]) / GRAIN) * GRAIN;
   }
 
   /** The code of a length in words, from 0 to {@link #MOST_CODE}. */

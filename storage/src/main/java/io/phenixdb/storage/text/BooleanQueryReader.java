@@ -4,14 +4,20 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code +must -mustNot may start* "a phrase" (group)}. Every text has a meaning: a quote or
- * a parenthesis that is never closed ends with the text, other punctuation separates words.
+ * Reads {@code +must -mustNot may start* mispelt~ "a phrase" (group)}. Every text has a meaning: a
+ * quote or a parenthesis that is never closed ends with the text, other punctuation separates
+ * words.
  */
 final class BooleanQueryReader {
   static final int MOST_NESTING = 100;
+
+  private static final Pattern EDITS = Pattern.compile("~([0-9]?)$");
+  private static final int MOST_EDITS = 2;
 
   private final String text;
   private final QueryWords words;
@@ -84,6 +90,14 @@ final class BooleanQueryReader {
       at++;
     }
     String word = text.substring(start, at);
+    Matcher edits = EDITS.matcher(word).region(Math.max(0, word.length() - 2), word.length());
+    if (edits.find()) {
+      return words.phrase(
+          word.substring(0, edits.start()),
+          edits.group(1).isEmpty()
+              ? QueryWords.FITTING_EDITS
+              : Math.min(MOST_EDITS, Integer.parseInt(edits.group(1))));
+    }
     return word.endsWith("*")
         ? words.prefix(word.substring(0, word.length() - 1))
         : words.phrase(word);

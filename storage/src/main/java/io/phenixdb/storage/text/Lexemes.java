@@ -1,80 +1,11 @@
 package io.phenixdb.storage.text;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The words of a text, and queries, as PostgreSQL writes them: {@code 'cat':2,5 'mat':7} and {@code
- * 'cat' & !'dog'}. Stateless.
- */
+/** Queries as PostgreSQL writes them: {@code 'cat' & !'dog'}. Stateless. */
 public final class Lexemes {
-  private static final Pattern WORD =
-      Pattern.compile("\\s*(?:'((?:[^']|'')*)'|([^\\s:']+))(?::([0-9ABCDabcd,]+))?\\s*");
-
-  /** So far apart are words without a position, and behind all that have one. */
-  private static final int APART = 100;
-
-  private static final int FIRST_WITHOUT_POSITION = 1 << 24;
-
   private Lexemes() {}
-
-  /** The words of a text with their positions, which count from 1. */
-  public static String of(TextAnalyzer analyzer, String text) {
-    Map<String, StringBuilder> words = new TreeMap<>();
-    analyzer.analyze(
-        text,
-        (word, position, start, end) -> {
-          StringBuilder positions = words.computeIfAbsent(word, first -> new StringBuilder());
-          positions.append(positions.isEmpty() ? ':' : ',').append(position + 1);
-        });
-    return words.entrySet().stream()
-        .map(word -> quoted(word.getKey()) + word.getValue())
-        .collect(Collectors.joining(" "));
-  }
-
-  /** Gives the words of such a text to a consumer; returns how many there are. */
-  static int read(String words, WordConsumer consumer) {
-    Matcher word = WORD.matcher(words);
-    int count = 0;
-    int at = 0;
-    while (at < words.length() && word.region(at, words.length()).lookingAt()) {
-      String lexeme = word.group(2) == null ? word.group(1).replace("''", "'") : word.group(2);
-      if (word.group(3) == null) {
-        consumer.accept(lexeme, FIRST_WITHOUT_POSITION + count++ * APART, at, word.end());
-      } else {
-        for (String position : word.group(3).replaceAll("[A-Da-d]", "").split(",")) {
-          consumer.accept(lexeme, position(position, words), at, word.end());
-          count++;
-        }
-      }
-      at = word.end();
-    }
-    if (at < words.length() && !words.substring(at).isBlank()) {
-      throw malformed(words);
-    }
-    return count;
-  }
-
-  private static int position(String digits, String words) {
-    if (digits.isEmpty() || digits.length() > 7) {
-      throw malformed(words);
-    }
-    return Integer.parseInt(digits);
-  }
-
-  private static DatabaseException malformed(String words) {
-    return new DatabaseException(
-        SqlState.SYNTAX_ERROR,
-        "\""
-            + (words.length() > 50 ? words.substring(0, 50) + "..." : words)
-            + "\" is no list of words with positions; make one with to_tsvector");
-  }
 
   /** How closely an operator binds; a word needs no parentheses anywhere. */
   private static final int OR = 0;
@@ -94,6 +25,8 @@ public final class Lexemes {
       case TextQuery.Word word -> quoted(word.word());
       case TextQuery.Prefix prefix -> quoted(prefix.start()) + ":*";
       case TextQuery.Phrase phrase -> enclosed(phrase(phrase), SEQUENCE < around);
+      case TextQuery.Variants variants ->
+          throw new IllegalArgumentException("PostgreSQL has no words for " + variants);
       case TextQuery.Every every -> "";
       case TextQuery.Clauses clauses ->
           clauses.must().isEmpty()
@@ -136,7 +69,7 @@ public final class Lexemes {
     return enclosed ? "( " + text + " )" : text;
   }
 
-  private static String quoted(String word) {
+  static String quoted(String word) {
     return "'" + word.replace("'", "''") + "'";
   }
 }

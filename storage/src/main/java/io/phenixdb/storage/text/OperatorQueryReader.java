@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperatorQueryReader {
   private static final Pattern DISTANCE = Pattern.compile("<(-|\\d{1,5})>");
-  private static final Pattern WORD = Pattern.compile("'((?:[^']|'')*)'|[^\\s&|!()<:']+");
+  private static final Pattern WORD = Pattern.compile("'((?:[^']++|'')*+)'|[^\\s&|!()<:']+");
   private static final Pattern SUFFIX = Pattern.compile(":([A-Za-z*]*)");
 
   private final String text;
@@ -95,6 +95,7 @@ final class OperatorQueryReader {
         }
       }
       case TextQuery.Prefix p -> throw notInSequence();
+      case TextQuery.Variants v -> throw notInSequence();
       case TextQuery.Every e -> throw notInSequence();
       case TextQuery.Clauses c -> throw notInSequence();
     }

@@ -21,16 +21,21 @@ public final class QueryReader {
    *     parentheses.
    */
   public static TextQuery read(QueryMode mode, String text, TextAnalyzer analyzer) {
-    QueryWords words = new QueryWords(analyzer);
+    return read(new QueryText(mode, text), analyzer);
+  }
+
+  /** The same with its typing errors and synonyms. */
+  public static TextQuery read(QueryText given, TextAnalyzer analyzer) {
+    String text = given.text();
+    QueryWords words = new QueryWords(given, given.mode() == QueryMode.LEXEMES ? null : analyzer);
     TextQuery query =
-        switch (mode) {
+        switch (given.mode()) {
           case NATURAL -> words.any(text);
           case BOOLEAN -> new BooleanQueryReader(text, words).read();
           case PLAIN -> words.all(text);
           case PHRASE -> words.phrase(text);
           case WEB -> web(text, words);
-          case OPERATORS -> new OperatorQueryReader(text, words).read();
-          case LEXEMES -> new OperatorQueryReader(text, new QueryWords(null)).read();
+          case OPERATORS, LEXEMES -> new OperatorQueryReader(text, words).read();
         };
     return query == null ? TextQuery.NOTHING : query;
   }

@@ -2,19 +2,35 @@ package io.phenixdb.storage.text;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.ToLongFunction;
+import java.util.Objects;
+import java.util.function.LongToDoubleFunction;
 
 /**
  * What the words of a query count among the texts that there are. Whoever scores with the same
  * weights gets the same numbers. Immutable.
  */
 public final class QueryWeights {
-  private final Map<String, Double> weights;
+  private final Map<String, Double> weights = new HashMap<>();
+  private final Map<TextQuery.Variants, Weighted> variants = new HashMap<>();
   private final Bm25 bm25;
 
-  private QueryWeights(Map<String, Double> weights, Bm25 bm25) {
-    this.weights = weights;
+  /** How many texts have words. */
+  @FunctionalInterface
+  public interface Counts {
+    long textsWith(String word);
+
+    /** The sum over all words that count: a text with two of them may be counted twice. */
+    default long textsWith(Spellings spellings) {
+      return 0;
+    }
+  }
+
+  /** Words that count as one, and what they count. */
+  public record Weighted(Spellings spellings, double weight) {}
+
+  private QueryWeights(TextQuery query, Counts counts, LongToDoubleFunction weight, Bm25 bm25) {
     this.bm25 = bm25;
+    collect(query, counts, weight);
   }
 
   /**
@@ -22,36 +38,41 @@ public final class QueryWeights {
    *
    * @param texts how many there are
    * @param words how many they have in all
-   * @param textsWith how many have a word
    */
-  public static QueryWeights of(
-      TextQuery query, long texts, long words, ToLongFunction<String> textsWith) {
-    Map<String, Double> weights = new HashMap<>();
-    collect(query, word -> Bm25.weight(texts, textsWith.applyAsLong(word)), weights);
-    return new QueryWeights(weights, new Bm25(texts == 0 ? 0 : (double) words / texts));
+  public static QueryWeights of(TextQuery query, long texts, long words, Counts counts) {
+    return new QueryWeights(
+        query,
+        counts,
+        withWord -> Bm25.weight(texts, withWord),
+        new Bm25(texts == 0 ? 0 : (double) words / texts));
   }
 
   /**
    * Weights that do not depend on other texts: each word counts the same, and so does each length.
    */
   public static QueryWeights plain(TextQuery query) {
-    Map<String, Double> weights = new HashMap<>();
-    collect(query, word -> 1.0, weights);
-    return new QueryWeights(weights, new Bm25(Double.POSITIVE_INFINITY));
+    return new QueryWeights(query, word -> 0, withWord -> 1, new Bm25(Double.POSITIVE_INFINITY));
   }
 
-  private static void collect(
-      TextQuery query, java.util.function.Function<String, Double> weight, Map<String, Double> to) {
+  private void collect(TextQuery query, Counts counts, LongToDoubleFunction weight) {
     switch (query) {
-      case TextQuery.Word word -> to.computeIfAbsent(word.word(), weight);
+      case TextQuery.Word word ->
+          weights.computeIfAbsent(word.word(), its -> weight.applyAsDouble(counts.textsWith(its)));
       case TextQuery.Phrase phrase ->
-          phrase.words().forEach(word -> to.computeIfAbsent(word, weight));
+          phrase.words().forEach(word -> collect(new TextQuery.Word(word), counts, weight));
+      case TextQuery.Variants alike ->
+          variants.computeIfAbsent(
+              alike,
+              its -> {
+                Spellings spellings = new Spellings(its);
+                return new Weighted(spellings, weight.applyAsDouble(counts.textsWith(spellings)));
+              });
       case TextQuery.Prefix prefix -> {}
       case TextQuery.Every every -> {}
       case TextQuery.Clauses clauses -> {
-        clauses.must().forEach(part -> collect(part, weight, to));
-        clauses.should().forEach(part -> collect(part, weight, to));
-        clauses.mustNot().forEach(part -> collect(part, weight, to));
+        clauses.must().forEach(part -> collect(part, counts, weight));
+        clauses.should().forEach(part -> collect(part, counts, weight));
+        clauses.mustNot().forEach(part -> collect(part, counts, weight));
       }
     }
   }
@@ -64,6 +85,16 @@ public final class QueryWeights {
   /** What a word of the query counts. */
   public double of(String word) {
     return weights.getOrDefault(word, 0.0);
+  }
+
+  /** What variants of the query count. */
+  public Weighted of(TextQuery.Variants alike) {
+    return Objects.requireNonNull(variants.get(alike));
+  }
+
+  /** All variants of the query. */
+  Map<TextQuery.Variants, Weighted> variants() {
+    return variants;
   }
 
   /** The scores of texts for a word. */

@@ -17,9 +17,11 @@ public final class TextAnalyzer {
   private static final int GAP = 100;
 
   private final TextLanguage language;
-  private final Analyzer analyzer;
 
-  TextAnalyzer(TextLanguage language, Analyzer analyzer) {
+  /** Null where the texts are lists of words already. */
+  private final @Nullable Analyzer analyzer;
+
+  TextAnalyzer(TextLanguage language, @Nullable Analyzer analyzer) {
     this.language = language;
     this.analyzer = analyzer;
   }
@@ -53,6 +55,10 @@ public final class TextAnalyzer {
 
   /** Gives the words of a text to a consumer. */
   public void analyze(String text, WordConsumer words) {
+    if (analyzer == null) {
+      WordList.readLeniently(text).forEach(words);
+      return;
+    }
     try (TokenStream tokens = analyzer.tokenStream("", text)) {
       CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
       PositionIncrementAttribute step = tokens.addAttribute(PositionIncrementAttribute.class);

@@ -16,7 +16,6 @@ import org.apache.lucene.analysis.cz.CzechAnalyzer;
 import org.apache.lucene.analysis.da.DanishAnalyzer;
 import org.apache.lucene.analysis.de.GermanAnalyzer;
 import org.apache.lucene.analysis.el.GreekAnalyzer;
-import org.apache.lucene.analysis.en.EnglishAnalyzer;
 import org.apache.lucene.analysis.es.SpanishAnalyzer;
 import org.apache.lucene.analysis.fi.FinnishAnalyzer;
 import org.apache.lucene.analysis.fr.FrenchAnalyzer;
@@ -47,7 +46,7 @@ public enum TextLanguage {
   CZECH(CzechAnalyzer::new),
   DANISH(DanishAnalyzer::new),
   DUTCH(DutchAnalyzer::new),
-  ENGLISH(() -> new EnglishAnalyzer(new CharArraySet(EnglishStopWords.ALL, true))),
+  ENGLISH(EnglishWords::new),
   FINNISH(FinnishAnalyzer::new),
   FRENCH(FrenchAnalyzer::new),
   GERMAN(GermanAnalyzer::new),
@@ -62,11 +61,13 @@ public enum TextLanguage {
   RUSSIAN(RussianAnalyzer::new),
   SPANISH(SpanishAnalyzer::new),
   SWEDISH(SwedishAnalyzer::new),
+  /** No language: the texts are {@link WordList}s, as in columns of the type tsvector. */
+  TSVECTOR(() -> null),
   TURKISH(TurkishAnalyzer::new);
 
-  private final Supplier<Analyzer> analyzers;
+  private final Supplier<@Nullable Analyzer> analyzers;
 
-  TextLanguage(Supplier<Analyzer> analyzers) {
+  TextLanguage(Supplier<@Nullable Analyzer> analyzers) {
     this.analyzers = analyzers;
   }
 

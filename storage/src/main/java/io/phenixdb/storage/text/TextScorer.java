@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class TextScorer {
     switch (part) {
       case TextQuery.Prefix prefix -> prefixes.add(prefix.start());
       case TextQuery.Word word -> {}
+      case TextQuery.Variants variants -> {}
       case TextQuery.Phrase phrase -> {}
       case TextQuery.Every every -> {}
       case TextQuery.Clauses clauses -> {
@@ -48,12 +50,21 @@ public final class TextScorer {
     final Map<String, int[]> positions = new HashMap<>();
     final Map<String, Integer> counts = new HashMap<>();
     final boolean[] starts = new boolean[prefixes.size()];
+    final Map<TextQuery.Variants, Integer> variants = new HashMap<>();
+    ToDoubleFunction<String> classWeight = word -> 1;
     int lengthCode;
 
     void add(String word, int position) {
       for (int i = 0; i < starts.length; i++) {
         starts[i] |= word.startsWith(prefixes.get(i));
       }
+      weights
+          .variants()
+          .forEach((alike, weighted) -> {
+            if (weighted.spellings().has(word)) {
+              variants.merge(alike, 1, Integer::sum);
+            }
+          });
       if (weights.has(word)) {
         int count = counts.merge(word, 1, Integer::sum);
         int[] known = positions.computeIfAbsent(word, first -> new int[4]);
@@ -82,19 +93,22 @@ public final class TextScorer {
     return found != null && matches(query, found) ? add(0, query, found) : 0;
   }
 
-  /** Whether words match that {@link Lexemes} has written. */
+  /** Whether the words of a {@link WordList} match. */
   public boolean matchesLexemes(String words) {
     return matches(query, lexemes(words));
   }
 
-  /** The score of such words; 0 when they do not match. */
+  /** The score of such words, each by its class; 0 when they do not match. */
   public double scoreOfLexemes(String words) {
     Found found = lexemes(words);
     return matches(query, found) ? add(0, query, found) : 0;
   }
 
   private Found lexemes(String words) {
-    return found(consumer -> Lexemes.read(words, consumer));
+    WordList list = WordList.read(words);
+    Found found = found(list::forEach);
+    found.classWeight = list::classWeight;
+    return found;
   }
 
   private @Nullable Found found(@Nullable String... texts) {
@@ -121,6 +135,7 @@ public final class TextScorer {
       case TextQuery.Word word -> found.counts.containsKey(word.word());
       case TextQuery.Prefix prefix -> found.starts[prefixes.indexOf(prefix.start())];
       case TextQuery.Phrase phrase -> hasPhrase(phrase, found);
+      case TextQuery.Variants variants -> found.variants.containsKey(variants);
       case TextQuery.Every every -> true;
       case TextQuery.Clauses clauses ->
           clauses.must().stream().allMatch(each -> matches(each, found))
@@ -145,7 +160,6 @@ public final class TextScorer {
     return Phrases.match(positions, counts, phrase.offsets());
   }
 
-  /** Adds in the order in which an index does, for the same last digit. */
   private double add(double sum, TextQuery part, Found found) {
     return switch (part) {
       case TextQuery.Word word -> sum + score(word.word(), found);
@@ -159,6 +173,8 @@ public final class TextScorer {
         }
         yield sum + words;
       }
+      case TextQuery.Variants variants ->
+          sum + score(weights.of(variants).weight(), found.variants.get(variants), found);
       case TextQuery.Every every -> sum;
       case TextQuery.Clauses clauses -> {
         double all = sum;
@@ -174,7 +190,11 @@ public final class TextScorer {
   }
 
   private double score(String word, Found found) {
-    Integer count = found.counts.get(word);
-    return count == null ? 0 : weights.bm25().score(weights.of(word), count, found.lengthCode);
+    double weight = weights.of(word) * found.classWeight.applyAsDouble(word);
+    return score(weight, found.counts.get(word), found);
+  }
+
+  private double score(double weight, @Nullable Integer count, Found found) {
+    return count == null ? 0 : weights.bm25().score(weight, count, found.lengthCode);
   }
 }

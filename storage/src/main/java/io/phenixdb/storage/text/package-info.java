@@ -2,7 +2,7 @@
  * Search by words: {@link io.phenixdb.storage.text.TextLanguage} takes texts apart into words,
  * {@link io.phenixdb.storage.text.QueryReader} makes a {@link io.phenixdb.storage.text.TextQuery}
  * of what a user typed, {@link io.phenixdb.storage.text.Bm25} says how well a text fits. Lucene's
- * analyzers do the first; nothing else of Lucene is used.
+ * analyzers do the first, its automata tell misspelt words; its index is not used.
  */
 @NullMarked
 package io.phenixdb.storage.text;

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.derived.DerivedIndexes;
 import io.phenixdb.storage.engine.CheckReport;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.RowIdSet;
@@ -19,22 +20,36 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.TextReader;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.file.LocalDisk;
 import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.index.TextMatches;
 import io.phenixdb.storage.type.DataType;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Under random changes each search finds what a look at every visible row finds. */
+/**
+ * Under random inserts, updates, deletes, rollbacks and crashes each search finds what a look at
+ * every visible row finds, and these rows are the ones that were committed.
+ */
 class TextSearchModelTest {
   private static final TableDefinition TURN =
       Tables.table(1, "turn")
@@ -50,14 +65,75 @@ class TextSearchModelTest {
     "cat", "cats", "dog", "the", "bird", "running", "run", "category", "wi-fi", "köln", "x"
   };
 
+  private static final List<QueryMode> MODES =
+      List.of(
+          QueryMode.NATURAL,
+          QueryMode.NATURAL,
+          QueryMode.BOOLEAN,
+          QueryMode.PLAIN,
+          QueryMode.PHRASE);
+  private static final Set<String> WRITING = Set.of("create", "rename", "delete", "syncFolder");
+
   @TempDir Path folder;
   private Random random = new Random();
   private int nextId;
 
+  private int crashes;
+
+  /** Calls to the disk after which the process is taken to die; none when it is negative. */
+  private int callsToLive = -1;
+
+  private Path database() {
+    return folder.resolve("db" + crashes);
+  }
+
   private StorageEngine open() {
+    Disk local = new LocalDisk();
+    InvocationHandler watch =
+        (proxy, method, arguments) -> {
+          if (WRITING.contains(method.getName()) && callsToLive-- == 0) {
+            keepWhatACrashLeaves();
+          }
+          try {
+            return method.invoke(local, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
     return DatabaseFiles.open(
         new StorageOptions(
-            folder.resolve("db"), true, Durability.OFF, 10, 1024, null, false, Clock.systemUTC()));
+            database(), true, Durability.ON, 10, 1024, null, false, Clock.systemUTC()),
+        new DerivedIndexes(),
+        (Disk)
+            Proxy.newProxyInstance(
+                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, watch));
+  }
+
+  /** The files as they are now are those of the next opening. */
+  private void keepWhatACrashLeaves() throws IOException {
+    Path from = database();
+    crashes++;
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, database().resolve(from.relativize(file).toString()));
+      }
+    }
+  }
+
+  /** Dies with a transaction open: somewhere within a checkpoint, after it, or without one. */
+  private void crash(StorageEngine engine) throws IOException {
+    int before = crashes;
+    try (Transaction lost = Tables.begin(engine)) {
+      change(lost);
+      if (random.nextBoolean()) {
+        callsToLive = random.nextInt(16);
+        engine.checkpoint();
+        callsToLive = -1;
+      }
+      if (crashes == before) {
+        keepWhatACrashLeaves();
+      }
+    }
   }
 
   private @Nullable String text() {
@@ -82,9 +158,19 @@ class TextSearchModelTest {
             .mapToLong(Long::longValue)
             .toArray();
     transaction.delete(TURN, gone, gone.length);
+    for (long rowId : visible(transaction).keySet()) {
+      if (random.nextInt(8) == 0) {
+        Object[][] changed = {Tables.row(nextId++, text(), text())};
+        transaction.update(TURN, new long[] {rowId}, Tables.rows(TURN, changed));
+      }
+    }
     if (!rows.isEmpty()) {
       transaction.insert(TURN, Tables.rows(TURN, rows.toArray(Object[][]::new)));
     }
+  }
+
+  private static List<String> texts(Transaction transaction) {
+    return visible(transaction).values().stream().map(Arrays::toString).sorted().toList();
   }
 
   /** The texts of each row that a transaction sees. */
@@ -121,9 +207,10 @@ class TextSearchModelTest {
     TextReader index = transaction.read(INDEX);
     TreeMap<Long, @Nullable String[]> rows = visible(transaction);
     for (int i = 0; i < 3; i++) {
-      QueryMode mode = random.nextBoolean() ? QueryMode.NATURAL : QueryMode.PLAIN;
+      QueryMode mode = MODES.get(random.nextInt(MODES.size()));
       String words = WORDS[random.nextInt(WORDS.length)] + " " + WORDS[random.nextInt(7)];
-      TextReader.Prepared query = index.prepare(mode, words);
+      TextReader.Prepared query =
+          index.prepare(new QueryText(mode, words, i == 1, i == 2 ? "cat, bird; dog, wi-fi" : ""));
       List<Hit> expected = new ArrayList<>();
       RowIdSet odd = new RowIdSet();
       rows.forEach((rowId, texts) -> {
@@ -156,7 +243,7 @@ class TextSearchModelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void searchesFindWhatALookAtEachVisibleRowFinds(long seed) {
+  void searchesFindWhatALookAtEachVisibleRowFinds(long seed) throws IOException {
     random = new Random(seed);
     StorageEngine engine = open();
     Tables.create(engine, TURN);
@@ -167,11 +254,18 @@ class TextSearchModelTest {
       transaction.commit();
     }
     Transaction old = Tables.begin(engine);
-    for (int round = 0; round < 60; round++) {
+    List<String> committed = texts(old);
+    for (int round = 0; round < 40; round++) {
       try (Transaction transaction = Tables.begin(engine)) {
         change(transaction);
+        if (random.nextInt(4) == 0) {
+          int savepoint = transaction.position();
+          change(transaction);
+          transaction.rollbackTo(savepoint);
+        }
         compare(transaction);
         if (random.nextInt(4) > 0) {
+          committed = texts(transaction);
           transaction.commit();
         }
       }
@@ -183,18 +277,22 @@ class TextSearchModelTest {
       if (random.nextInt(8) == 0) {
         engine.checkpoint();
       }
-      if (random.nextInt(12) == 0) {
+      if (random.nextInt(6) == 0) {
         check(engine);
         old.close();
+        if (random.nextInt(3) > 0) {
+          crash(engine);
+        }
         engine.close();
         engine = open();
         old = Tables.begin(engine);
+        assertEquals(committed, texts(old));
         compare(old);
       }
     }
     old.close();
     check(engine);
-    assertTrue(nextId > 300);
+    assertTrue(nextId > 300 && crashes > 2, nextId + " rows, " + crashes + " crashes");
     engine.close();
   }
 }

@@ -118,7 +118,7 @@ class QueryReaderTest {
         assertEquals(
             matches(read, text),
             new TextScorer(read, ENGLISH, QueryWeights.plain(read))
-                .matchesLexemes(Lexemes.of(ENGLISH, text)),
+                .matchesLexemes(WordList.of(ENGLISH, text).toString()),
             query.toString());
       }
       compared++;

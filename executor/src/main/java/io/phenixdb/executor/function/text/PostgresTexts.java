@@ -13,10 +13,13 @@ import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.text.TextQuery;
 import io.phenixdb.storage.text.TextScorer;
+import io.phenixdb.storage.text.WordList;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** PostgreSQL's functions of full-text search; the words of a text and queries are texts. */
 final class PostgresTexts {
@@ -59,7 +62,40 @@ final class PostgresTexts {
     Kept<TextAnalyzer> analyzers = analyzers();
     int text = args.count() - 1;
     return (row, out) ->
-        out.appendString(Lexemes.of(analyzers.of(language(args, row)), args.string(text, row)));
+        out.appendString(
+            WordList.of(analyzers.of(language(args, row)), args.string(text, row)).toString());
+  }
+
+  static RowFunction asWords(Arguments args) {
+    return (row, out) -> out.appendString(WordList.read(args.string(0, row)).toString());
+  }
+
+  static RowFunction weighted(Arguments args) {
+    return (row, out) ->
+        out.appendString(
+            WordList.read(args.string(0, row)).withClass(args.string(1, row)).toString());
+  }
+
+  static RowFunction joined(Arguments args) {
+    return (row, out) ->
+        out.appendString(
+            WordList.read(args.string(0, row))
+                .followedBy(WordList.read(args.string(1, row)))
+                .toString());
+  }
+
+  static RowFunction asQuery(Arguments args) {
+    return (row, out) -> out.appendString(Lexemes.of(read(args.string(0, row))));
+  }
+
+  static RowFunction either(Arguments args) {
+    return (row, out) -> {
+      List<TextQuery> both =
+          Stream.of(read(args.string(0, row)), read(args.string(1, row)))
+              .filter(query -> !query.equals(TextQuery.NOTHING))
+              .toList();
+      out.appendString(Lexemes.of(TextQuery.any(both)));
+    };
   }
 
   static RowFunction.Factory query(QueryMode mode) {

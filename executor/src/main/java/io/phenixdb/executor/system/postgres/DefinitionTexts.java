@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.type.VectorElement;
 import java.util.List;
 import java.util.Locale;
@@ -117,11 +118,11 @@ final class DefinitionTexts {
 
   /** What a full-text index is over, as PostgreSQL writes it. */
   private static String words(TableIndex index, ObjectNaming naming) {
-    return "to_tsvector('"
-        + Objects.requireNonNull(index.text()).language()
-        + "'::regconfig, "
-        + keys(index, naming, " || ' ' || ")
-        + ")";
+    String language = Objects.requireNonNull(index.text()).language();
+    if (language.equals(TextLanguage.TSVECTOR.title())) {
+      return keys(index, naming, ", ");
+    }
+    return "to_tsvector('" + language + "'::regconfig, " + keys(index, naming, " || ' ' || ") + ")";
   }
 
   /** The query of a view or materialized view; null for anything else. */

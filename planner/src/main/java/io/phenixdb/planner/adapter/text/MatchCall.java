@@ -6,6 +6,7 @@ import io.phenixdb.planner.function.NativeFunction;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.text.QueryMode;
+import io.phenixdb.storage.text.TextLanguage;
 import java.math.BigDecimal;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
@@ -22,21 +23,34 @@ import org.jspecify.annotations.Nullable;
  * all rows.
  *
  * @param query constant
+ * @param synonyms constant; null for none
  */
-record MatchCall(TextIndexDefinition index, QueryMode mode, RexNode query) {
+record MatchCall(
+    TextIndexDefinition index,
+    QueryMode mode,
+    RexNode query,
+    boolean typos,
+    @Nullable RexNode synonyms) {
 
   /** The call that an expression is, or null. */
   static @Nullable MatchCall of(RexNode node, AccessPath path, Catalog catalog) {
     if (!(node instanceof RexCall call)
         || !isScore(call)
-        || !RexUtil.isConstant(call.getOperands().get(2))) {
+        || !RexUtil.isConstant(call.getOperands().get(2))
+        || !RexUtil.isConstant(call.getOperands().get(4))) {
       return null;
     }
     BigDecimal id = number(call.getOperands().get(0));
     for (TextIndexDefinition index : catalog.textIndexesOf(path.table().id())) {
       if (id != null && index.id() == id.longValue()) {
         String mode = ((RexLiteral) call.getOperands().get(1)).getValueAs(String.class);
-        return new MatchCall(index, QueryMode.valueOf(mode), call.getOperands().get(2));
+        RexNode synonyms = call.getOperands().get(4);
+        return new MatchCall(
+            index,
+            QueryMode.valueOf(mode),
+            call.getOperands().get(2),
+            call.getOperands().get(3).isAlwaysTrue(),
+            "".equals(text(synonyms)) ? null : synonyms);
       }
     }
     return null;
@@ -54,7 +68,8 @@ record MatchCall(TextIndexDefinition index, QueryMode mode, RexNode query) {
   }
 
   /**
-   * {@code to_tsvector('english', column) @@ query} with an index in that language, or null.
+   * {@code to_tsvector('english', column) @@ query} with an index in that language, {@code
+   * column @@ query} with one over its lists of words, or null.
    *
    * @param node over the fields of the table in the plan
    */
@@ -64,16 +79,21 @@ record MatchCall(TextIndexDefinition index, QueryMode mode, RexNode query) {
     }
     RexNode words = ((RexCall) node).getOperands().get(0);
     RexNode query = ((RexCall) node).getOperands().get(1);
-    if (!isCall(words, SearchFunction.TO_TSVECTOR) || !RexUtil.isConstant(query)) {
+    if (!RexUtil.isConstant(query)) {
       return null;
     }
-    List<RexNode> operands = ((RexCall) words).getOperands();
-    String language = operands.size() == 1 ? "english" : text(operands.getFirst());
+    RexNode searched = words;
+    String language = TextLanguage.TSVECTOR.title();
+    if (isCall(words, SearchFunction.TO_TSVECTOR)) {
+      List<RexNode> operands = ((RexCall) words).getOperands();
+      searched = operands.getLast();
+      language = operands.size() == 1 ? "english" : text(operands.getFirst());
+    }
     for (TextIndexDefinition index : catalog.textIndexesOf(path.table().id())) {
-      if (operands.getLast() instanceof RexInputRef column
+      if (searched instanceof RexInputRef column
           && index.columns().equals(List.of(AccessPath.column(path.table(), column.getIndex())))
           && index.language().equalsIgnoreCase(language)) {
-        return new MatchCall(index, QueryMode.LEXEMES, query);
+        return new MatchCall(index, QueryMode.LEXEMES, query, false, null);
       }
     }
     return null;

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.adapter.text;
 
+import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.estimate.ColumnOrigins;
 import io.phenixdb.planner.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
@@ -46,7 +47,8 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
   }
 
   private RexNode withIndex(RexCall call, RelNode rel) {
-    List<RexNode> texts = call.getOperands().subList(3, call.getOperands().size());
+    List<RexNode> texts =
+        call.getOperands().subList(SearchFunction.BEFORE_TEXTS, call.getOperands().size());
     List<KnownColumn> columns = new ArrayList<>();
     for (RexNode text : texts) {
       KnownColumn column = text instanceof RexInputRef reference ? origin(rel, reference) : null;
@@ -66,7 +68,7 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
     operands.add(
         builder.makeLiteral(
             index.id(), builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT)));
-    operands.addAll(call.getOperands().subList(1, 3));
+    operands.addAll(call.getOperands().subList(1, SearchFunction.BEFORE_TEXTS));
     index.columns().forEach(column -> operands.add(texts.get(ordinals.indexOf(column))));
     return call.clone(call.getType(), operands);
   }

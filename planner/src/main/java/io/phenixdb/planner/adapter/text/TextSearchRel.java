@@ -7,6 +7,7 @@ import io.phenixdb.planner.convention.PhenixConvention;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.TextQueryPlan;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.apache.calcite.plan.RelOptCluster;
@@ -113,8 +114,11 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
     return new PhysicalPlan.TextSearch(
         path.table(),
         match.index(),
-        match.mode(),
-        lowering.expression(match.query()),
+        new TextQueryPlan(
+            match.mode(),
+            lowering.expression(match.query()),
+            match.typos(),
+            match.synonyms() == null ? null : lowering.expression(match.synonyms())),
         best == null ? null : lowering.expression(best.limit()),
         best == null || best.offset() == null ? null : lowering.expression(best.offset()),
         best == null || best.matchesOnly(),

@@ -2,8 +2,10 @@ package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.KeyTypes;
+import io.phenixdb.planner.embedding.LaterEmbedding;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
@@ -20,6 +22,7 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +85,15 @@ public final class GenerationPlanner {
           column,
           "its expression depends on more than the row: on the moment, the session or chance");
     }
+    int later =
+        laterCalls(PhenixParser.parseExpression(Objects.requireNonNull(column.generationSql())));
+    boolean whole =
+        LaterEmbedding.textOf(column) != null
+            && expression instanceof Expression.Call call
+            && call.function() == SearchFunction.EMBED_LATER;
+    if (later > (whole ? 1 : 0)) {
+      throw invalid(place, column, "EMBED_LATER(text) must be all that a column is generated as");
+    }
     Set<Integer> read = ColumnPositions.of(expression);
     for (int other : read) {
       if (table.columns().get(other).isGenerated()) {
@@ -99,6 +111,16 @@ public final class GenerationPlanner {
             "leave ON DELETE SET NULL out");
       }
     }
+  }
+
+  private static int laterCalls(@Nullable SqlNode node) {
+    return switch (node) {
+      case SqlCall call ->
+          (call.getOperator().getName().equalsIgnoreCase(LaterEmbedding.FUNCTION) ? 1 : 0)
+              + call.getOperandList().stream().mapToInt(GenerationPlanner::laterCalls).sum();
+      case SqlNodeList list -> list.stream().mapToInt(GenerationPlanner::laterCalls).sum();
+      case null, default -> 0;
+    };
   }
 
   private static RuntimeException invalid(SqlNode place, ColumnDefinition column, String why) {

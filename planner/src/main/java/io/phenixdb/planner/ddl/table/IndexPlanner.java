@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,6 +38,9 @@ public final class IndexPlanner {
   /** Those that search within values, as no index here does. */
   private static final Pattern WITHOUT_EQUAL = Pattern.compile("(?i)gin|gist|spgist|brin|bloom");
 
+  /** Those that PostgreSQL has for columns of the type tsvector. */
+  private static final Pattern OF_WORDS = Pattern.compile("(?i)gin|gist");
+
   private final DdlScope scope;
 
   /** Plans with the catalog and the names of a statement. */
@@ -49,6 +53,10 @@ public final class IndexPlanner {
     CreateIndex.Clauses clauses = statement.clauses();
     TableDefinition table = scope.names().table(clauses.table());
     String method = clauses.method() == null ? "" : CatalogNames.last(clauses.method());
+    SqlIdentifier words = OF_WORDS.matcher(method).matches() ? wordLists(statement, table) : null;
+    if (words != null) {
+      return new TextIndexPlanner(scope).plan(statement, words);
+    }
     if (WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique()) {
       return DdlScope.skipped(
           statement.title(),
@@ -87,6 +95,23 @@ public final class IndexPlanner {
     return columns.added().isEmpty()
         ? DdlScope.changed(statement.title(), changes)
         : new Command.ChangeAndFill(changes, List.of(filling(table, columns.added())));
+  }
+
+  /** The only column of an index over all rows, if it may be of the type tsvector; else null. */
+  private static @Nullable SqlIdentifier wordLists(CreateIndex statement, TableDefinition table) {
+    IndexColumn column = statement.columns().getFirst();
+    SqlIdentifier operatorClass = column.operatorClass();
+    if (statement.columns().size() > 1
+        || statement.clauses().unique()
+        || statement.clauses().where() != null
+        || (operatorClass != null && !CatalogNames.last(operatorClass).equals("tsvector_ops"))
+        || !(column.expression() instanceof SqlIdentifier name)) {
+      return null;
+    }
+    int ordinal = table.columnOrdinal(CatalogNames.last(name));
+    return ordinal >= 0 && table.columns().get(ordinal).type().equals(DataType.VARCHAR)
+        ? name
+        : null;
   }
 
   /** Computes columns for the rows that exist, and checks the unique keys over them. */

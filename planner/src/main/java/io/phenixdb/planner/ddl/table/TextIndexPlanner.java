@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.table;
 
+import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.CreateTextIndex;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.command.Command;
@@ -17,8 +18,10 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.text.TextLanguage;
 import java.util.List;
 import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE FULLTEXT INDEX. */
@@ -30,8 +33,23 @@ public final class TextIndexPlanner {
     this.scope = scope;
   }
 
+  /** Plans CREATE INDEX ... USING gin over a column with the words of texts. */
+  Command plan(CreateIndex statement, SqlIdentifier column) {
+    CreateIndex.Clauses clauses = statement.clauses();
+    SqlParserPos position = statement.getParserPosition();
+    SqlNodeList columns = SqlNodeList.of(column);
+    return plan(
+        new CreateTextIndex(
+            position, clauses.name(), clauses.table(), clauses.ifNotExists(), columns, null),
+        TextLanguage.TSVECTOR);
+  }
+
   /** Plans CREATE FULLTEXT INDEX. */
   public Command plan(CreateTextIndex statement) {
+    return plan(statement, language(statement.options()));
+  }
+
+  private Command plan(CreateTextIndex statement, TextLanguage language) {
     TableDefinition table = scope.names().table(statement.table());
     List<Integer> columns = columns(table, statement.columns());
     List<String> names =
@@ -45,8 +63,7 @@ public final class TextIndexPlanner {
           statement, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
     }
     TextIndexDefinition index =
-        new TextIndexDefinition(
-            scope.newId(), name, table.id(), columns, language(statement.options()).title());
+        new TextIndexDefinition(scope.newId(), name, table.id(), columns, language.title());
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateTextIndex(index)));
   }
 

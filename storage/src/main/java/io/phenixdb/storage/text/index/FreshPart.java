@@ -2,6 +2,7 @@ package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.pgm.GraphMemory;
 import io.phenixdb.storage.text.Bm25;
+import io.phenixdb.storage.text.Spellings;
 import io.phenixdb.storage.text.index.WordPostings.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,9 +136,18 @@ final class FreshPart implements PartView {
 
   @Override
   public List<WordPostings> startingWith(String start) {
+    return matching(word -> word.startsWith(start));
+  }
+
+  @Override
+  public List<WordPostings> spelt(Spellings spellings) {
+    return matching(spellings::has);
+  }
+
+  private List<WordPostings> matching(Predicate<String> wanted) {
     List<WordPostings> found = new ArrayList<>();
     words.forEach((word, postings) -> {
-      if (word.startsWith(start)) {
+      if (wanted.test(word)) {
         found.add(postings.view());
       }
     });

@@ -1,14 +1,27 @@
 package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.pgm.GraphMemory;
+import io.phenixdb.storage.text.Spellings;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Rows with their words that do not change any more. Immutable. */
+/** Rows with their words that do not change any more. Thread-safe. */
 final class FrozenPart implements PartView {
+  /** The blocks of shorter lists are made for each search. */
+  private static final int LEAST_WITH_KEPT_BLOCKS = 512;
+
+  /** Words with a hopeless beginning after which a search for the last of them pays. */
+  private static final int WORDS_BEFORE_A_JUMP = 2 * PartWriter.BLOCK;
+
   private final Words words;
   private final MemorySegment documents;
   private final MemorySegment positions;
@@ -17,6 +30,9 @@ final class FrozenPart implements PartView {
   private final byte[] lengths;
   private final long texts;
   private final long length;
+
+  /** Of the long lists that were searched, by where they begin: a quarter of a byte a document. */
+  private final Map<Long, PostingBlocks> keptBlocks = new ConcurrentHashMap<>();
 
   /**
    * The dictionary, as {@link PartWriter} writes it.
@@ -99,19 +115,24 @@ final class FrozenPart implements PartView {
 
   /** Before the first word that is not smaller, or a few words earlier. */
   private WordCursor near(byte[] word) {
+    return new WordCursor(this, lastBlock(first -> first.compareTo(word) <= 0));
+  }
+
+  /** The last block of words whose first word is early enough, or the first one. */
+  private int lastBlock(Predicate<WordCursor> early) {
     int from = 0;
     int to = words.blocks().length;
     while (from < to) {
       int middle = (from + to) >>> 1;
       WordCursor first = new WordCursor(this, middle);
       first.next();
-      if (first.compareTo(word) <= 0) {
+      if (early.test(first)) {
         from = middle + 1;
       } else {
         to = middle;
       }
     }
-    return new WordCursor(this, Math.max(0, from - 1));
+    return Math.max(0, from - 1);
   }
 
   @Override
@@ -153,11 +174,62 @@ final class FrozenPart implements PartView {
     return found;
   }
 
+  @Override
+  public List<WordPostings> spelt(Spellings spellings) {
+    List<WordPostings> found = new ArrayList<>();
+    forEach(spellings, word -> found.add(word.postings(false)));
+    return found;
+  }
+
+  /** The sum over the words that count of how many documents have each. */
+  long count(Spellings spellings) {
+    long[] count = {0};
+    forEach(spellings, word -> count[0] += word.count());
+    return count[0];
+  }
+
+  /** Passes over the words with a hopeless beginning, and over whole blocks of them. */
+  private void forEach(Spellings spellings, Consumer<WordCursor> found) {
+    int hopeless = Spellings.HOPEFUL;
+    int passed = 0;
+    WordCursor cursor = cursor();
+    while (cursor.next()) {
+      if (cursor.sharedLength() < hopeless) {
+        passed = 0;
+        hopeless = spellings.hopelessLength(cursor.word(), cursor.wordLength());
+        if (hopeless == Spellings.HOPEFUL && spellings.has(cursor.word(), cursor.wordLength())) {
+          found.accept(cursor);
+        }
+      } else if (++passed == WORDS_BEFORE_A_JUMP) {
+        byte[] start = Arrays.copyOf(cursor.word(), hopeless);
+        int block = lastBlock(first -> first.compareTo(start) <= 0 || first.startsWith(start));
+        cursor = new WordCursor(this, block);
+        cursor.next(); // so many words have that beginning that the block's first one has it, too
+      }
+    }
+  }
+
+  /** The documents with a word, for a search that skips; null when there are none. */
+  @Nullable BlockCursor blocks(String word, WordScore score) {
+    WordCursor cursor = at(word);
+    if (cursor == null) {
+      return null;
+    }
+    Function<Long, PostingBlocks> read =
+        start -> new PostingBlocks(cursor.postings(false), lengths);
+    PostingBlocks blocks =
+        cursor.count() < LEAST_WITH_KEPT_BLOCKS
+            ? read.apply(cursor.documentsAt())
+            : keptBlocks.computeIfAbsent(cursor.documentsAt(), read);
+    return new BlockCursor(documents.asSlice(cursor.documentsAt()), blocks, lengths, score);
+  }
+
   /** Bytes of the heap. */
   long memoryBytes() {
     return words.memoryBytes()
         + lengths.length
         + rows.memoryBytes()
+        + keptBlocks.values().stream().mapToLong(PostingBlocks::memoryBytes).sum()
         + GraphMemory.heapBytes(documents)
         + GraphMemory.heapBytes(positions);
   }

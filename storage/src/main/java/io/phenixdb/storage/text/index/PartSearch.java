@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartSearch {
   /** Documents at a time: their scores stay in the processor's cache. */
-  private static final int WINDOW = 1 << 15;
+  private static final int WINDOW = 1 << 12;
 
   private final int documents;
   private final byte[] lengths;
@@ -55,8 +55,9 @@ final class PartSearch {
     this.matcher = matcher(query, weights, true);
   }
 
-  long rowId(int document) {
-    return rows.rowId(document);
+  /** The rows of the documents. */
+  RowRuns rows() {
+    return rows;
   }
 
   /** Finds all documents that match, ascending. */
@@ -90,6 +91,7 @@ final class PartSearch {
           word(part.find(word.word(), false), scored ? weights.of(word.word()) : 0);
       case TextQuery.Prefix prefix -> prefix(part.startingWith(prefix.start()), scored);
       case TextQuery.Phrase phrase -> phrase(phrase, weights, scored);
+      case TextQuery.Variants variants -> variants(weights.of(variants), scored);
       case TextQuery.Every every -> this::every;
       case TextQuery.Clauses clauses -> clauses(clauses, weights, scored);
     };
@@ -103,8 +105,42 @@ final class PartSearch {
     }
     PostingCursor cursor = new PostingCursor(postings);
     cursor.next();
-    WordScore score = new WordScore(bm25, weight, lengths);
-    return (from, to, matches) -> cursor.score(from, to, score, scores, matches);
+    WordScore score = new WordScore(bm25, weight, postings.count());
+    return (from, to, matches) -> {
+      for (int at = cursor.document(); at < to; at = cursor.next()) {
+        int place = at - from;
+        matches[place >>> 6] |= 1L << place;
+        if (weight > 0) {
+          scores[place] += score.of(cursor.frequency(), lengths[at] & 0xFF);
+        }
+      }
+    };
+  }
+
+  private Matcher variants(QueryWeights.Weighted variants, boolean scored) {
+    List<PostingCursor> words =
+        part.spelt(variants.spellings()).stream().map(PostingCursor::new).toList();
+    words.forEach(PostingCursor::next);
+    WordScore score = new WordScore(bm25, variants.weight(), documents);
+    int[] frequencies = new int[scores.length];
+    long[] found = new long[words(scores.length)];
+    return (from, to, matches) -> {
+      for (PostingCursor word : words) {
+        for (int at = word.document(); at < to; at = word.next()) {
+          int place = at - from;
+          found[place >>> 6] |= 1L << place;
+          frequencies[place] += word.frequency();
+        }
+      }
+      for (int word = 0; word < found.length; word++) {
+        matches[word] |= found[word];
+        for (; found[word] != 0; found[word] &= found[word] - 1) {
+          int place = (word << 6) + Long.numberOfTrailingZeros(found[word]);
+          scores[place] += scored ? score.of(frequencies[place], lengths[from + place] & 0xFF) : 0;
+          frequencies[place] = 0;
+        }
+      }
+    };
   }
 
   private Matcher prefix(List<WordPostings> postings, boolean scored) {

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.text.Bm25;
+import io.phenixdb.storage.text.Spellings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ interface PartView {
    * @param withPositions whether the positions are wanted, too
    */
   @Nullable WordPostings find(String word, boolean withPositions);
+
+  /** The documents with each of the words that count, without positions. */
+  List<WordPostings> spelt(Spellings spellings);
 
   /** The documents with each of the words that start so, without positions. */
   List<WordPostings> startingWith(String start);

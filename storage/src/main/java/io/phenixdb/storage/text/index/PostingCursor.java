@@ -38,17 +38,7 @@ final class PostingCursor {
       document = END;
       return END;
     }
-    int value = documents[documentsAt++];
-    if (value < 0) {
-      value &= 0x7F;
-      int shift = 7;
-      int more;
-      do {
-        more = documents[documentsAt++];
-        value |= (more & 0x7F) << shift;
-        shift += 7;
-      } while (more < 0);
-    }
+    int value = number();
     document += value >>> 1;
     frequency = (value & 1) != 0 ? 1 : number();
     return document;
@@ -67,49 +57,36 @@ final class PostingCursor {
   }
 
   /**
-   * Adds what the word counts to the scores of the documents before a limit, beginning with the
-   * current one.
+   * Reads the documents in some bytes of a list at once; returns how many there are.
    *
-   * @param from the document whose score and bit come first
-   * @param word what the word counts in a document by its length code, when it is there once
-   * @param matches gets a bit for each document
+   * @param before the document before the first one
    */
-  void score(int from, int to, WordScore word, double[] scores, long[] matches) {
-    byte[] bytes = documents;
-    int end = documentsEnd;
-    int next = documentsAt;
-    int at = document;
-    int times = frequency;
-    while (at < to) {
-      int place = at - from;
-      matches[place >>> 6] |= 1L << place;
-      scores[place] += times == 1 ? word.once(at) : word.of(at, times);
-      if (next == end) {
-        at = END;
-        break;
+  static int read(byte[] bytes, int length, int before, int[] documents, int[] frequencies) {
+    int count = 0;
+    int document = before;
+    boolean isFrequency = false;
+    for (int at = 0; at < length; ) {
+      int value = bytes[at++];
+      for (int shift = 7, more = value; more < 0; shift += 7) {
+        more = bytes[at++];
+        value = (value & ((1 << shift) - 1)) | (more & 0x7F) << shift;
       }
-      int value = bytes[next++];
-      if (value < 0) {
-        value &= 0x7F;
-        int shift = 7;
-        int more;
-        do {
-          more = bytes[next++];
-          value |= (more & 0x7F) << shift;
-          shift += 7;
-        } while (more < 0);
-      }
-      at += value >>> 1;
-      times = 1;
-      if ((value & 1) == 0) {
-        documentsAt = next;
-        times = number();
-        next = documentsAt;
+      if (isFrequency) {
+        frequencies[count - 1] = value;
+        isFrequency = false;
+      } else {
+        document += value >>> 1;
+        documents[count] = document;
+        frequencies[count++] = 1;
+        isFrequency = (value & 1) == 0;
       }
     }
-    documentsAt = next;
-    document = at;
-    frequency = times;
+    return count;
+  }
+
+  /** Where in the array of documents the next one begins. */
+  int bytesAt() {
+    return documentsAt;
   }
 
   /** The current document; -1 before the first one. */

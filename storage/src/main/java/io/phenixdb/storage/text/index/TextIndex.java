@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,40 +102,46 @@ public final class TextIndex {
    * they do in Lucene.
    */
   public QueryWeights weights(TextQuery query) {
+    PartCounts counts;
+    long texts;
+    long length;
     synchronized (lock) {
-      long texts = fresh.texts();
-      long length = fresh.length();
-      for (Part part : parts) {
-        texts += part.rows.texts();
-        length += part.rows.length();
-      }
-      return QueryWeights.of(query, texts, length, this::textsWith);
+      counts = new PartCounts(parts.stream().map(Part::rows).toList(), fresh, lock);
+      texts = fresh.texts();
+      length = fresh.length();
     }
+    for (FrozenPart part : counts.frozen()) {
+      texts += part.texts();
+      length += part.length();
+    }
+    return QueryWeights.of(query, texts, length, counts);
   }
 
-  private long textsWith(String word) {
-    WordPostings postings = fresh.find(word, false);
-    long count = postings == null ? 0 : postings.count();
-    for (Part part : parts) {
-      count += part.rows.count(word);
-    }
-    return count;
-  }
-
-  /** One search a part, of the rows that are there now. */
-  private List<PartSearch> searches(TextQuery query, QueryWeights weights) {
-    List<PartSearch> searches = new ArrayList<>();
+  /**
+   * Searches the rows that are there now.
+   *
+   * @param skipping searches the frozen parts, unless it is null
+   * @param hits makes what takes the documents of a part with some rows
+   */
+  private void search(
+      TextQuery query,
+      QueryWeights weights,
+      @Nullable BestSearch skipping,
+      Function<RowRuns, PartSearch.Hits> hits) {
     List<Part> frozen;
+    PartSearch latest;
     synchronized (lock) {
       frozen = parts;
-      if (fresh.documents() > 0) {
-        searches.add(new PartSearch(fresh, query, weights));
+      latest = new PartSearch(fresh, query, weights);
+    }
+    latest.run(hits.apply(latest.rows()));
+    for (Part part : frozen) {
+      if (skipping == null) {
+        new PartSearch(part.rows, query, weights).run(hits.apply(part.rows.rows()));
+      } else {
+        skipping.run(part.rows, hits.apply(part.rows.rows()));
       }
     }
-    for (Part part : frozen) {
-      searches.add(new PartSearch(part.rows, query, weights));
-    }
-    return searches;
   }
 
   /**
@@ -145,48 +152,46 @@ public final class TextIndex {
    */
   public TextMatches best(TextQuery query, QueryWeights weights, int limit, RowFilter filter) {
     NearestRows best = new NearestRows(limit);
-    for (PartSearch search : searches(query, weights)) {
-      search.run(
-          new PartSearch.Hits() {
-            @Override
-            public double least() {
-              return -best.bound();
-            }
-
-            @Override
-            public void add(int document, double score) {
-              long rowId = search.rowId(document);
-              if (best.wants(-score, rowId) && filter.accepts(rowId)) {
-                best.offer(-score, rowId);
-              }
-            }
-          });
-    }
+    search(query, weights, BestSearch.of(query, weights), rows -> new Best(rows, filter, best));
     VectorMatches found = best.drain(rank -> -rank, 0, 0);
     return new TextMatches(found.rowIds(), found.distances(), found.count());
+  }
+
+  private record Best(RowRuns rows, RowFilter filter, NearestRows best) implements PartSearch.Hits {
+    @Override
+    public double least() {
+      return -best.bound();
+    }
+
+    @Override
+    public void add(int document, double score) {
+      long rowId = rows.rowId(document);
+      if (best.wants(-score, rowId) && filter.accepts(rowId)) {
+        best.offer(-score, rowId);
+      }
+    }
   }
 
   /** All rows that match. */
   public TextMatches all(TextQuery query, QueryWeights weights, RowFilter filter) {
     Collected found = new Collected();
-    for (PartSearch search : searches(query, weights)) {
-      search.run(
-          new PartSearch.Hits() {
-            @Override
-            public double least() {
-              return 0;
-            }
-
-            @Override
-            public void add(int document, double score) {
-              long rowId = search.rowId(document);
-              if (filter.accepts(rowId)) {
-                found.add(rowId, score);
-              }
-            }
-          });
-    }
+    search(query, weights, null, rows -> new All(rows, filter, found));
     return new TextMatches(found.rowIds, found.scores, found.count);
+  }
+
+  private record All(RowRuns rows, RowFilter filter, Collected found) implements PartSearch.Hits {
+    @Override
+    public double least() {
+      return 0;
+    }
+
+    @Override
+    public void add(int document, double score) {
+      long rowId = rows.rowId(document);
+      if (filter.accepts(rowId)) {
+        found.add(rowId, score);
+      }
+    }
   }
 
   private static final class Collected {

@@ -13,6 +13,7 @@ final class WordCursor {
 
   private byte[] word = new byte[32];
   private int wordLength;
+  private int sharedLength;
   private int count;
   private long documentsAt;
   private int documentsLength;
@@ -40,6 +41,9 @@ final class WordCursor {
     positionsAt += positionsLength;
     int shared = number();
     int more = number();
+    // The first word of a block is written whole.
+    int differs = shared > 0 ? 0 : Arrays.mismatch(word, 0, wordLength, dictionary, at, at + more);
+    sharedLength = shared + Math.max(0, differs);
     wordLength = shared + more;
     if (word.length < wordLength) {
       word = Arrays.copyOf(word, Math.max(wordLength, 2 * word.length));
@@ -84,6 +88,16 @@ final class WordCursor {
 
   int wordLength() {
     return wordLength;
+  }
+
+  /** How many first bytes it shares with the word that this cursor was at before. */
+  int sharedLength() {
+    return sharedLength;
+  }
+
+  /** Where its list begins among those of all words. */
+  long documentsAt() {
+    return documentsAt;
   }
 
   /** How many documents have the word. */

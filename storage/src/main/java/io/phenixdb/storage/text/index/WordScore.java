@@ -2,34 +2,41 @@ package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.text.Bm25;
 
-/** What one word of a query counts in the documents of a part. Immutable. */
+/**
+ * What one word of a query counts in documents. The scores of the usual frequencies are kept, as a
+ * division is slow. Confined to one thread.
+ */
 final class WordScore {
+  private static final int MOST_KEPT_FREQUENCY = 2;
+
   private final Bm25 bm25;
   private final double weight;
-  private final byte[] lengths;
 
-  /** Scores where the word is there once, by length code: most are, and a division is slow. */
-  private final double[] once = new double[256];
+  /** By frequency and length code; 0 where it has not been asked for. */
+  private final double[] kept;
 
   /**
    * Scores of a word.
    *
-   * @param lengths codes of the documents
+   * @param documents how many may be asked about; nothing is kept for a few
    */
-  WordScore(Bm25 bm25, double weight, byte[] lengths) {
+  WordScore(Bm25 bm25, double weight, int documents) {
+    int places = MOST_KEPT_FREQUENCY << Byte.SIZE;
+    this.kept = new double[documents < places ? 0 : places];
     this.bm25 = bm25;
     this.weight = weight;
-    this.lengths = lengths;
-    for (int code = 0; code < once.length; code++) {
-      once[code] = bm25.score(weight, 1, code);
+  }
+
+  double of(int frequency, int lengthCode) {
+    if (frequency > MOST_KEPT_FREQUENCY || kept.length == 0) {
+      return bm25.score(weight, frequency, lengthCode);
     }
-  }
-
-  double once(int document) {
-    return once[lengths[document] & 0xFF];
-  }
-
-  double of(int document, int frequency) {
-    return bm25.score(weight, frequency, lengths[document] & 0xFF);
+    int place = (frequency - 1) << Byte.SIZE | lengthCode;
+    double score = kept[place];
+    if (score == 0) {
+      score = bm25.score(weight, frequency, lengthCode);
+      kept[place] = score;
+    }
+    return score;
   }
 }

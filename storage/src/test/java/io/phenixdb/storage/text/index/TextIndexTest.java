@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.pgm.GraphMemory;
 import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.text.QueryReader;
+import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
 import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextLanguage;
@@ -97,10 +98,14 @@ class TextIndexTest {
   }
 
   private void compare(QueryMode mode, String text) {
-    TextQuery query = QueryReader.read(mode, text, ENGLISH);
+    compare(new QueryText(mode, text));
+  }
+
+  private void compare(QueryText text) {
+    TextQuery query = QueryReader.read(text, ENGLISH);
     QueryWeights weights = index.weights(query);
     List<Map.Entry<Long, Double>> expected = scanned(query, weights);
-    String label = mode + " " + text;
+    String label = text.toString();
     RowFilter standing = rows::containsKey;
     assertEquals(
         expected.subList(0, Math.min(7, expected.size())),
@@ -113,7 +118,9 @@ class TextIndexTest {
   }
 
   private void compareSome(Random random) {
-    for (int i = 0; i < 5; i++) {
+    compare(QueryMode.BOOLEAN, operators(random, "+ ", "- ", "~1 ", "~2 "));
+    compare(new QueryText(QueryMode.NATURAL, "brid " + text(random, 2), true, "cat, dog, wi-fi"));
+    for (int i = 0; i < 4; i++) {
       compare(QueryMode.NATURAL, text(random, 1 + random.nextInt(4)));
       compare(QueryMode.PLAIN, text(random, 1 + random.nextInt(3)));
       compare(QueryMode.PHRASE, text(random, 1 + random.nextInt(3)));

@@ -1,0 +1,167 @@
+package io.phenixdb.storage.text;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The words of a text with their positions, which count from 1: PostgreSQL's {@code tsvector},
+ * written {@code 'cat':2A,5 'mat':7}. A letter behind a position is its class, from A, which counts
+ * most, to D, which is not written. Confined to one thread.
+ */
+public final class WordList {
+  private static final Pattern WORD =
+      Pattern.compile(
+          "\\s*+(?:'((?:[^']++|'')*+)'|([^\\s:']++))"
+              + "(?::((?:[0-9]{1,7}+[A-Da-d]?+,)*+[0-9]{1,7}+[A-Da-d]?+(?![0-9])))?+\\s*+");
+
+  private static final char LEAST_CLASS = 'D';
+
+  /** What a word of the classes A to D counts. */
+  private static final double[] CLASS_WEIGHTS = {10, 4, 2, 1};
+
+  /** So far apart are words without a position, and behind all that have one. */
+  private static final int APART = 100;
+
+  private static final int FIRST_WITHOUT_POSITION = 1 << 24;
+
+  /** The classes of each word by its positions. */
+  private final SortedMap<String, SortedMap<Integer, Character>> words = new TreeMap<>();
+
+  private WordList() {}
+
+  /** The words of a text. */
+  public static WordList of(TextAnalyzer analyzer, String text) {
+    WordList list = new WordList();
+    analyzer.analyze(
+        text, (word, position, start, end) -> list.add(word, position + 1, LEAST_CLASS));
+    return list;
+  }
+
+  /**
+   * Reads a list.
+   *
+   * @throws DatabaseException 42601 when it is none
+   */
+  public static WordList read(String text) {
+    WordList list = new WordList();
+    if (!text.substring(list.take(text)).isBlank()) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR,
+          "\""
+              + (text.length() > 50 ? text.substring(0, 50) + "..." : text)
+              + "\" is no list of words with positions; make one with to_tsvector");
+    }
+    return list;
+  }
+
+  /** As much of a text as is a list: an index cannot refuse what is committed. */
+  static WordList readLeniently(String text) {
+    WordList list = new WordList();
+    list.take(text);
+    return list;
+  }
+
+  /** Adds words for as long as there are any; returns where they end. */
+  private int take(String text) {
+    Matcher word = WORD.matcher(text);
+    int at = 0;
+    while (at < text.length() && word.region(at, text.length()).lookingAt()) {
+      String lexeme = word.group(2) == null ? word.group(1).replace("''", "'") : word.group(2);
+      words.computeIfAbsent(lexeme, first -> new TreeMap<>());
+      for (String place : word.group(3) == null ? new String[0] : word.group(3).split(",", -1)) {
+        char last = Character.toUpperCase(place.charAt(place.length() - 1));
+        int digits = Character.isDigit(last) ? place.length() : place.length() - 1;
+        int position = Integer.parseInt(place, 0, digits, 10);
+        add(lexeme, position, Character.isDigit(last) ? LEAST_CLASS : last);
+      }
+      at = word.end();
+    }
+    return at;
+  }
+
+  private void add(String word, int position, char weightClass) {
+    words
+        .computeIfAbsent(word, first -> new TreeMap<>())
+        .merge(position, weightClass, (one, other) -> one < other ? one : other);
+  }
+
+  /**
+   * Gives all positions a class.
+   *
+   * @throws DatabaseException 22023 when it is none of A, B, C and D
+   */
+  public WordList withClass(String weightClass) {
+    if (!weightClass.matches("[A-Da-d]")) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "the weight of words is A, B, C or D, not " + weightClass);
+    }
+    char letter = weightClass.toUpperCase(Locale.ROOT).charAt(0);
+    words.values().forEach(places -> places.replaceAll((position, old) -> letter));
+    return this;
+  }
+
+  /** Adds the words of a text that follows this one. */
+  public WordList followedBy(WordList next) {
+    int last = 0;
+    for (SortedMap<Integer, Character> places : words.values()) {
+      last = places.isEmpty() ? last : Math.max(last, places.lastKey());
+    }
+    int shift = last;
+    next.words.forEach((word, places) -> {
+      words.computeIfAbsent(word, first -> new TreeMap<>());
+      places.forEach((position, weightClass) -> add(word, position + shift, weightClass));
+    });
+    return this;
+  }
+
+  /** What a word counts by the best of its classes: 1 for D, and where it has no position. */
+  double classWeight(String word) {
+    char best = LEAST_CLASS;
+    for (char weightClass : words.getOrDefault(word, new TreeMap<>()).values()) {
+      best = weightClass < best ? weightClass : best;
+    }
+    return CLASS_WEIGHTS[best - 'A'];
+  }
+
+  private record Placed(String word, int position) {}
+
+  /** Gives the words to a consumer in the order of their positions; returns how many there are. */
+  int forEach(WordConsumer consumer) {
+    List<Placed> all = new ArrayList<>();
+    int unplaced = FIRST_WITHOUT_POSITION;
+    for (Map.Entry<String, SortedMap<Integer, Character>> word : words.entrySet()) {
+      word.getValue().keySet().forEach(position -> all.add(new Placed(word.getKey(), position)));
+      if (word.getValue().isEmpty()) {
+        all.add(new Placed(word.getKey(), unplaced));
+        unplaced = Math.min(unplaced + APART, Integer.MAX_VALUE / 4);
+      }
+    }
+    all.sort(Comparator.comparingInt(Placed::position));
+    all.forEach(each -> consumer.accept(each.word(), each.position(), 0, 0));
+    return all.size();
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder();
+    words.forEach((word, places) -> {
+      text.append(text.isEmpty() ? "" : " ").append(Lexemes.quoted(word));
+      char before = ':';
+      for (Map.Entry<Integer, Character> place : places.entrySet()) {
+        text.append(before).append(place.getKey());
+        text.append(place.getValue() == LEAST_CLASS ? "" : place.getValue());
+        before = ',';
+      }
+    });
+    return text.toString();
+  }
+}
