@@ -304,7 +304,11 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     SqlNode present = Objects.requireNonNull(query.accept(new PastRows(this, user.context())));
     SqlNode withoutGraphs = graphs.rewrite(present, user.context(), this);
     SyntaxRewriter rewriter =
-        new SyntaxRewriter(validator(searchPath), user.context(), this::rowType);
+        new SyntaxRewriter(
+            validator(searchPath),
+            user.context(),
+            this::rowType,
+            pattern -> graphs.rewrite(pattern, user.context(), this));
     SqlNode rewritten = Objects.requireNonNull(withoutGraphs.accept(rewriter));
     PhenixValidator validator = validator(searchPath);
     SqlNode valid = validator.validate(rewritten);

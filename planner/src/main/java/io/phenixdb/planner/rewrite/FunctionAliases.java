@@ -1,11 +1,14 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.planner.rewrite.call.TextOperators;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -19,14 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SELECT e ->> 'a' FROM json_array_elements(j) AS e}: the alias of a function whose rows
- * have one column, named {@code value}, stands for that column. Used for one query.
+ * have one column, named {@code value}, stands for that column. That of a text query, {@code FROM
+ * t, to_tsquery(?) AS q}, stands for the query itself, which an index can look for. Used for one
+ * query.
  */
 final class FunctionAliases extends SqlShuttle {
   private static final String COLUMN = "value";
 
-  private final Set<String> aliases;
+  /** What each alias stands for. */
+  private final Map<String, SqlNode> aliases;
 
-  private FunctionAliases(Set<String> aliases) {
+  private FunctionAliases(Map<String, SqlNode> aliases) {
     this.aliases = aliases;
   }
 
@@ -36,15 +42,15 @@ final class FunctionAliases extends SqlShuttle {
    * @param order its ORDER BY, or null
    */
   static void resolve(SqlSelect select, @Nullable SqlNodeList order, TableNames tables) {
-    Set<String> aliases = new HashSet<>();
-    collect(select.getFrom(), aliases);
+    Map<String, SqlNode> aliases = new HashMap<>();
+    collect(select.getFrom(), false, aliases);
     if (aliases.isEmpty()) {
       return;
     }
     // A column of that name comes first.
     for (FromItems.Item item : FromItems.of(select.getFrom(), tables).items()) {
       TableDefinition table = item.table();
-      aliases.removeIf(alias -> table != null && table.columnOrdinal(alias) >= 0);
+      aliases.keySet().removeIf(alias -> table != null && table.columnOrdinal(alias) >= 0);
     }
     FunctionAliases names = new FunctionAliases(aliases);
     names.resolveFrom(select.getFrom());
@@ -71,20 +77,32 @@ final class FunctionAliases extends SqlShuttle {
     }
   }
 
-  private static void collect(@Nullable SqlNode from, Set<String> aliases) {
+  /** Below an outer join a query may be NULL. */
+  private static void collect(@Nullable SqlNode from, boolean outer, Map<String, SqlNode> aliases) {
     if (from instanceof SqlJoin join) {
-      collect(join.getLeft(), aliases);
-      collect(join.getRight(), aliases);
+      JoinType type = join.getJoinType();
+      boolean inner = type == JoinType.COMMA || type == JoinType.CROSS || type == JoinType.INNER;
+      collect(join.getLeft(), outer || (!inner && type != JoinType.LEFT), aliases);
+      collect(join.getRight(), outer || !inner, aliases);
     } else if (from instanceof SqlCall alias
         && alias.getKind() == SqlKind.AS
         && alias.operandCount() == 2
-        && function(alias.operand(0)) instanceof SqlCall call
-        && call.getOperator()
-            .getName()
-            .toLowerCase(Locale.ROOT)
-            .matches("jsonb?_array_elements(_text)?")) {
-      aliases.add(((SqlIdentifier) alias.operand(1)).getSimple());
+        && function(alias.operand(0)) instanceof SqlCall call) {
+      SqlIdentifier name = alias.operand(1);
+      String function = call.getOperator().getName().toLowerCase(Locale.ROOT);
+      if (function.matches("jsonb?_array_elements(_text)?")) {
+        aliases.put(name.getSimple(), name.plus(COLUMN, name.getParserPosition()));
+      } else if (TextOperators.isQuery(call) && isConstant(call) && !outer) {
+        aliases.put(name.getSimple(), call);
+      }
     }
+  }
+
+  private static boolean isConstant(SqlNode node) {
+    return node instanceof SqlCall call
+        ? (TextOperators.isQuery(call) || call.getKind() == SqlKind.CAST)
+            && call.getOperandList().stream().allMatch(FunctionAliases::isConstant)
+        : !(node instanceof SqlIdentifier);
   }
 
   /** The call of a function in FROM, or null. */
@@ -123,9 +141,8 @@ final class FunctionAliases extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlIdentifier name) {
-    return name.isSimple() && aliases.contains(name.getSimple())
-        ? name.plus(COLUMN, name.getParserPosition())
-        : name;
+    SqlNode meant = name.isSimple() ? aliases.get(name.getSimple()) : null;
+    return meant == null ? name : CopyingShuttle.copy(meant);
   }
 
   @Override

@@ -45,24 +45,9 @@ final class SimilarRows {
     if (operands < 2 || operands > 3) {
       throw wrong(call);
     }
-    List<String> names = List.of(text(call, 0).split("\\.", -1));
-    TableDefinition table =
-        tables.table(new SqlIdentifier(names, call.operand(0).getParserPosition()));
-    if (table == null) {
-      throw StatementErrors.at(
-          call.operand(0),
-          SqlState.UNDEFINED_TABLE,
-          "table \"" + text(call, 0) + "\" does not exist");
-    }
+    TableDefinition table = tables.keyedTable(text(call, 0), call.operand(0), NAME);
     ColumnDefinition vector = vector(call, table, operands == 3 ? text(call, 2) : null);
-    KeyDefinition key = table.primaryKey();
-    if (key == null) {
-      throw StatementErrors.at(
-          call.operand(0),
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "SIMILAR_ROWS names rows by their primary key, which " + table.name() + " lacks",
-          "add a PRIMARY KEY");
-    }
+    KeyDefinition key = Objects.requireNonNull(table.primaryKey());
     List<String> keys =
         key.columns().stream().map(column -> table.columns().get(column).name()).toList();
     return withSimilarity(

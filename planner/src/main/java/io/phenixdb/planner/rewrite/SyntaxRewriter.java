@@ -33,6 +33,7 @@ import io.phenixdb.planner.rewrite.call.MatchConditions;
 import io.phenixdb.planner.rewrite.call.MomentWords;
 import io.phenixdb.planner.rewrite.call.PercentileLists;
 import io.phenixdb.planner.rewrite.call.SequenceCalls;
+import io.phenixdb.planner.rewrite.call.TextOperators;
 import io.phenixdb.planner.rewrite.call.WindowFrames;
 import io.phenixdb.planner.routine.FunctionCalls;
 import io.phenixdb.planner.syntax.OrderedQueries;
@@ -47,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -84,6 +86,7 @@ public final class SyntaxRewriter extends SqlShuttle {
   private final SequenceCalls sequences;
   private final TableNames tables;
   private final FunctionCalls functions;
+  private final UnaryOperator<SqlNode> patterns;
   private int accuracyPercent;
   private boolean exact;
 
@@ -93,9 +96,14 @@ public final class SyntaxRewriter extends SqlShuttle {
    * @param types resolves the types of casts
    * @param context where names are looked up
    * @param rowTypes tells the columns of a query
+   * @param patterns rewrites the GRAPH_TABLE of a query
    */
   public SyntaxRewriter(
-      SqlValidator types, PlanningContext context, Function<SqlNode, RelDataType> rowTypes) {
+      SqlValidator types,
+      PlanningContext context,
+      Function<SqlNode, RelDataType> rowTypes,
+      UnaryOperator<SqlNode> patterns) {
+    this.patterns = patterns;
     this.types = types;
     this.context = context;
     this.sequences = new SequenceCalls(context);
@@ -126,6 +134,9 @@ public final class SyntaxRewriter extends SqlShuttle {
     if (function != null) {
       return functions.within(function, functions.value(function, written), this);
     }
+    if (HybridRanks.isCalled(written)) {
+      throw HybridRanks.misplaced(written);
+    }
     if (CounterSteps.handles(written)) {
       return CounterSteps.of(written).accept(this);
     }
@@ -143,6 +154,9 @@ public final class SyntaxRewriter extends SqlShuttle {
       }
       if (Forecasts.isCalled(written.operand(0))) {
         return Forecasts.query(written.operand(0)).accept(this);
+      }
+      if (HitContext.isCalled(written.operand(0))) {
+        return new HitContext(written.operand(0), tables).query(context, patterns).accept(this);
       }
     }
     SqlCall call = written;
@@ -167,6 +181,7 @@ public final class SyntaxRewriter extends SqlShuttle {
         NestedLaterals.resolve(select);
         FunctionAliases.resolve(select, orderBy.orderList, tables);
         ItemNames.resolve(select);
+        HybridRanks.resolve(select, orderBy.orderList, tables, own -> functions.find(own) != null);
         WholeRows.resolve(select, tables);
         orderBy = withFacts(orderBy, select);
         CountedRows.resolve(select, tables);
@@ -186,6 +201,7 @@ public final class SyntaxRewriter extends SqlShuttle {
       NestedLaterals.resolve(select);
       FunctionAliases.resolve(select, null, tables);
       ItemNames.resolve(select);
+      HybridRanks.resolve(select, null, tables, own -> functions.find(own) != null);
       WholeRows.resolve(select, tables);
       RowFacts.resolve(select, null, tables, context.catalog().tierPolicies());
       CountedRows.resolve(select, tables);
@@ -263,6 +279,10 @@ public final class SyntaxRewriter extends SqlShuttle {
     if (visited instanceof SqlWindow window) {
       window.getPartitionList().replaceAll(FunctionSpellings::scalar);
       return window;
+    }
+    SqlCall ofWords = TextOperators.of(visited);
+    if (ofWords != null) {
+      return ofWords;
     }
     SqlNode resolved = sequences.resolved(visited);
     if (resolved instanceof SqlLiteral || resolved.getKind() == SqlKind.NEXT_VALUE) {

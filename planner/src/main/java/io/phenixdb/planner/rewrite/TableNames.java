@@ -1,8 +1,10 @@
 package io.phenixdb.planner.rewrite;
 
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,28 @@ final class TableNames {
             && !(name.isSimple() && defined.containsKey(name.getSimple()))
         ? context.find(name.names, catalog::table)
         : null;
+  }
+
+  /**
+   * The base table that a function is given by its name, and whose rows it names by their key.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42P01 when there is none, 42P17 when it has
+   *     no primary key
+   */
+  TableDefinition keyedTable(String name, SqlNode place, String function) {
+    TableDefinition table =
+        table(new SqlIdentifier(List.of(name.split("\\.", -1)), place.getParserPosition()));
+    if (table == null) {
+      throw StatementErrors.at(
+          place, SqlState.UNDEFINED_TABLE, "table \"" + name + "\" does not exist");
+    } else if (table.primaryKey() == null) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          function + " names rows by their primary key, which " + table.name() + " lacks",
+          "add a PRIMARY KEY");
+    }
+    return table;
   }
 
   /** The names of the columns that a query has at this place. */

@@ -37,7 +37,6 @@ final class DumpLoader {
 
   /** Words of a definition that have no equal, what stands in their place, and what that means. */
   private enum Change {
-    TEXT_SEARCH("\\btsvector\\b", "text", "columns of type tsvector are text"),
     NOT_VALID("\\sNOT\\s+VALID\\b", "", "constraints hold for the rows that were there too");
 
     private final Pattern words;

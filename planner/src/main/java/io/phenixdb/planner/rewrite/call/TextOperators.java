@@ -1,29 +1,72 @@
 package io.phenixdb.planner.rewrite.call;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.type.SearchTypeNameSpec;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code @@} of PostgreSQL between the words of a text and a query, which are texts here. It is
- * told from the one between JSON and a path by the functions beside it. Stateless.
+ * PostgreSQL's operators and casts for the words of a text and for queries, which are texts here.
+ * {@code @@} and {@code ||} are told from those of JSON and of texts by the functions and casts
+ * beside them. Stateless.
  */
-final class TextOperators {
+public final class TextOperators {
+  private static final String AS_WORDS = "$as_tsvector";
+  private static final String AS_QUERY = "$as_tsquery";
+  private static final String JOINED = "$ts_joined";
+  private static final String EITHER = "$ts_either";
+  private static final Set<String> QUERIES =
+      Set.of(
+          "to_tsquery",
+          "plainto_tsquery",
+          "phraseto_tsquery",
+          "websearch_to_tsquery",
+          AS_QUERY,
+          EITHER);
+  private static final Set<String> WORDS = Set.of("to_tsvector", "setweight", AS_WORDS, JOINED);
+
   private TextOperators() {}
+
+  /** The function that a cast or {@code ||} stands for, or null where it is not about words. */
+  public static @Nullable SqlCall of(SqlCall call) {
+    SqlParserPos position = call.getParserPosition();
+    if (call.getKind() == SqlKind.CAST
+        && call.operand(1) instanceof SqlDataTypeSpec target
+        && target.getTypeNameSpec() instanceof SearchTypeNameSpec type) {
+      return FunctionOperator.call(
+          type.isQuery() ? AS_QUERY : AS_WORDS, position, call.getOperandList().subList(0, 1));
+    }
+    if (call.getOperator() != FunctionOperator.JOINED
+        && call.getOperator() != SqlStdOperatorTable.CONCAT) {
+      return null;
+    }
+    if (call.getOperandList().stream().allMatch(TextOperators::isQuery)) {
+      return FunctionOperator.call(EITHER, position, call.getOperandList());
+    }
+    return call.getOperandList().stream().anyMatch(TextOperators::isWords)
+        ? FunctionOperator.call(JOINED, position, call.getOperandList())
+        : null;
+  }
 
   static boolean isOne(SqlNode first, SqlNode second) {
     return isWords(first) || isWords(second) || isQuery(first) || isQuery(second);
   }
 
   private static boolean isWords(SqlNode node) {
-    return name(node).equals("to_tsvector");
+    return WORDS.contains(name(node));
   }
 
-  private static boolean isQuery(SqlNode node) {
-    return name(node).endsWith("to_tsquery");
+  /** Whether an expression makes a query. */
+  public static boolean isQuery(SqlNode node) {
+    return QUERIES.contains(name(node));
   }
 
   private static String name(SqlNode node) {
@@ -32,8 +75,8 @@ final class TextOperators {
         : "";
   }
 
-  /** The query may stand on either side. */
-  static SqlCall matches(SqlParserPos position, SqlNode first, SqlNode second) {
+  /** {@code @@}; the query may stand on either side. */
+  public static SqlCall matches(SqlParserPos position, SqlNode first, SqlNode second) {
     boolean turned = isWords(second) || isQuery(first);
     return FunctionOperator.call(
         "$ts_matches", position, turned ? List.of(second, first) : List.of(first, second));
