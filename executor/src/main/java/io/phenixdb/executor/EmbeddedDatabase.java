@@ -13,6 +13,7 @@ import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
+import io.phenixdb.executor.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.metrics.EngineMeters;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -41,6 +42,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.database.DatabaseFiles;
@@ -64,6 +66,7 @@ public final class EmbeddedDatabase implements Database {
   private final WorkerPool workers;
   private final TierMirrors mirrors;
   private final RoundThread aggregates;
+  private final EmbeddingBacklog embeddings;
   private final SessionServices services;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -107,6 +110,9 @@ public final class EmbeddedDatabase implements Database {
     this.workers = WorkerPool.forAllCores();
     this.mirrors = new TierMirrors(engine, options.storage().clock(), options.storage().readOnly());
     BackgroundRefresh refreshes = new BackgroundRefresh(engine, options.storage().clock());
+    this.embeddings =
+        new EmbeddingBacklog(
+            engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
     MemoryBudget memory =
@@ -121,7 +127,14 @@ public final class EmbeddedDatabase implements Database {
             statistics,
             runner,
             new SystemTableProvider(
-                engine, registry, meters, settings, mirrors, refreshes, viewColumns(planner)),
+                engine,
+                registry,
+                meters,
+                settings,
+                mirrors,
+                refreshes,
+                embeddings::statuses,
+                viewColumns(planner)),
             new Commands(runner, statistics, mirrors),
             values,
             registry,
@@ -150,6 +163,9 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindCluster(meters, engine);
     if (options.storage().background()) {
       mirrors.start();
+      if (TextEmbedder.isInstalled()) {
+        embeddings.start();
+      }
     }
     if (options.storage().background() && !options.storage().readOnly()) {
       aggregates.start();
@@ -246,6 +262,7 @@ public final class EmbeddedDatabase implements Database {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
+    embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();
     services.writerTurns().close();

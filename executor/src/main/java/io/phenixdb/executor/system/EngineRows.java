@@ -229,7 +229,7 @@ final class EngineRows {
     }
   }
 
-  private static long localMicros(long epochMillis, Reading reading) {
+  static long localMicros(long epochMillis, Reading reading) {
     return DateTimes.toLocal(epochMillis * 1000, reading.execution().zone());
   }
 

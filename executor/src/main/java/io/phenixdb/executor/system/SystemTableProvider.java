@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.phenixdb.executor.embedding.FillStatus;
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -24,6 +25,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the producer of each system table and runs it. Thread-safe. */
@@ -40,6 +42,7 @@ public final class SystemTableProvider implements SystemTables {
       SystemSettings settings,
       TierMirrors mirrors,
       BackgroundRefresh refreshes,
+      Supplier<List<FillStatus>> embeddings,
       ViewColumns columnsOfViews) {
     ViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
@@ -47,6 +50,7 @@ public final class SystemTableProvider implements SystemTables {
     informationSchema(new InformationSchemaRows(viewColumns));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));
+    own("embeddings", new EmbeddingRows(embeddings)::embeddings);
     heat(new HeatRows(engine));
     ReplicationRows replication = new ReplicationRows(engine);
     own("nodes", replication::nodes);

@@ -33,6 +33,7 @@ class SystemTableProviderTest {
               new SystemSettings(engine.settings()),
               new TierMirrors(engine, Clock.systemUTC(), false),
               new BackgroundRefresh(engine, Clock.systemUTC()),
+              List::of,
               (view, run) -> List.of());
       Set<QualifiedName> defined =
           SystemTableDefinitions.all().stream()

@@ -33,6 +33,7 @@ public final class AccessCheck {
           "sys.learned_edges",
           "sys.segments",
           "sys.mirrors",
+          "sys.embeddings",
           "sys.heat_map_segment",
           "sys.tier_moves",
           "sys.cache_use");

@@ -211,6 +211,16 @@ final class SysTables {
             time("as_of"),
             text("problem")),
         table(
+            "embeddings",
+            text("schema_name"),
+            text("table_name"),
+            text("column_name"),
+            bigint("waiting"),
+            bigint("filled"),
+            bigint("failures"),
+            time("next_try"),
+            text("problem")),
+        table(
             "encryption",
             flag("encrypted"),
             flag("complete"),
