@@ -47,7 +47,7 @@ final class EmbeddingServer implements TextEmbedder {
    * The server at an address, which ends in {@code /v1} mostly.
    *
    * @param environment names the model, its dimension, and the key where one is needed
-   * @throws DatabaseException 22023 when one of them is missing
+   * @throws DatabaseException 22023 when one of them is missing, or the address is none
    */
   static EmbeddingServer of(String url, Map<String, String> environment) {
     String model = environment.get(MODEL);
@@ -58,10 +58,19 @@ final class EmbeddingServer implements TextEmbedder {
           "with PHENIX_EMBEDDINGS_URL the environment must name " + MODEL + " and " + DIMENSION);
     }
     return new EmbeddingServer(
-        URI.create(url.replaceFirst("/$", "") + "/embeddings"),
-        model,
-        environment.getOrDefault(KEY, ""),
-        Integer.parseInt(dimension));
+        address(url), model, environment.getOrDefault(KEY, ""), Integer.parseInt(dimension));
+  }
+
+  private static URI address(String url) {
+    try {
+      URI address = URI.create(url.replaceFirst("/$", "") + "/embeddings");
+      return HttpRequest.newBuilder(address).build().uri();
+    } catch (IllegalArgumentException e) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "PHENIX_EMBEDDINGS_URL must be an address that begins with http:// or https://",
+          e);
+    }
   }
 
   @Override
@@ -105,7 +114,11 @@ final class EmbeddingServer implements TextEmbedder {
     }
     float[] vector = new float[dimension];
     for (int i = 0; i < dimension; i++) {
-      vector[i] = embedding.get(i).floatValue();
+      JsonNode component = embedding.path(i);
+      vector[i] = component.floatValue();
+      if (!component.isNumber() || !Float.isFinite(vector[i])) {
+        throw failed("component " + (i + 1) + " of its vector is no number", null);
+      }
     }
     return vector;
   }

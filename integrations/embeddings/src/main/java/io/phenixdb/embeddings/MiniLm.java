@@ -15,6 +15,11 @@ import java.util.logging.Logger;
 final class MiniLm implements TextEmbedder {
   private static final int DIMENSION = 384;
 
+  /** More than the model reads; the rest need not be taken apart. */
+  private static final int MOST_CHARACTERS = 4_000;
+
+  private static final String UNKNOWN_WORD = "[UNK]";
+
   /** Held here, as a logger that nobody holds forgets its level. */
   private static final Logger QUIET = Logger.getLogger("ai.djl");
 
@@ -42,6 +47,12 @@ final class MiniLm implements TextEmbedder {
 
   @Override
   public float[] embed(String text) {
-    return Loaded.MODEL.embed(text).content().vector();
+    int end = Math.min(text.length(), MOST_CHARACTERS);
+    boolean withinPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
+    try {
+      return Loaded.MODEL.embed(text.substring(0, withinPair ? end - 1 : end)).content().vector();
+    } catch (IllegalArgumentException e) { // it has nothing but signs that the model passes over
+      return Loaded.MODEL.embed(UNKNOWN_WORD).content().vector();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.embeddings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
@@ -9,7 +10,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The function with the model in the process. */
 class EmbedFunctionTest {
@@ -49,6 +52,43 @@ class EmbedFunctionTest {
       }
       statement.execute("UPDATE note SET body = 'My dog barks' WHERE id = 2");
       try (PreparedStatement query = connection.prepareStatement(nearest)) {
+        assertEquals("My dog barks", first(query, "hound"));
+      }
+    }
+  }
+
+  @Test
+  void everyTextHasAVectorOrNone() throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:");
+        PreparedStatement query = connection.prepareStatement("SELECT VECTOR_DIMS(EMBED(?))")) {
+      assertNull(first(query, ""));
+      assertNull(first(query, " \t\n"));
+      for (String text :
+          List.of("\u200b", "\u2003", "?!", "東京 🐈", "a\0b", "word ".repeat(400_000))) {
+        assertEquals("384", first(query, text));
+      }
+    }
+  }
+
+  @Test
+  @Timeout(300)
+  void theBackgroundFillsVectorsAndSaysSo() throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:");
+        Statement statement = connection.createStatement();
+        PreparedStatement filled =
+            connection.prepareStatement(
+                "SELECT MAX(filled) FROM sys.embeddings WHERE table_name = ? AND waiting = 0")) {
+      statement.execute(
+          "CREATE TABLE memo (id INT PRIMARY KEY, body VARCHAR, embedding VECTOR(384) GENERATED"
+              + " ALWAYS AS (EMBED_LATER(body)) STORED)");
+      statement.execute(
+          "INSERT INTO memo (id, body) VALUES (1, 'It will rain'), (2, 'My dog barks'), (3, '')");
+      while (!"2".equals(first(filled, "memo")) && !Thread.currentThread().isInterrupted()) {
+        Thread.yield();
+      }
+      try (PreparedStatement query =
+          connection.prepareStatement(
+              "SELECT body FROM memo ORDER BY embedding <=> EMBED(?) LIMIT 1")) {
         assertEquals("My dog barks", first(query, "hound"));
       }
     }

@@ -73,6 +73,8 @@ class EmbeddingServerTest {
   void whatGoesWrongIsSaid() {
     answer = "{\"data\": [{\"embedding\": [1]}]}";
     assertTrue(refused().contains("1 components"));
+    answer = "{\"data\": [{\"embedding\": [1, null, 3]}]}";
+    assertTrue(refused().contains("component 2"));
     answer = "no JSON";
     refused();
     status = 429;
@@ -80,6 +82,15 @@ class EmbeddingServerTest {
     assertTrue(refused().contains("429 slow down"));
     server.stop(0);
     refused();
+  }
+
+  @Test
+  void anAddressNeedsItsProtocol() {
+    Map<String, String> environment =
+        Map.of("PHENIX_EMBEDDINGS_MODEL", "m", "PHENIX_EMBEDDINGS_DIMENSION", "3");
+    DatabaseException e =
+        assertThrows(DatabaseException.class, () -> EmbeddingServer.of("localhost:1", environment));
+    assertEquals(SqlState.INVALID_ARGUMENT, e.state());
   }
 
   @Test
