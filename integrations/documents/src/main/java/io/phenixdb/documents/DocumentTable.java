@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DocumentTable {
   private static final String COLUMNS = "id, text, metadata, embedding";
+  private static final int LEAST_CANDIDATES = 100;
 
   private final DataSource source;
   private final String table;
@@ -37,7 +38,7 @@ public final class DocumentTable {
 
   /** Creates the table and its index where they are missing. */
   public void create(int dimension) throws SQLException {
-    String index = table.substring(table.indexOf('.') + 1) + "_embedding";
+    String index = indexName("embedding");
     try (Connection connection = source.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -53,6 +54,20 @@ public final class DocumentTable {
               + table
               + " (embedding) DISTANCE COSINE");
     }
+  }
+
+  /** Creates the full-text index that {@link #searchHybrid} needs, where it is missing. */
+  public void indexWords(String language) throws SQLException {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE FULLTEXT INDEX IF NOT EXISTS %s ON %s (text) WITH (language = '%s')"
+              .formatted(indexName("words"), table, language.replace("'", "''")));
+    }
+  }
+
+  private String indexName(String end) {
+    return table.substring(table.indexOf('.') + 1) + '_' + end;
   }
 
   /** Stores documents; one with a known id replaces the old one. */
@@ -101,16 +116,52 @@ public final class DocumentTable {
       List<FoundDocument> found = new ArrayList<>();
       try (ResultSet rows = search.executeQuery()) {
         while (rows.next() && rows.getDouble(5) <= greatestDistance) {
-          StoredDocument document =
-              new StoredDocument(
-                  rows.getString(1),
-                  rows.getObject(4, float[].class),
-                  rows.getString(2),
-                  rows.getString(3));
-          found.add(new FoundDocument(document, rows.getDouble(5)));
+          found.add(found(rows));
         }
       }
       return found;
+    }
+  }
+
+  private static FoundDocument found(ResultSet row) throws SQLException {
+    StoredDocument document =
+        new StoredDocument(
+            row.getString(1), row.getObject(4, float[].class), row.getString(2), row.getString(3));
+    return new FoundDocument(document, row.getDouble(5));
+  }
+
+  /**
+   * The documents that fit a question best by its words and by its meaning, the best first.
+   *
+   * @param count the most to return; there are as many whenever so many pass the filter
+   * @param leastScore below which a document does not count
+   */
+  public List<RankedDocument> searchHybrid(
+      String words, float[] meaning, int count, double leastScore, @Nullable MetadataFilter filter)
+      throws SQLException {
+    // A first place is worth a sixth of its weight.
+    String sql =
+        "SELECT "
+            + COLUMNS
+            + ", embedding <=> ?, HYBRID_RANK(MATCH (text) AGAINST (?), embedding <=> ?, K => 5,"
+            + " WEIGHTS => ARRAY[3.6, 2.4], CANDIDATES => ?) AS score FROM "
+            + table
+            + (filter == null ? "" : " WHERE " + filter.sql())
+            + " ORDER BY score DESC, id LIMIT ?";
+    try (Connection connection = source.getConnection();
+        PreparedStatement search = connection.prepareStatement(sql)) {
+      search.setObject(1, meaning);
+      search.setString(2, words);
+      search.setObject(3, meaning);
+      search.setInt(4, Math.max(count, LEAST_CANDIDATES));
+      search.setInt(bind(search, 5, filter), count);
+      List<RankedDocument> ranked = new ArrayList<>();
+      try (ResultSet rows = search.executeQuery()) {
+        while (rows.next() && rows.getDouble(6) >= leastScore) {
+          ranked.add(new RankedDocument(found(rows), rows.getDouble(6)));
+        }
+      }
+      return ranked;
     }
   }
 

@@ -38,8 +38,10 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
   private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
   private final DocumentTable table;
+  private final boolean hybrid;
 
-  private PhenixEmbeddingStore(DocumentTable table) {
+  private PhenixEmbeddingStore(DocumentTable table, boolean hybrid) {
+    this.hybrid = hybrid;
     this.table = table;
   }
 
@@ -48,7 +50,20 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
     DocumentTable documents = new DocumentTable(source, table);
     return PhenixStoreException.run(() -> {
       documents.create(dimension);
-      return new PhenixEmbeddingStore(documents);
+      return new PhenixEmbeddingStore(documents, false);
+    });
+  }
+
+  /**
+   * The same store, searched by words and meaning together where a request has its query as a text;
+   * scores are 1 for the first by both. The table gets a full-text index when it has none.
+   *
+   * @param language of the texts, such as {@code english}
+   */
+  public PhenixEmbeddingStore hybrid(String language) {
+    return PhenixStoreException.run(() -> {
+      table.indexWords(language);
+      return new PhenixEmbeddingStore(table, true);
     });
   }
 
@@ -131,26 +146,28 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
 
   @Override
   public EmbeddingSearchResult<TextSegment> search(EmbeddingSearchRequest request) {
-    Filter filter = request.filter();
-    double greatestDistance = 2 * (1 - request.minScore());
+    MetadataFilter filter = request.filter() == null ? null : Filters.toSql(request.filter());
+    float[] meaning = request.queryEmbedding().vector();
+    int count = request.maxResults();
     return new EmbeddingSearchResult<>(
         PhenixStoreException.run(() ->
-            table
-                .search(
-                    request.queryEmbedding().vector(),
-                    request.maxResults(),
-                    greatestDistance,
-                    filter == null ? null : Filters.toSql(filter))
-                .stream()
-                .map(PhenixEmbeddingStore::match)
-                .toList()));
+            hybrid && request.query() != null
+                ? table
+                    .searchHybrid(request.query(), meaning, count, request.minScore(), filter)
+                    .stream()
+                    .map(ranked -> match(ranked.found(), ranked.score()))
+                    .toList()
+                : table.search(meaning, count, 2 * (1 - request.minScore()), filter).stream()
+                    .map(found ->
+                        match(found, RelevanceScore.fromCosineSimilarity(1 - found.distance())))
+                    .toList()));
   }
 
-  private static EmbeddingMatch<TextSegment> match(FoundDocument found) {
+  private static EmbeddingMatch<TextSegment> match(FoundDocument found, double score) {
     StoredDocument document = found.document();
     String text = document.text();
     return new EmbeddingMatch<>(
-        RelevanceScore.fromCosineSimilarity(1 - found.distance()),
+        score,
         document.id(),
         Embedding.from(document.embedding()),
         text == null ? null : TextSegment.from(text, metadata(document.metadata())));

@@ -138,4 +138,38 @@ class PhenixEmbeddingStoreTest {
           IllegalArgumentException.class, () -> PhenixEmbeddingStore.open(source, "x; DROP", 2));
     }
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void aHybridStoreRanksByWordsAndMeaning(Placement placement) {
+    try (TestDatabase database = placement.open()) {
+      PhenixEmbeddingStore store =
+          PhenixEmbeddingStore.open(new PhenixDataSource(database.url()), "segment", 2)
+              .hybrid("english");
+      store.addAll(
+          List.of("near", "named", "both", "far"),
+          List.of(
+              Embedding.from(new float[] {1, 0.1f}),
+              Embedding.from(new float[] {0, 1}),
+              Embedding.from(new float[] {1, 0}),
+              Embedding.from(new float[] {-1, 0})),
+          List.of(
+              TextSegment.from("It broke", Metadata.from("kind", "note")),
+              TextSegment.from("Routers show E404 at times", Metadata.from("kind", "note")),
+              TextSegment.from("E404", Metadata.from("kind", "code")),
+              TextSegment.from("Lunch", Metadata.from("kind", "note"))));
+      var request =
+          EmbeddingSearchRequest.builder().queryEmbedding(Embedding.from(new float[] {1, 0}));
+      assertEquals(List.of("both", "near", "named"), ids(store, request.build()));
+      request.query("What's E404?");
+      assertEquals(List.of("both", "named", "near"), ids(store, request.build()));
+      assertEquals(1, store.search(request.build()).matches().get(0).score(), 1e-9);
+      request.filter(metadataKey("kind").isEqualTo("note")).minScore(0.35);
+      assertEquals(List.of("named", "near"), ids(store, request.build()));
+    }
+  }
+
+  private static List<String> ids(PhenixEmbeddingStore store, EmbeddingSearchRequest request) {
+    return store.search(request).matches().stream().map(match -> match.embeddingId()).toList();
+  }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
+import io.phenixdb.documents.MetadataFilter;
 import io.phenixdb.documents.StoredDocument;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,13 +37,19 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
 
   private final DocumentTable documents;
   private final String table;
+  private final boolean hybrid;
 
   private PhenixVectorStore(Builder builder) {
     super(builder);
     this.table = builder.table;
+    String language = builder.language;
+    this.hybrid = language != null;
     this.documents = new DocumentTable(builder.source, table);
     DatabaseWork.run(() -> {
       documents.create(embeddingModel.dimensions());
+      if (language != null) {
+        documents.indexWords(language);
+      }
       return table;
     });
   }
@@ -56,6 +63,7 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
   public static final class Builder extends AbstractVectorStoreBuilder<Builder> {
     private final DataSource source;
     private String table = "document";
+    private @Nullable String language;
 
     private Builder(DataSource source, EmbeddingModel model) {
       super(model);
@@ -65,6 +73,16 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
     /** The table's name, {@code document} unless it is set. */
     public Builder table(String name) {
       this.table = name;
+      return this;
+    }
+
+    /**
+     * Searches by words and meaning together; scores are 1 for the first by both.
+     *
+     * @param ofTexts their language, such as {@code english}
+     */
+    public Builder hybrid(String ofTexts) {
+      this.language = ofTexts;
       return this;
     }
 
@@ -112,33 +130,28 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
 
   @Override
   public List<Document> doSimilaritySearch(SearchRequest request) {
-    Filter.@Nullable Expression filter = request.getFilterExpression();
-    float[] query = embeddingModel.embed(request.getQuery());
+    Filter.@Nullable Expression given = request.getFilterExpression();
+    MetadataFilter filter = given == null ? null : Filters.toSql(given);
+    float[] meaning = embeddingModel.embed(request.getQuery());
+    double least = request.getSimilarityThreshold();
+    double farthest = least == SearchRequest.SIMILARITY_THRESHOLD_ACCEPT_ALL ? 2 : 1 - least;
     return DatabaseWork.run(() ->
-        documents
-            .search(
-                query,
-                request.getTopK(),
-                request.getSimilarityThreshold() == SearchRequest.SIMILARITY_THRESHOLD_ACCEPT_ALL
-                    ? 2
-                    : 1 - request.getSimilarityThreshold(),
-                filter == null ? null : Filters.toSql(filter))
-            .stream()
-            .map(PhenixVectorStore::document)
-            .toList());
+        hybrid
+            ? documents
+                .searchHybrid(request.getQuery(), meaning, request.getTopK(), least, filter)
+                .stream()
+                .map(ranked -> document(ranked.found(), ranked.score()))
+                .toList()
+            : documents.search(meaning, request.getTopK(), farthest, filter).stream()
+                .map(found -> document(found, 1 - found.distance())) // the cosine similarity
+                .toList());
   }
 
-  /** The score is the cosine similarity. */
-  private static Document document(FoundDocument found) {
+  private static Document document(FoundDocument found, double score) {
     StoredDocument row = found.document();
     Map<String, Object> metadata = JSON.readValue(row.metadata(), OBJECT);
     metadata.put("distance", found.distance());
-    return Document.builder()
-        .id(row.id())
-        .text(row.text())
-        .metadata(metadata)
-        .score(1 - found.distance())
-        .build();
+    return Document.builder().id(row.id()).text(row.text()).metadata(metadata).score(score).build();
   }
 
   @Override

@@ -96,4 +96,25 @@ class PhenixVectorStoreTest {
                   .build());
     }
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void aHybridStoreFindsWordsThatTheModelMisses(Placement placement) {
+    try (TestDatabase database = placement.open()) {
+      PhenixVectorStore.Builder builder =
+          PhenixVectorStore.builder(new PhenixDataSource(database.url()), new LetterCounts());
+      VectorStore byMeaning = builder.build();
+      byMeaning.add(
+          List.of(
+              new Document("1", "silent", Map.of("year", 1)),
+              new Document("2", "we were listening", Map.of("year", 1)),
+              new Document("3", "listen", Map.of("year", 2))));
+      VectorStore hybrid = builder.hybrid("english").build();
+      SearchRequest request =
+          SearchRequest.builder().query("listen").topK(1).filterExpression("year == 1").build();
+      assertEquals("1", byMeaning.similaritySearch(request).get(0).getId());
+      assertEquals("2", hybrid.similaritySearch(request).get(0).getId());
+      assertEquals(0.6 + 0.4 * 6 / 7, hybrid.similaritySearch(request).get(0).getScore(), 1e-9);
+    }
+  }
 }
