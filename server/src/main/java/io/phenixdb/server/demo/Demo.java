@@ -42,6 +42,11 @@ public final class Demo {
 
   /** Runs the demo; 0 when every answer was right, 1 otherwise. */
   public int run() throws SQLException {
+    return run(Question.USUAL.text());
+  }
+
+  /** The same with a question in words of one's own. */
+  public int run(String question) throws SQLException {
     long start = System.nanoTime();
     PaperData data = PaperData.bundled();
     Answers answers = new Answers(data);
@@ -59,6 +64,7 @@ public final class Demo {
       checks.expect(
           count(connection, "SELECT COUNT(*) FROM paper") == data.papers().size(),
           "ROLLBACK left a paper behind");
+      new Question(question).ask(connection, checks, out);
     }
     reopen(data, answers, checks);
     return conclude(checks, start);

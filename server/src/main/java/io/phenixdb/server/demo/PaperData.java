@@ -21,9 +21,19 @@ import java.util.stream.IntStream;
  */
 record PaperData(List<Paper> papers, List<Citation> citations) {
 
-  /** A paper; its embedding is a unit vector of 64 dimensions. */
+  /** Shares no factor with the number of papers: ages are spread over ids and topics alike. */
+  private static final long STRIDE = 1_009;
+
+  private static final long HALF_DAYS = 30;
+  private static final long OLDEST_DAYS = 730;
+
+  /**
+   * A paper; its embedding is a unit vector of 64 dimensions, its terms are the numbers of its
+   * words, as in {@code w19}.
+   */
   @SuppressWarnings("ArrayRecordComponent")
-  record Paper(int id, String name, String topic, int words, float[] embedding) {}
+  record Paper(
+      int id, String name, String topic, int words, float[] embedding, List<String> terms) {}
 
   /** The paper {@code citing} cites the paper {@code cited}. */
   record Citation(int citing, int cited) {}
@@ -36,6 +46,7 @@ record PaperData(List<Paper> papers, List<Citation> citations) {
   /** Reads the bundled files. */
   static PaperData bundled() {
     List<Paper> papers = new ArrayList<>();
+    List<List<String>> terms = records("terms.csv", 2);
     for (List<String> fields : records("papers.csv", 5)) {
       papers.add(
           new Paper(
@@ -43,7 +54,8 @@ record PaperData(List<Paper> papers, List<Citation> citations) {
               fields.get(1),
               fields.get(2),
               Integer.parseInt(fields.get(3)),
-              vector(fields.get(4))));
+              vector(fields.get(4)),
+              List.of(terms.get(papers.size()).get(1).split(" ", -1))));
     }
     List<Citation> citations = new ArrayList<>();
     for (List<String> fields : records("cites.csv", 2)) {
@@ -85,6 +97,20 @@ record PaperData(List<Paper> papers, List<Citation> citations) {
       vector[i] = Float.parseFloat(parts[i]);
     }
     return vector;
+  }
+
+  /**
+   * How many days ago a paper was added, which Cora does not tell: half of them within the last 29
+   * days, a quarter up to a year ago and a quarter up to two years ago.
+   */
+  long ageDays(int id) {
+    int count = papers.size();
+    long rank = id * STRIDE % count;
+    long half = count / 2;
+    if (rank < half) {
+      return rank * (HALF_DAYS - 1) / half;
+    }
+    return HALF_DAYS + 1 + (rank - half) * (OLDEST_DAYS - HALF_DAYS - 1) / (count - half);
   }
 
   /** A paper by its id. */

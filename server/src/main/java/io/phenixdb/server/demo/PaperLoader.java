@@ -10,15 +10,12 @@ import java.sql.Timestamp;
 import java.time.LocalDateTime;
 import java.util.Arrays;
 
-/** Loads papers and citations in transactions of a thousand rows. Confined to one thread. */
+/**
+ * Loads papers, their words and citations in transactions of a thousand rows. Confined to one
+ * thread.
+ */
 final class PaperLoader {
   private static final int ROWS_PER_TRANSACTION = 1_000;
-
-  /** Shares no factor with the number of papers: ages are spread over ids and topics alike. */
-  private static final long STRIDE = 1_009;
-
-  private static final long HALF_DAYS = 30;
-  private static final long OLDEST_DAYS = 730;
 
   private final Connection connection;
   private final PaperData data;
@@ -30,24 +27,11 @@ final class PaperLoader {
     this.now = now;
   }
 
-  /**
-   * How many days ago a paper was added: half of them within the last 29 days, a quarter up to a
-   * year ago and a quarter up to two years ago.
-   */
-  long ageDays(int id) {
-    int count = data.papers().size();
-    long rank = id * STRIDE % count;
-    long half = count / 2;
-    if (rank < half) {
-      return rank * (HALF_DAYS - 1) / half;
-    }
-    return HALF_DAYS + 1 + (rank - half) * (OLDEST_DAYS - HALF_DAYS - 1) / (count - half);
-  }
-
   void load(PrintStream out, boolean terminal) throws SQLException {
     connection.setAutoCommit(false);
     try {
       loadPapers(new ProgressBar(out, terminal, "papers", data.papers().size()));
+      loadTerms();
       loadCitations(new ProgressBar(out, terminal, "citations", data.citations().size()));
     } finally {
       connection.rollback();
@@ -64,7 +48,7 @@ final class PaperLoader {
         insert.setString(2, paper.name());
         insert.setString(3, paper.topic());
         insert.setInt(4, paper.words());
-        insert.setTimestamp(5, Timestamp.valueOf(now.minusDays(ageDays(paper.id()))));
+        insert.setTimestamp(5, Timestamp.valueOf(now.minusDays(data.ageDays(paper.id()))));
         insert.setObject(6, paper.embedding());
         insert.addBatch();
         done++;
@@ -72,6 +56,20 @@ final class PaperLoader {
           commit(insert);
         }
         progress.update(done);
+      }
+    }
+  }
+
+  private void loadTerms() throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement("INSERT INTO paper_terms VALUES (?, ?)")) {
+      for (Paper paper : data.papers()) {
+        insert.setInt(1, paper.id());
+        insert.setString(2, String.join(" ", paper.terms()));
+        insert.addBatch();
+        if (paper.id() % ROWS_PER_TRANSACTION == 0 || paper.id() == data.papers().size()) {
+          commit(insert);
+        }
       }
     }
   }

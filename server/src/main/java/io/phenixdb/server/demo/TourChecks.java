@@ -68,6 +68,7 @@ final class TourChecks {
       case 7 -> tiers(table);
       case 8 -> algorithms(table);
       case 9 -> snapshot(table);
+      case 10 -> wordsAndMeaning(table);
       default -> expect(false, "no check for chapter " + statement.chapter());
     }
   }
@@ -201,6 +202,19 @@ final class TourChecks {
       for (int id : table.integers("id")) {
         expect(hops.getOrDefault(id, 99) <= 4, "8: paper " + id + " is out of reach");
       }
+    }
+  }
+
+  private void wordsAndMeaning(ResultTable table) {
+    Map<Integer, Double> truth = new JoinedAnswer(answers).best(START);
+    List<Integer> ids = table.integers("id");
+    expect(ids.equals(List.copyOf(truth.keySet())), "10: expected the papers " + truth.keySet());
+    List<Double> scores = table.numbers("score");
+    for (int i = 0; i < ids.size(); i++) {
+      double expected = truth.getOrDefault(ids.get(i), 0.0);
+      expect(
+          Math.abs(expected - scores.get(i)) < TOLERANCE,
+          "10: the score of paper " + ids.get(i) + " is " + expected + ", not " + scores.get(i));
     }
   }
 

@@ -28,6 +28,10 @@ final class TourExplanations {
       case 9 ->
           "Rows, vectors and edges change together or not at all: the new paper is its twin's"
               + " nearest neighbour until ROLLBACK.";
+      case 10 ->
+          "Two short searches, by words and by meaning, are joined by their places; papers that"
+              + " cite a hit or are cited get half of its score; those of the last year are shown."
+              + " The words are numbers, as Cora has them, and the dates are made up.";
       default -> "";
     };
   }

@@ -8,15 +8,19 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
 
-/** {@code demo [DIR]}: the demo, in the project's own folder unless told otherwise. */
+/**
+ * {@code demo [DIR] [--ask QUESTION]}: the demo, in the project's own folder unless told otherwise.
+ */
 final class DemoCommand {
   private DemoCommand() {}
 
   /** Without a terminal there is no console, whatever the JDK hands out for one. */
   @SuppressWarnings("SystemConsoleNull")
-  static int run(List<String> arguments) {
-    if (arguments.size() > 1) {
-      System.err.println("usage: ./phenix demo [DIR]");
+  static int run(List<String> given) {
+    int ask = given.indexOf("--ask");
+    List<String> arguments = ask < 0 ? given : given.subList(0, ask);
+    if (arguments.size() > 1 || (ask >= 0 && given.size() != ask + 2)) {
+      System.err.println("usage: ./phenix demo [DIR] [--ask QUESTION]");
       return 2;
     }
     Path directory = own();
@@ -29,7 +33,8 @@ final class DemoCommand {
     }
     boolean terminal = System.console() != null && System.console().isTerminal();
     try {
-      return new Demo(directory, System.out, terminal, Clock.system(ZoneId.systemDefault())).run();
+      Demo demo = new Demo(directory, System.out, terminal, Clock.system(ZoneId.systemDefault()));
+      return ask < 0 ? demo.run() : demo.run(given.getLast());
     } catch (SQLException e) {
       System.out.flush();
       System.err.println("phenix: the demo failed: [" + e.getSQLState() + "] " + e.getMessage());

@@ -65,6 +65,7 @@ class TourScriptTest {
     for (int i = 0; i < data.papers().size(); i++) {
       assertEquals(i + 1, data.papers().get(i).id());
       assertEquals(64, data.papers().get(i).embedding().length);
+      assertEquals(data.papers().get(i).words(), data.papers().get(i).terms().size());
     }
   }
 }

@@ -86,16 +86,21 @@ class TourTest {
       }
       insert.executeBatch();
     }
-    try (PreparedStatement insert =
-        connection.prepareStatement("INSERT INTO cites (citing, cited) VALUES (?, ?)")) {
-      for (List<String> fields : records("cites.csv", 2)) {
-        insert.setInt(1, Integer.parseInt(fields.get(0)));
-        insert.setInt(2, Integer.parseInt(fields.get(1)));
+    loadPairs(connection, "INSERT INTO cites (citing, cited) VALUES (?, ?)", "cites.csv");
+    loadPairs(connection, "INSERT INTO paper_terms VALUES (?, ?)", "terms.csv");
+    connection.setAutoCommit(true);
+  }
+
+  private static void loadPairs(Connection connection, String sql, String file)
+      throws SQLException {
+    try (PreparedStatement insert = connection.prepareStatement(sql)) {
+      for (List<String> fields : records(file, 2)) {
+        insert.setString(1, fields.get(0));
+        insert.setString(2, fields.get(1));
         insert.addBatch();
       }
       insert.executeBatch();
     }
-    connection.setAutoCommit(true);
   }
 
   private static List<List<String>> records(String file, int width) {
