@@ -23,8 +23,15 @@ final class GeneratedTexts {
   };
 
   private final Random random;
+  private final int firstRank;
 
-  GeneratedTexts(long seed) {
+  /**
+   * Texts.
+   *
+   * @param frequent whether the most frequent words stay in: the first is in half of the texts then
+   */
+  GeneratedTexts(long seed, boolean frequent) {
+    firstRank = frequent ? 1 : FIRST_RANK;
     random = new Random(seed);
   }
 
@@ -51,7 +58,7 @@ final class GeneratedTexts {
       return SMALL[random.nextInt(SMALL.length)];
     }
     // Zipf's law: a rank r comes in proportion to 1 / r.
-    int rank = (int) (FIRST_RANK * Math.pow((double) VOCABULARY / FIRST_RANK, random.nextDouble()));
+    int rank = (int) (firstRank * Math.pow((double) VOCABULARY / firstRank, random.nextDouble()));
     StringBuilder word = new StringBuilder();
     for (int rest = rank + SYLLABLES.length; rest > 0; rest /= SYLLABLES.length) {
       word.append(SYLLABLES[rest % SYLLABLES.length]);

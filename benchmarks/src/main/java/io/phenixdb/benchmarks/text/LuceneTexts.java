@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.text;
 
+import io.phenixdb.storage.text.EnglishWords;
 import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextLanguage;
 import java.io.IOException;
@@ -10,8 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.lucene.analysis.CharArraySet;
-import org.apache.lucene.analysis.en.EnglishAnalyzer;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StoredField;
@@ -55,9 +54,7 @@ final class LuceneTexts implements TextSystem {
 
   @Override
   public void index() throws IOException {
-    IndexWriterConfig config =
-        new IndexWriterConfig(new EnglishAnalyzer(new CharArraySet(TextLanguage.stopWords(), true)))
-            .setRAMBufferSizeMB(256);
+    IndexWriterConfig config = new IndexWriterConfig(new EnglishWords()).setRAMBufferSizeMB(256);
     try (IndexWriter writer = new IndexWriter(directory, config)) {
       for (int i = 0; i < texts.size(); i++) {
         Document document = new Document();

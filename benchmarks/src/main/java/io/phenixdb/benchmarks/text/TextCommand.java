@@ -32,8 +32,10 @@ import picocli.CommandLine.Spec;
 public final class TextCommand implements Callable<Integer> {
   private static final int QUESTIONS = 300;
 
-  /** Questions that are asked beforehand, for the compiler. */
-  private static final int WARM_UP = 200;
+  /** Questions that are asked beforehand, for the compiler; others than those measured. */
+  private static final int WARM_UP = 2_000;
+
+  private static final long MOST_WARM_UP_NANOS = 5_000_000_000L;
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -50,6 +52,9 @@ public final class TextCommand implements Callable<Integer> {
   @Option(names = "--peers", description = "measure Lucene and SQLite in the same run, too")
   private boolean peers;
 
+  @Option(names = "--frequent", description = "texts and questions with words that many texts have")
+  private boolean frequent;
+
   @Option(
       names = "--texts",
       defaultValue = "1000000",
@@ -65,14 +70,15 @@ public final class TextCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, SQLException {
     PrintWriter out = spec.commandLine().getOut();
-    GeneratedTexts generated = new GeneratedTexts(1);
+    GeneratedTexts generated = new GeneratedTexts(1, frequent);
     List<String> texts = new ArrayList<>();
     long characters = 0;
     for (int i = 0; i < count; i++) {
       texts.add(generated.next());
       characters += texts.getLast().length();
     }
-    List<String> questions = Stream.generate(generated::question).limit(QUESTIONS).toList();
+    List<String> questions =
+        Stream.generate(generated::question).limit(WARM_UP + QUESTIONS).toList();
     out.printf(Locale.ROOT, "%,d texts of %,d characters; CPU times%n", count, characters / count);
     out.printf(
         Locale.ROOT,
@@ -89,15 +95,18 @@ public final class TextCommand implements Callable<Integer> {
     for (Opening opening : openings) {
       measure(opening, texts, questions, characters);
     }
-    if (data != null) {
-      EvidenceRecall recall = EvidenceRecall.of(data);
+    for (EvidenceRecall recall :
+        data == null ? List.<EvidenceRecall>of() : EvidenceRecall.of(data)) {
       out.printf(
           Locale.ROOT,
-          "evidence for %,d questions among the first 5, 10, 20 turns: %.1f, %.1f, %.1f %%%n",
+          "evidence for %,d questions among the first 5, 10, 20 turns, %s: %.1f, %.1f, %.1f %% in"
+              + " %.1f ms%n",
           recall.questions(),
+          recall.search().title(),
           recall.at5(),
           recall.at10(),
-          recall.at20());
+          recall.at20(),
+          recall.millis());
     }
     out.flush();
     return 0;
@@ -112,16 +121,17 @@ public final class TextCommand implements Callable<Integer> {
       system.index();
       double seconds = (ProcessClock.cpuNanos() - start) / 1e9;
       int found = 0;
-      for (int i = 0; i < WARM_UP; i++) {
+      long warm = THREADS.getCurrentThreadCpuTime() + MOST_WARM_UP_NANOS;
+      for (int i = 0; i < WARM_UP && THREADS.getCurrentThreadCpuTime() < warm; i++) {
         found += system.best(questions.get(i)).size();
       }
-      long[] nanos = new long[questions.size()];
+      long[] nanos = new long[QUESTIONS];
       for (int i = 0; i < nanos.length; i++) {
         long before = THREADS.getCurrentThreadCpuTime();
-        found += system.best(questions.get(i)).size();
+        found += system.best(questions.get(WARM_UP + i)).size();
         nanos[i] = THREADS.getCurrentThreadCpuTime() - before;
       }
-      if (found < questions.size()) {
+      if (found < QUESTIONS) {
         throw new IllegalStateException(system.name() + " finds " + found + " texts in all");
       }
       Latencies times = Latencies.of(List.of(nanos));
