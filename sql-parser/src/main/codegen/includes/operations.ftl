@@ -6,10 +6,15 @@ Statement AlterDatabaseTail(Span s) :
     SqlNode dropped = null;
     SqlNode added = null;
     SqlNode address = null;
+    final SqlNode drained;
 }
 {
     LOOKAHEAD({ wordAhead("ROTATE") })
     SimpleIdentifier() SimpleIdentifier() <KEY> { return new RotateEncryptionKey(s.end(this)); }
+|
+    LOOKAHEAD({ wordAhead("DRAIN") })
+    SimpleIdentifier() SimpleIdentifier() drained = StringLiteral()
+    { return new AlterNodes(s.end(this), null, null, null, drained); }
 |
     (
         <ADD> SimpleIdentifier() added = StringLiteral() <AT> address = StringLiteral()
@@ -19,7 +24,7 @@ Statement AlterDatabaseTail(Span s) :
         <REPLACE> SimpleIdentifier() dropped = StringLiteral()
         <WITH> added = StringLiteral() <AT> address = StringLiteral()
     )
-    { return new AlterNodes(s.end(this), dropped, added, address); }
+    { return new AlterNodes(s.end(this), dropped, added, address, null); }
 }
 
 Statement OperationStatement() :

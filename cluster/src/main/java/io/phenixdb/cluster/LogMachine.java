@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
@@ -52,6 +53,9 @@ final class LogMachine extends BaseStateMachine {
   /** After so long it is said once more that a node does not answer. */
   private static final long SILENCE_NANOS = 600_000_000_000L;
 
+  /** A node that is being added gets one notice, or some when it is slow to answer. */
+  private static final int MOST_NOTICES = 10;
+
   private final SimpleStateMachineStorage notes = new SimpleStateMachineStorage();
   private final SharedLog.Reader reader;
   private final Membership membership;
@@ -59,6 +63,10 @@ final class LogMachine extends BaseStateMachine {
   private final Map<RaftPeerId, Long> lastTold = new ConcurrentHashMap<>();
   private final EntriesInUse inUse = new EntriesInUse();
   private final AppliedTimes times = new AppliedTimes();
+
+  /** Since an entry was last applied. */
+  private final AtomicInteger notices = new AtomicInteger();
+
   private volatile boolean failed;
   private long bytesSinceNote;
   private volatile String nodes = "";
@@ -143,6 +151,7 @@ final class LogMachine extends BaseStateMachine {
       return; // Commits before it are missing here, and must not be taken for lost.
     }
     super.notifyTermIndexUpdated(term, index);
+    notices.set(0);
     times.applied(index);
     reader.begin(term);
     fate.follows();
@@ -163,6 +172,7 @@ final class LogMachine extends BaseStateMachine {
       fail(e);
       return refusal();
     }
+    notices.set(0);
     times.applied(entry.getIndex());
     bytesSinceNote += entry.getSerializedSize();
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
@@ -233,12 +243,21 @@ final class LogMachine extends BaseStateMachine {
     long missing = first.getIndex() - 1;
     TermIndex last = getLastAppliedTermIndex();
     if (last != null && missing <= last.getIndex()) {
-      TermIndex known = TermIndex.valueOf(first.getTerm(), missing);
-      setLastAppliedTermIndex(known);
-      return CompletableFuture.completedFuture(known);
+      return CompletableFuture.completedFuture(null); // Nothing is missing, nothing installed.
     }
     fate.tooFarBehind(first.getIndex());
     return new CompletableFuture<>();
+  }
+
+  /**
+   * The leader says that it lacks entries for this node. If its log begins just where this one
+   * ends, Ratis answers here that nothing is missing; but the leader cannot name the entry before
+   * its first one, and says the same for ever in place of sending any.
+   */
+  void noticed(long firstIndex) {
+    if (notices.incrementAndGet() == MOST_NOTICES) {
+      fate.tooFarBehind(firstIndex);
+    }
   }
 
   @Override

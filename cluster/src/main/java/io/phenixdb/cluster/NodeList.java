@@ -82,6 +82,15 @@ record NodeList(List<Node> nodes, List<Node> replicas) {
     return find(id) != null;
   }
 
+  /** Throws 42704 unless it has a node. */
+  void require(String id) {
+    if (!contains(id)) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT,
+          "the cluster has no node " + id + "; it has the nodes " + this);
+    }
+  }
+
   /** How many of them it takes to agree. */
   int majority() {
     return nodes.size() / 2 + 1;
@@ -122,12 +131,9 @@ record NodeList(List<Node> nodes, List<Node> replicas) {
     List<Node> reading = new ArrayList<>(replicas);
     String dropped = change.dropped();
     if (dropped != null) {
-      if (!voting.removeIf(node -> node.id().equals(dropped))
-          && !reading.removeIf(node -> node.id().equals(dropped))) {
-        throw new DatabaseException(
-            SqlState.UNDEFINED_OBJECT,
-            "the cluster has no node " + dropped + "; it has the nodes " + this);
-      }
+      require(dropped);
+      voting.removeIf(node -> node.id().equals(dropped));
+      reading.removeIf(node -> node.id().equals(dropped));
       if (voting.isEmpty()) {
         throw new DatabaseException(
             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

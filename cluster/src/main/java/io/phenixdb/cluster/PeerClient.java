@@ -59,12 +59,21 @@ final class PeerClient implements AutoCloseable {
 
   /** The same, with a request that {@link NodeService} knows. */
   @Nullable NodeStatus status(String request) {
+    return status(request, STATUS_SECONDS);
+  }
+
+  /** Whether it answers; one that is busy may need patience. */
+  boolean answers(boolean patiently) {
+    return status("", patiently ? SILENCE_SECONDS : STATUS_SECONDS) != null;
+  }
+
+  private @Nullable NodeStatus status(String request, int seconds) {
     try {
       byte[] answer =
           ClientCalls.blockingUnaryCall(
               channel,
               NodeService.STATUS,
-              CallOptions.DEFAULT.withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS),
+              CallOptions.DEFAULT.withDeadlineAfter(seconds, TimeUnit.SECONDS),
               request.getBytes(StandardCharsets.UTF_8));
       return NodeStatus.of(new String(answer, StandardCharsets.UTF_8));
     } catch (StatusRuntimeException e) {

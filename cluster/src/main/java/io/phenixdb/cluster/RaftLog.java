@@ -124,7 +124,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       opened.begin(membership.begun());
     }
     spare.keep();
-    server.gate().open();
+    server.gate().open(machine::noticed);
     return opened;
   }
 
@@ -377,7 +377,12 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   public void change(NodeChange change, Runnable alive) {
     NodeList before = nodes();
     try {
-      new NodeListChange(log(), membership.clusterId().toString(), before, change).run(alive);
+      String drained = change.drained();
+      if (drained == null) {
+        new NodeListChange(log(), membership.clusterId().toString(), before, change).run(alive);
+      } else {
+        Draining.drain(drained, log(), before, progress());
+      }
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.TRANSACTION_RESOLUTION_UNKNOWN,

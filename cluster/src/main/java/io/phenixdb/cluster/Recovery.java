@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -107,12 +108,18 @@ final class Recovery implements NodeRecovery {
 
   @Override
   public boolean fetch(String content, Predicate<InputStream> take) {
-    for (Node node : others()) {
-      try (PeerClient client = client(node)) {
-        InputStream file = client.status() == null ? null : client.fetch(content);
-        if (file != null && take.test(file)) {
-          past.fetchedFiles.incrementAndGet();
-          return true;
+    List<Node> unasked = new ArrayList<>(others());
+    for (boolean patiently : new boolean[] {false, true}) {
+      for (Node node : List.copyOf(unasked)) {
+        try (PeerClient client = client(node)) {
+          if (client.answers(patiently)) {
+            unasked.remove(node);
+            InputStream file = client.fetch(content);
+            if (file != null && take.test(file)) {
+              past.fetchedFiles.incrementAndGet();
+              return true;
+            }
+          }
         }
       }
     }
@@ -126,17 +133,10 @@ final class Recovery implements NodeRecovery {
     }
     NodeList nodes = log.knownNodes();
     long following =
-        others().stream()
-            .filter(nodes.nodes()::contains)
-            .filter(node -> status(node) instanceof NodeStatus status && status.follows())
+        DatabaseCopy.ask(others(), options).stream()
+            .filter(other -> other.status().follows() && nodes.nodes().contains(other.node()))
             .count();
     return following >= nodes.majority();
-  }
-
-  private @Nullable NodeStatus status(Node node) {
-    try (PeerClient client = client(node)) {
-      return client.status();
-    }
   }
 
   @Override

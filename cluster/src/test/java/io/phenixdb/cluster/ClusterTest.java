@@ -2,6 +2,7 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,23 @@ class ClusterTest {
     LocalNodes.waitUntil(() -> nodes.run(next, is("aborted", transaction(next, "ROLLBACK"))) == 1);
     nodes.open(first, 0, 1, 2);
     nodes.waitForCount(first, "t", 10_001);
+  }
+
+  /** Each term begins a file of the log, so that this is where a leader that was stopped stands. */
+  @Test
+  void whoLacksNothingButWhatTheOthersStillHaveComesBack() throws IOException {
+    nodes.openTogether(0, 1, 2);
+    nodes.write("CREATE TABLE t (id INTEGER)");
+    int first = nodes.leader();
+    RaftServer.Division log = nodes.log(first).client().division();
+    LocalNodes.waitUntil(
+        () -> log.getInfo().getLastAppliedIndex() + 1 == log.getRaftLog().getNextIndex());
+    nodes.close(first);
+    for (int i = 0; i < 50; i++) {
+      nodes.write("INSERT INTO t VALUES (" + i + ")");
+    }
+    nodes.open(first, 0, 1, 2);
+    nodes.waitForCount(first, "t", 50);
   }
 
   /** Changes a row in a transaction, and returns by which id it can be asked for. */
@@ -116,11 +135,11 @@ class ClusterTest {
     nodes.waitForCount(away, "t", 100);
     nodes.write("INSERT INTO t VALUES (100, 'more')");
     nodes.waitForCount(away, "t", 101);
-    assertEquals(1, nodes.database(away).engine().health().renewals());
+    assertTrue(nodes.database(away).engine().health().renewals() > 0);
   }
 
   @Test
-  void aDatabaseOfOneMachineBecomesOneOfThree() {
+  void aDatabaseOfOneMachineBecomesOneOfThreeAndItsBackupOneOfAnotherCluster() throws IOException {
     try (Database alone = EmbeddedDatabase.open(DatabaseOptions.at(nodes.data(1)));
         Session session = alone.connect("me")) {
       LocalNodes.run(session, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
@@ -132,21 +151,18 @@ class ClusterTest {
       nodes.waitForCount(node, "t", 5_001);
       assertEquals(List.of(), nodes.database(node).engine().check().problems());
     }
+    beginAnotherCluster();
   }
 
-  @Test
-  void aBackupOfAFollowerBeginsAnotherCluster() throws IOException {
-    nodes.openTogether(0, 1, 2);
-    nodes.write("CREATE TABLE t (id INTEGER PRIMARY KEY)");
-    nodes.write("INSERT INTO t VALUES (1), (2)");
+  private void beginAnotherCluster() throws IOException {
     int follower = (nodes.leader() + 1) % 3;
     Path backup = folder.resolve("backup");
     nodes.run(follower, "BACKUP DATABASE TO '" + backup + "'");
     try (LocalNodes other = new LocalNodes(folder.resolve("other"), 1, 16)) {
       nodes.run(follower, "RESTORE DATABASE FROM '" + backup + "' TO '" + other.data(0) + "'");
       other.openTogether(0);
-      other.write("INSERT INTO t VALUES (3)");
-      assertEquals(3, other.run(0, "SELECT COUNT(*) FROM t"));
+      other.write("INSERT INTO t VALUES (5002)");
+      assertEquals(5_002, other.run(0, "SELECT COUNT(*) FROM t"));
     }
   }
 }

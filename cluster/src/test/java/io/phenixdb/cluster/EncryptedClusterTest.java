@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -87,6 +88,11 @@ class EncryptedClusterTest {
     assertEquals(2, parts(copying));
     Path backup = folder.resolve("backup");
     nodes.run(copying, "BACKUP DATABASE TO '" + backup + "'");
+
+    for (int node = 0; node < 3; node++) {
+      Files.writeString(key(node), "ab".repeat(32) + "\n", StandardOpenOption.APPEND);
+      nodes.run(node, "ALTER DATABASE ROTATE ENCRYPTION KEY");
+    }
 
     // It misses a drop, and then has to copy the database.
     nodes.close(copying);

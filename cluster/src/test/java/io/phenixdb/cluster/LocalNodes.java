@@ -19,6 +19,7 @@ import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -135,6 +136,15 @@ final class LocalNodes implements AutoCloseable {
   /** The log that a node was opened with. */
   RaftLog log(int node) {
     return Objects.requireNonNull(logs.get(node));
+  }
+
+  /** The term that a node is in, by the log that it was opened with. */
+  long term(int node) {
+    try {
+      return log(node).client().division().getInfo().getCurrentTerm();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Has a node opened with a file of master keys from now on. */

@@ -2,6 +2,7 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.SharedLog.Member;
@@ -75,6 +76,13 @@ class NodeListTest {
     nodes.write(add(3));
     nodes.write("INSERT INTO t VALUES (1001)");
     nodes.waitForCount(3, "t", 1_001);
+
+    int drained = nodes.leader();
+    long term = nodes.term(drained);
+    refused(SqlState.UNDEFINED_OBJECT, "ALTER DATABASE DRAIN NODE 'nobody'");
+    nodes.write("ALTER DATABASE DRAIN NODE '" + nodes.address(drained).id() + "'");
+    assertTrue(nodes.term(drained) > term);
+    nodes.write("DELETE FROM large"); // Until the next one is ready.
 
     int first = nodes.leader();
     int other = (first + 1) % 4;

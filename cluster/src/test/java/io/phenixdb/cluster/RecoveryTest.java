@@ -67,7 +67,7 @@ class RecoveryTest {
 
   private void requireFollowing() {
     nodes.write("INSERT INTO t VALUES (0, '')");
-    nodes.waitForCount(ill, "t", nodes.run(nodes.leader(), "SELECT COUNT(*) FROM t"));
+    nodes.waitForCount(ill, "t", ROWS + 1);
   }
 
   /** Until every node has the rows in a file; a checkpoint counts where its node leads. */
@@ -163,33 +163,41 @@ class RecoveryTest {
   }
 
   @Test
-  void whatRatisLosesOnAFullDiskIsMadeGood() throws IOException {
-    long term = nodes.log(ill).client().division().getInfo().getCurrentTerm();
+  void whateverBefallsTheSharedLogIsMadeGood() throws IOException {
+    long term = nodes.term(ill);
     nodes.close(ill);
+    // As Ratis leaves them on a full disk.
     for (String name : List.of(SpareState.VOTE, SpareState.NODES)) {
       Files.write(nodes.files(ill, name).getFirst(), new byte[0]);
     }
     nodes.open(ill, 0, 1, 2);
-    assertTrue(nodes.log(ill).client().division().getInfo().getCurrentTerm() > term);
+    assertTrue(nodes.term(ill) > term);
     assertEquals(3, nodes.database(ill).engine().members().size());
 
     nodes.log(ill).client().server().raft().close(); // As it does after some failures.
     awaitRenewals(1);
     requireFollowing();
+
+    nodes.close(ill);
+    for (Path file : nodes.files(ill, "")) {
+      if (file.getFileName().toString().startsWith("log_")) {
+        damage(file, 20);
+      }
+    }
+    LocalNodes.waitUntil(this::opens);
+    assertEquals(1, health().renewals());
+    assertEquals(ROWS + 1, nodes.run(ill, "SELECT COUNT(*) FROM t"));
   }
 
-  @Test
-  void aNodeWhoseFilesCannotBeOpenedCopiesTheDatabase() throws IOException {
-    nodes.close(ill);
-    Path log;
-    try (var files = Files.list(nodes.files(ill, SpareState.VOTE).getFirst().getParent())) {
-      log =
-          files.filter(file -> file.toString().contains("log_")).sorted().findFirst().orElseThrow();
+  /** Not while the others have no leader: then they give no copy. */
+  private boolean opens() {
+    try {
+      nodes.open(ill, 0, 1, 2);
+      return true;
+    } catch (DatabaseException e) {
+      assertEquals(SqlState.DATA_CORRUPTED, e.state());
+      return false;
     }
-    damage(log, 20);
-    nodes.open(ill, 0, 1, 2);
-    assertEquals(1, health().renewals());
-    requireFollowing();
   }
 
   @Test

@@ -23,7 +23,7 @@ final class PostgresObjects {
               + "(?<kind>FUNCTION|PROCEDURE|ROUTINE|AGGREGATE|LANGUAGE|TRIGGER|RULE|EXTENSION|CAST"
               + "|OPERATOR(?:\\s+(?:CLASS|FAMILY))?|COLLATION|CONVERSION|TEXT\\s+SEARCH\\s+\\w+"
               + "|PUBLICATION|SUBSCRIPTION|SERVER|FOREIGN\\s+(?:TABLE|DATA\\s+WRAPPER)|STATISTICS"
-              + "|CONSTRAINT|DATABASE(?!\\s+(?:ROTATE\\s+ENCRYPTION|(?:ADD|DROP|REPLACE)\\s+NODE)\\b)"
+              + "|CONSTRAINT|DATABASE(?!\\s+(?:ROTATE\\s+ENCRYPTION|(?:ADD|DRAIN|DROP|REPLACE)\\s+NODE)\\b)"
               + "|DEFAULT\\s+PRIVILEGES)\\b"
               + "\\s*(?<exists>IF\\s+(?:NOT\\s+)?EXISTS\\s+)?(?<name>(?:\"[^\"]*+\"|[\\w.$])*+)",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);

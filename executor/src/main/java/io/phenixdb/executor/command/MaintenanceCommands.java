@@ -105,7 +105,7 @@ final class MaintenanceCommands {
             .filter(member ->
                 member.role() == MemberRole.LEADER || member.role() == MemberRole.FOLLOWER)
             .count();
-    return voting % 2 == 1
+    return voting % 2 == 1 || change.drained() != null
         ? Outcome.DONE
         : Outcome.warning(
             "the cluster has "

@@ -252,7 +252,7 @@ public sealed interface Command extends PlannedStatement {
   /** ALTER DATABASE ROTATE ENCRYPTION KEY. */
   record RotateEncryptionKey() implements Command {}
 
-  /** ALTER DATABASE {ADD | DROP | REPLACE} NODE. */
+  /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
   record ChangeNodes(NodeChange change) implements Command {}
 
   /** BACKUP DATABASE TO a folder. */

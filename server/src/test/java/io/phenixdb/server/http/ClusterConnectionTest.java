@@ -8,14 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.SocketException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -23,21 +32,41 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A URL that names the three servers of a cluster. */
+/** A URL that names the three servers of a cluster, which know each other by certificates. */
 class ClusterConnectionTest {
+  @TempDir private static Path keys;
   @TempDir private Path folder;
+  private final List<Node> nodes = new ArrayList<>();
+  private final Map<String, SharedLog> logs = new ConcurrentHashMap<>();
   private final List<Database> databases = new ArrayList<>();
   private final List<PhenixServer> servers = new ArrayList<>();
 
+  @BeforeAll
+  static void makeKeys() throws Exception {
+    TestKeys made = new TestKeys(keys);
+    made.store("authority", "-ext", "bc:c");
+    made.certificate("authority");
+    made.signed("node", "authority", "-ext", "san=ip:127.0.0.1");
+  }
+
   @BeforeEach
   void start() throws IOException {
-    List<Node> nodes = new ArrayList<>();
     List<ServerSocket> taken = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -49,8 +78,7 @@ class ClusterConnectionTest {
     }
     List<CompletableFuture<Database>> opening = new ArrayList<>();
     for (Node node : nodes) {
-      opening.add(
-          CompletableFuture.supplyAsync(() -> open(node, nodes), Thread::startVirtualThread));
+      opening.add(CompletableFuture.supplyAsync(() -> open(node), Thread::startVirtualThread));
     }
     for (CompletableFuture<Database> each : opening) {
       databases.add(each.join());
@@ -58,12 +86,15 @@ class ClusterConnectionTest {
     }
   }
 
-  private Database open(Node node, List<Node> nodes) {
+  private Database open(Node node) {
     Path data = folder.resolve(node.id());
-    StorageOptions storage =
-        StorageOptions.at(data)
-            .sharedBy(
-                ClusterProvider.joinCluster(new ClusterOptions(data, node.id(), nodes, null, 500)));
+    ClusterOptions.Tls tls =
+        new ClusterOptions.Tls(
+            keys.resolve("node.key"), keys.resolve("node.crt"), keys.resolve("authority.crt"));
+    SharedLog log =
+        ClusterProvider.joinCluster(new ClusterOptions(data, node.id(), nodes, tls, 500));
+    logs.put(node.id(), log);
+    StorageOptions storage = StorageOptions.at(data).sharedBy(log);
     return EmbeddedDatabase.open(new DatabaseOptions(storage, 64 << 20));
   }
 
@@ -122,5 +153,47 @@ class ClusterConnectionTest {
               () -> connection.createStatement().execute("CREATE TABLE u (i INT)"));
       assertEquals("25006", refused.getSQLState());
     }
+  }
+
+  private int status(String path) throws IOException {
+    URI uri = URI.create("http://127.0.0.1:" + servers.getFirst().port() + path);
+    HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    try {
+      return request.getResponseCode();
+    } finally {
+      request.disconnect();
+    }
+  }
+
+  /** Whether the first node sends anything to who trusts it and shows no certificate. */
+  private boolean talksToStrangers() throws Exception {
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(
+        KeyStore.getInstance(
+            keys.resolve("authority.p12").toFile(), TestKeys.PASSWORD.toCharArray()));
+    SSLContext context = SSLContext.getInstance("TLSv1.3");
+    context.init(new KeyManager[0], trust.getTrustManagers(), null);
+    try (SSLSocket socket =
+        (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", nodes.getFirst().port())) {
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setApplicationProtocols(new String[] {"h2"});
+      socket.setSSLParameters(parameters);
+      return socket.getInputStream().read() >= 0;
+    } catch (SSLException | SocketException refused) {
+      assertFalse(refused.getCause() instanceof CertificateException, refused::toString);
+      return false;
+    }
+  }
+
+  @Test
+  void aNodeIgnoresStrangersAndIsNotReadyWhileItCannotFollow() throws Exception {
+    assertFalse(talksToStrangers());
+    assertEquals(200, status("/health/ready"));
+    Objects.requireNonNull(Objects.requireNonNull(logs.get("n1")).recovery())
+        .halt(new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, "of a later release"));
+    assertEquals(503, status("/health/ready"));
+    assertEquals(200, status("/health/live"));
+    assertEquals(
+        1, databases.getFirst().metrics().get("phenix.cluster.standstill").gauge().value());
   }
 }

@@ -12,24 +12,27 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ALTER DATABASE {ADD NODE id AT address | DROP NODE id | REPLACE NODE id WITH id AT
- * address}}: changes which machines keep the database.
+ * {@code ALTER DATABASE {ADD NODE id AT address | DROP NODE id | REPLACE NODE id WITH id AT address
+ * | DRAIN NODE id}}: changes which machines keep the database, or which one leads.
  */
 public final class AlterNodes extends Statement {
   private final @Nullable SqlNode dropped;
   private final @Nullable SqlNode added;
   private final @Nullable SqlNode address;
+  private final @Nullable SqlNode drained;
 
   /** Creates the node; the address belongs to the node that is added. */
   public AlterNodes(
       SqlParserPos position,
       @Nullable SqlNode dropped,
       @Nullable SqlNode added,
-      @Nullable SqlNode address) {
+      @Nullable SqlNode address,
+      @Nullable SqlNode drained) {
     super(position);
     this.dropped = dropped;
     this.added = added;
     this.address = address;
+    this.drained = drained;
   }
 
   /** Returns a string literal, or null. */
@@ -47,6 +50,11 @@ public final class AlterNodes extends Statement {
     return address;
   }
 
+  /** Returns a string literal, or null; with one there is nothing else. */
+  public @Nullable SqlNode drained() {
+    return drained;
+  }
+
   @Override
   public String title() {
     return "ALTER DATABASE";
@@ -54,18 +62,24 @@ public final class AlterNodes extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(dropped, added, address);
+    return Arrays.asList(dropped, added, address, drained);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new AlterNodes(
-        position, children.findNode(0), children.findNode(1), children.findNode(2));
+        position,
+        children.findNode(0),
+        children.findNode(1),
+        children.findNode(2),
+        children.findNode(3));
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    if (dropped == null) {
+    if (drained != null) {
+      Texts.clause(writer, "ALTER DATABASE DRAIN NODE", drained);
+    } else if (dropped == null) {
       Texts.clause(writer, "ALTER DATABASE ADD NODE", added);
     } else if (added == null) {
       Texts.clause(writer, "ALTER DATABASE DROP NODE", dropped);

@@ -21,6 +21,8 @@ import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import java.nio.file.Path;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,9 @@ final class OnlineBackup {
   private final CommitLog log;
   private final Checkpointer checkpointer;
   private final LogRetention retention;
+
+  /** Shared by the backups that are under way. */
+  private final ReadWriteLock running = new ReentrantReadWriteLock();
 
   OnlineBackup(
       StorageOptions options,
@@ -71,11 +76,22 @@ final class OnlineBackup {
           "a database in memory cannot be backed up; keep it in a directory, or write its tables"
               + " with COPY");
     }
-    return BackupLocation.use(
-        encryption.stored(),
-        location,
-        settings.current().remote(),
-        (disk, folder) -> write(source, disk, folder, progress));
+    running.readLock().lock();
+    try {
+      return BackupLocation.use(
+          encryption.stored(),
+          location,
+          settings.current().remote(),
+          (disk, folder) -> write(source, disk, folder, progress));
+    } finally {
+      running.readLock().unlock();
+    }
+  }
+
+  /** Returns when none is under way: at its end a backup deletes files that it has held back. */
+  void awaitEnd() {
+    running.writeLock().lock();
+    running.writeLock().unlock();
   }
 
   private BackupReport write(

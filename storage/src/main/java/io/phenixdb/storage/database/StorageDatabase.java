@@ -426,7 +426,14 @@ final class StorageDatabase implements StorageEngine {
   @Override
   public BackupReport backup(String location, BackupProgress progress) {
     checkWritable();
-    return parts.backup().write(location, progress);
+    return parts
+        .backup()
+        .write(
+            location,
+            (done, total) -> {
+              transactions.checkOpen();
+              progress.advanced(done, total);
+            });
   }
 
   @Override
@@ -575,6 +582,7 @@ final class StorageDatabase implements StorageEngine {
   void retire() {
     background.close();
     transactions.retire();
+    parts.backup().awaitEnd();
   }
 
   @Override

@@ -25,6 +25,14 @@ public final class NamedCommits {
   /** Commits up to this one may have been forgotten. */
   private long since;
 
+  /**
+   * What the timestamp of a transaction's commit must be above. Ids stay ahead of a clock that was
+   * set back; a commit that was dated before its id would be denied once it is forgotten.
+   */
+  public static long earliestCommit(long id) {
+    return (id & NAMED) == 0 ? 0 : id - (TOLERANCE_MILLIS << CommitTimestamp.COUNTER_BITS);
+  }
+
   /** Nothing is known of the commits up to a timestamp. */
   synchronized void startAfter(long timestamp) {
     since = timestamp;

@@ -23,6 +23,7 @@ import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.TimestampSource;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.OwnTable.StandingRows;
@@ -266,6 +267,7 @@ public final class CommitSequencer {
   private CommitEffects effects(EngineTransaction transaction) {
     WriteSet writes = transaction.writeSet();
     CatalogVersion latest = state.published().catalog();
+    timestamps.startAbove(NamedCommits.earliestCommit(transaction.id()));
     long timestamp = CommitTimes.areIn(writes) ? timestamps.nextMoment() : timestamps.next();
     CommitTimes times = new CommitTimes(writes.catalog(), timestamp);
     List<TableEffects> tables = new ArrayList<>();

@@ -267,6 +267,29 @@ class SchemaKeysTest {
   }
 
   @Test
+  void aSchemaThatIsMadeDuringABackupHasItsKeyInIt() {
+    try (StorageEngine engine = open("db")) {
+      change(engine, new CatalogChange.CreateTable(MAIN));
+      insert(engine, MAIN, 0, ROWS);
+      engine.backup(
+          folder.resolve("backup"),
+          (done, total) -> {
+            if (engine.catalog().table(TENANT.id()) == null) {
+              change(
+                  engine,
+                  new CatalogChange.CreateSchema("tenant"),
+                  new CatalogChange.CreateTable(TENANT));
+              insert(engine, TENANT, 0, 10);
+            }
+          });
+    }
+    assertEquals(List.of(), restore("restored").lostSchemas());
+    try (StorageEngine engine = open("restored")) {
+      assertEquals(10, count(engine, TENANT));
+    }
+  }
+
+  @Test
   void whatIsRolledBackDestroysNothing() throws IOException {
     try (StorageEngine engine = open("db")) {
       fill(engine);

@@ -172,6 +172,20 @@ class CommitPartsTest {
     }
   }
 
+  /** It decides on the key that a record is sealed with. */
+  @Test
+  void eachRecordKeepsItsSchemaInFiles() {
+    CommitParts parts = new CommitParts(new ScratchFiles(folder), 0);
+    List<String> schemas = new ArrayList<>();
+    for (LogRecord part : records) {
+      schemas.add("schema" + schemas.size());
+      parts.add(FIRST, part.of(schemas.getLast()));
+    }
+    List<String> again = new ArrayList<>();
+    parts.records().forEachRemaining(part -> again.add(part.schema()));
+    assertEquals(schemas, again);
+  }
+
   @Test
   void theRecordsOfAnotherTransactionDoNotBelongToIt() {
     CommitParts parts = new CommitParts(null);

@@ -137,16 +137,18 @@ public final class SessionPlanner {
         name == null ? null : optionName(name), value == null ? null : Options.text(value, value));
   }
 
-  /** ALTER DATABASE {ADD | DROP | REPLACE} NODE. */
+  /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
   public static Command nodes(AlterNodes statement) {
     SqlNode dropped = statement.dropped();
     SqlNode added = statement.added();
     SqlNode address = statement.address();
+    SqlNode drained = statement.drained();
     return new Command.ChangeNodes(
         new NodeChange(
             dropped == null ? null : Options.text(dropped, dropped),
             added == null ? null : Options.text(added, added),
-            address == null ? "" : Options.text(address, address)));
+            address == null ? "" : Options.text(address, address),
+            drained == null ? null : Options.text(drained, drained)));
   }
 
   /** The name of a setting, in lower case. */
