@@ -8,15 +8,20 @@ import io.phenixdb.torture.sql.SqlCampaigns;
 import io.phenixdb.torture.storage.StorageCampaigns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** The campaigns by part. Stateless. */
 final class Campaigns {
   private Campaigns() {}
 
-  /** The campaigns of a part; all of them but those of clusters, whose cases take minutes. */
-  static List<Campaign> of(Part part) {
+  /**
+   * The campaigns of a part; all of them but those of clusters, whose cases take minutes.
+   *
+   * @param isLate whether such a case is to end with the faults that it has had
+   */
+  static List<Campaign> of(Part part, BooleanSupplier isLate) {
     if (part == Part.CLUSTER) {
-      return List.of(new NodeFaultsCampaign(), new NodeListCampaign());
+      return List.of(new NodeFaultsCampaign(isLate), new NodeListCampaign(isLate));
     }
     List<Campaign> campaigns = new ArrayList<>();
     if (part != Part.SQL) {

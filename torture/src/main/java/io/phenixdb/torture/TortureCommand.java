@@ -85,10 +85,10 @@ final class TortureCommand implements Callable<Integer> {
       err.println("phenix: torture knows storage, sql and cluster, not '" + part + "'");
       return 2;
     }
+    long end = System.nanoTime() + (long) (minutes * 60e9);
+    List<Campaign> all = Campaigns.of(chosenPart, () -> single == null && System.nanoTime() > end);
     List<Campaign> campaigns =
-        Campaigns.of(chosenPart).stream()
-            .filter(campaign -> only.isEmpty() || only.contains(campaign.name()))
-            .toList();
+        all.stream().filter(campaign -> only.isEmpty() || only.contains(campaign.name())).toList();
     if (campaigns.isEmpty()) {
       err.println(
           only.isEmpty()
@@ -96,7 +96,7 @@ final class TortureCommand implements Callable<Integer> {
               : "phenix: --only names no campaign of "
                   + part
                   + "; there are: "
-                  + Campaigns.of(chosenPart).stream().map(Campaign::name).toList());
+                  + all.stream().map(Campaign::name).toList());
       return 2;
     }
     if (minutes <= 0 || (single != null && campaigns.size() != 1)) {
@@ -105,7 +105,7 @@ final class TortureCommand implements Callable<Integer> {
     }
     Path work = workFolder();
     try {
-      return run(campaigns, work);
+      return run(campaigns, work, end);
     } finally {
       delete(work);
     }
@@ -121,7 +121,7 @@ final class TortureCommand implements Callable<Integer> {
     return Files.createTempDirectory(parent.toAbsolutePath(), "run");
   }
 
-  private int run(List<Campaign> campaigns, Path work) throws IOException {
+  private int run(List<Campaign> campaigns, Path work, long end) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     Long given = seed;
     long base = given == null ? System.nanoTime() & 0xFFFF_FFFFL : given;
@@ -130,7 +130,6 @@ final class TortureCommand implements Callable<Integer> {
     Map<Campaign, Tally> tallies = new LinkedHashMap<>();
     Map<Campaign, Long> cases = new LinkedHashMap<>();
     campaigns.forEach(campaign -> tallies.put(campaign, new Tally()));
-    long end = System.nanoTime() + (long) (minutes * 60e9);
     boolean goesOn = true;
     while (goesOn) {
       for (Campaign campaign : campaigns) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /**
  * A {@link Trial} with each {@link Fault} once, in any order, more often of the leader than of
@@ -16,6 +17,13 @@ import java.util.Random;
 public final class NodeFaultsCampaign implements Campaign {
   private static final int MOST_FAULT_MILLIS = 3_000;
   private static final long LONG_FREEZE_MILLIS = 65_000;
+
+  private final BooleanSupplier isLate;
+
+  /** A campaign whose case ends with the faults that it has had once it is late. */
+  public NodeFaultsCampaign(BooleanSupplier isLate) {
+    this.isLate = isLate;
+  }
 
   @Override
   public String name() {
@@ -44,6 +52,9 @@ public final class NodeFaultsCampaign implements Campaign {
           for (Fault fault : faults) {
             suffer(trial, fault);
             tally.count(fault.text());
+            if (isLate.getAsBoolean()) {
+              return;
+            }
           }
         });
   }

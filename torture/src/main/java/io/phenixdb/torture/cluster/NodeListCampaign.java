@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,13 @@ public final class NodeListCampaign implements Campaign {
   private static final int MOST_FAULT_MILLIS = 4_000;
   private static final List<Fault> FAULTS =
       Stream.of(Fault.values()).filter(Fault::isBrief).toList();
+
+  private final BooleanSupplier isLate;
+
+  /** A campaign whose case ends with the faults that it has had once it is late. */
+  public NodeListCampaign(BooleanSupplier isLate) {
+    this.isLate = isLate;
+  }
 
   @Override
   public String name() {
@@ -41,6 +49,9 @@ public final class NodeListCampaign implements Campaign {
           for (int i = 0; i < EXCHANGES; i++) {
             exchange(trial, trial.random().nextInt(Laboratory.NODES), tally);
             tally.count("dropped and added");
+            if (isLate.getAsBoolean()) {
+              return;
+            }
           }
         });
   }

@@ -18,7 +18,7 @@ class NodeFaultsTest {
     assumeTrue(Network.isPossible(), "this machine has one loopback address only");
     Tally tally = new Tally();
     List<Fault> faults = List.of(Fault.CLOCK_SKEW, Fault.DEAF, Fault.FULL_DISK, Fault.KILLED);
-    new NodeFaultsCampaign().run(2, faults, work, tally);
+    new NodeFaultsCampaign(() -> false).run(2, faults, work, tally);
     assertEquals(List.of(), tally.failures());
     assertEquals(1, tally.counts().get("equal hashes"));
     assertTrue(tally.counts().getOrDefault("databases renewed", 0L) > 0, "the disk was never full");
