@@ -14,6 +14,7 @@ import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
+import io.phenixdb.planner.builtin.SpanFunction;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.builtin.TimeSeriesFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
@@ -28,7 +29,6 @@ import java.sql.DatabaseMetaData;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.planner.builtin.SpanFunction;
 
 /** Rows that are the same in every database: functions and types. */
 final class ReferenceRows {

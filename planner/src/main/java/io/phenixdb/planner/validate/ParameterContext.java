@@ -107,6 +107,9 @@ public final class ParameterContext {
       case "POWER", "ATAN2", "LOG" -> List.of(NUMBER, NUMBER);
       case "-", "+" -> count == 1 ? List.of(NUMBER) : List.of();
       case "DATE_TRUNC" -> List.of(DataType.VARCHAR, DataType.TIMESTAMP);
+      case "APPROX_QUANTILE", "PERCENTILE_AGG" -> List.of(NUMBER, NUMBER);
+      case "HYPERLOGLOG" -> count == 2 ? List.of(DataType.INTEGER) : List.of();
+      case "ANOMALY_SCORE" -> List.of(NUMBER, DataType.INTERVAL_MICROS);
       case "LAST_DAY" -> List.of(DataType.DATE);
       case "TIME_BUCKET" -> List.of(DataType.INTERVAL_MICROS, DataType.TIMESTAMP);
       case "TO_CHAR" -> List.of(DataType.TIMESTAMP, DataType.VARCHAR);
