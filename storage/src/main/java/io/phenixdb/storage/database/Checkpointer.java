@@ -304,8 +304,11 @@ final class Checkpointer {
     Placement target = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);
     List<Segment> added = new ArrayList<>();
     long[] rowIds = store.deltaRowIds(0, boundary, oldest, segmentRows);
+    int time = Stragglers.timeOf(table, header.catalog());
     while (rowIds.length > 0) {
-      added.addAll(rewrite.write(rowIds, target));
+      for (long[] alike : Stragglers.apart(store, table, time, rowIds)) {
+        added.addAll(rewrite.write(alike, target));
+      }
       rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, oldest, segmentRows);
     }
     swap(store, List.of(), boundary, added);

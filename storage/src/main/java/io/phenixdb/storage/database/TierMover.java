@@ -32,7 +32,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -215,12 +214,8 @@ final class TierMover {
       TableDefinition table, TieringDefinition tiering, Map<Tier, RowIdSet> moves) {
     List<TieringDefinition.Step> steps = tiering.steps();
     long[] thresholds = new long[steps.size()];
-    long youngest = Long.MIN_VALUE;
     for (int i = 0; i < thresholds.length; i++) {
       thresholds[i] = threshold(table.columns().get(tiering.column()).type(), steps.get(i));
-      if (steps.get(i).tier() != Tier.HOT) {
-        youngest = Math.max(youngest, thresholds[i]);
-      }
     }
     RowIdList doomed = new RowIdList();
     try (Transaction transaction = transactions.beginUnrecorded(false)) {
@@ -228,14 +223,16 @@ final class TierMover {
         int last = thresholds.length - 1;
         thresholds[last] = Math.min(thresholds[last], latestNotNeeded(table, transaction));
       }
-      ScanRequest request =
-          new ScanRequest(
-              new int[] {tiering.column(), ScanRequest.ROW_ID, ScanRequest.TIER},
-              List.of(new ColumnRange(tiering.column(), null, youngest)),
-              reachable(steps));
-      try (BatchCursor cursor = transaction.read(table).scan(request, new ScanStatistics())) {
-        for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-          collect(batch, steps, thresholds, moves, doomed);
+      for (Tier tier : Tier.values()) {
+        ScanRequest request =
+            new ScanRequest(
+                new int[] {tiering.column(), ScanRequest.ROW_ID, ScanRequest.TIER},
+                List.of(new ColumnRange(tiering.column(), null, leaving(tier, steps, thresholds))),
+                Set.of(tier));
+        try (BatchCursor cursor = transaction.read(table).scan(request, new ScanStatistics())) {
+          for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+            collect(batch, steps, thresholds, moves, doomed);
+          }
         }
       }
       if (doomed.size() == 0) {
@@ -275,10 +272,16 @@ final class TierMover {
     return latest;
   }
 
-  /** Tiers whose rows a step may move on or delete. */
-  private static Set<Tier> reachable(List<TieringDefinition.Step> steps) {
-    boolean deletes = steps.stream().anyMatch(step -> step.tier() == null);
-    return deletes ? EnumSet.allOf(Tier.class) : EnumSet.of(Tier.HOT, Tier.WARM);
+  /** The latest time of the rows that have to leave a tier: the blocks of others are not read. */
+  private static long leaving(Tier tier, List<TieringDefinition.Step> steps, long[] thresholds) {
+    long latest = Long.MIN_VALUE;
+    for (int i = 0; i < thresholds.length; i++) {
+      Tier target = steps.get(i).tier();
+      if (target == null || target.compareTo(tier) > 0) {
+        latest = Math.max(latest, thresholds[i]);
+      }
+    }
+    return latest;
   }
 
   private static void collect(
