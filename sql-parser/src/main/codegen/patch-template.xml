@@ -74,6 +74,7 @@
         LOOKAHEAD( [ <LATERAL> ] <GRAPH_TABLE> <LPAREN> )
         [ <LATERAL> { lateral = true; } ]
         tableRef = GraphTable()
+        [ LOOKAHEAD(2) tableRef = SystemTime(tableRef) ]
         tableRef = addLateral(tableRef, lateral)
     |
         LOOKAHEAD({ jsonTableAhead() })

@@ -301,15 +301,16 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
       SqlNode node, PhenixValidator validator, List<String> searchPath, int accuracyPercent) {}
 
   private Validated validate(SqlNode query, List<String> searchPath) {
-    SqlNode present = Objects.requireNonNull(query.accept(new PastRows(this, user.context())));
-    SqlNode withoutGraphs = graphs.rewrite(present, user.context(), this);
+    SqlNode withoutGraphs = graphs.rewrite(query, user.context(), this);
+    SqlNode present =
+        Objects.requireNonNull(withoutGraphs.accept(new PastRows(this, user.context())));
     SyntaxRewriter rewriter =
         new SyntaxRewriter(
             validator(searchPath),
             user.context(),
             this::rowType,
             pattern -> graphs.rewrite(pattern, user.context(), this));
-    SqlNode rewritten = Objects.requireNonNull(withoutGraphs.accept(rewriter));
+    SqlNode rewritten = Objects.requireNonNull(present.accept(rewriter));
     PhenixValidator validator = validator(searchPath);
     SqlNode valid = validator.validate(rewritten);
     collectParameters(valid, validator);

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.graph;
 
 import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.time.PastGraph;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.query.QueryPlanning;
@@ -78,12 +79,16 @@ public final class GraphTableRewriter {
 
     @Override
     public @Nullable SqlNode visit(SqlCall call) {
-      if (call instanceof GraphTable graphTable) {
+      if ((call instanceof PastGraph past ? past.pattern() : call)
+          instanceof GraphTable graphTable) {
         PropertyGraphDefinition graph = names.graph(graphTable.graph());
         new AccessCheck(context).requireGraph(graph);
         ElementTables tables = new ElementTables(graph, context.catalog());
         SqlNode query =
             new GraphQuery(graphTable, tables, new OuterColumns(froms, named, queries)).build();
+        if (call instanceof PastGraph past) {
+          query = PastPattern.of(past, query, tables);
+        }
         return query.accept(this); // a subquery inside may hold another GRAPH_TABLE
       }
       if (call.getKind() == SqlKind.COLLECTION_TABLE) {

@@ -41,7 +41,9 @@ public final class AdditiveColumns {
           "MIN", "MIN",
           "MAX", "MAX",
           "BOOL_AND", "BOOL_AND",
-          "BOOL_OR", "BOOL_OR");
+          "BOOL_OR", "BOOL_OR",
+          "PERCENTILE_AGG", "ROLLUP",
+          "HYPERLOGLOG", "ROLLUP");
 
   /** Those that pick a value, by what finds the key that they pick it by. */
   private static final Map<String, String> PICKED_BY =

@@ -107,6 +107,11 @@ public final class PastTable extends SyntaxNode {
   @Override
   protected void write(SqlWriter writer) {
     Texts.write(writer, table);
+    writeClause(writer);
+  }
+
+  /** Writes what stands behind the table. */
+  void writeClause(SqlWriter writer) {
     writer.keyword(title());
     writer.keyword(range.before);
     Texts.clause(writer, "", first);

@@ -38,11 +38,14 @@ public final class PastTables {
       return withFirst(
           (SqlCall) reference, of(((SqlCall) reference).operand(0), range, first, last, position));
     }
-    if (reference instanceof GraphTable) {
-      throw ParseError.unsupported(
-          position,
-          "a graph can be read as it is now, not as it was",
-          "join the tables behind it, each with FOR SYSTEM_TIME");
+    if (reference instanceof GraphTable pattern) {
+      if (range != PastTable.Range.AS_OF) {
+        throw ParseError.unsupported(
+            position,
+            "a graph is read as of one moment: its vertices and edges of several do not fit together",
+            "write FOR SYSTEM_TIME AS OF moment");
+      }
+      return new PastGraph(pattern, new PastTable(position, pattern.graph(), range, first, null));
     }
     throw ParseError.unsupported(
         position,
