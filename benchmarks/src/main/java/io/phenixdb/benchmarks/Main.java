@@ -5,6 +5,7 @@ import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
+import io.phenixdb.benchmarks.time.TimeCommand;
 import java.util.Arrays;
 import picocli.CommandLine;
 
@@ -14,26 +15,19 @@ public final class Main {
 
   /** Runs a suite and exits: 0 when all ran, 1 when one failed, 2 for wrong usage. */
   public static void main(String[] arguments) {
-    if (arguments.length > 0 && arguments[0].equals("slt")) {
-      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
-      System.exit(new CommandLine(new ConformanceCommand()).execute(options));
-    }
-    if (arguments.length > 0 && arguments[0].equals("adaptive")) {
-      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
-      System.exit(new CommandLine(new AdaptiveCommand()).execute(options));
-    }
-    if (arguments.length > 0 && arguments[0].equals("forecast")) {
-      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
-      System.exit(new CommandLine(new ForecastCommand()).execute(options));
-    }
-    if (arguments.length > 0 && arguments[0].equals("series")) {
-      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
-      System.exit(new CommandLine(new SeriesCommand()).execute(options));
-    }
-    if (arguments.length > 0 && arguments[0].equals("text")) {
-      String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
-      System.exit(new CommandLine(new TextCommand()).execute(options));
-    }
-    System.exit(new CommandLine(new BenchCommand()).execute(arguments));
+    Object own =
+        switch (arguments.length == 0 ? "" : arguments[0]) {
+          case "slt" -> new ConformanceCommand();
+          case "adaptive" -> new AdaptiveCommand();
+          case "forecast" -> new ForecastCommand();
+          case "series" -> new SeriesCommand();
+          case "text" -> new TextCommand();
+          case "time" -> new TimeCommand();
+          default -> null;
+        };
+    System.exit(
+        own == null
+            ? new CommandLine(new BenchCommand()).execute(arguments)
+            : new CommandLine(own).execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
   }
 }

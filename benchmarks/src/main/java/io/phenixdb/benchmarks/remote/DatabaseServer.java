@@ -24,7 +24,7 @@ import org.h2.tools.Server;
  * @param url for the driver
  * @param port that it listens on
  */
-record DatabaseServer(String name, String url, int port, AutoCloseable running)
+public record DatabaseServer(String name, String url, int port, AutoCloseable running)
     implements AutoCloseable {
 
   static DatabaseServer phenix() {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A new PostgreSQL server on the loopback interface, of the programs that the machine has; its
  * files are gone afterwards. It does not run as root, so that root starts it as the user postgres.
  */
-final class PostgresServer {
+public final class PostgresServer {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
   private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
@@ -29,7 +29,7 @@ final class PostgresServer {
   }
 
   /** The running server, or null where PostgreSQL is not installed. */
-  static @Nullable DatabaseServer start() throws IOException, InterruptedException {
+  public static @Nullable DatabaseServer start() throws IOException, InterruptedException {
     Path programs = programs();
     if (programs == null) {
       return null;

@@ -1,0 +1,35 @@
+package io.phenixdb.benchmarks.time;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class TimeCommandTest {
+  private final StringWriter out = new StringWriter();
+
+  private int run(String... arguments) {
+    return new CommandLine(new TimeCommand())
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(out))
+        .execute(arguments);
+  }
+
+  /** The command compares each answer with those of the plain query and the peers. */
+  @Test
+  void aSmallRunMeasuresAllParts() {
+    assertEquals(0, run("--rows", "20000", "--seconds", "0.4", "--peers"), out::toString);
+    for (String part : List.of("Parquet", "range of 10,000", "meanwhile: lag", "no aggregate")) {
+      assertTrue(out.toString().contains(part), out::toString);
+    }
+  }
+
+  @Test
+  void tooFewRowsAreWrongUsage() {
+    assertEquals(2, run("--rows", "5"));
+  }
+}
