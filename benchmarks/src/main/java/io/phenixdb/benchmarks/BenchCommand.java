@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks;
 
+import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.report.JsonReport;
 import io.phenixdb.benchmarks.report.Machine;
@@ -17,14 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -134,7 +133,7 @@ final class BenchCommand implements Callable<Integer> {
     try {
       return run(chosen, work, err);
     } finally {
-      delete(work);
+      Folders.delete(work);
     }
   }
 
@@ -233,13 +232,5 @@ final class BenchCommand implements Callable<Integer> {
     report.write(file);
     out.printf("%nwritten to %s%n", file);
     out.flush();
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -1,16 +1,15 @@
 package io.phenixdb.benchmarks.adaptive;
 
+import io.phenixdb.benchmarks.engine.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -127,15 +126,7 @@ public final class AdaptiveCommand implements Callable<Integer> {
       out.flush();
       return change > MOST_CHANGE;
     } finally {
-      delete(directory);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+      Folders.delete(directory);
     }
   }
 }

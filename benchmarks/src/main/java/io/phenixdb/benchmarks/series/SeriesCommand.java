@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.series;
 
+import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
@@ -8,11 +9,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,15 +120,7 @@ public final class SeriesCommand implements Callable<Integer> {
           SeriesTable.bytes(series, SqlEngines.phenixOnDisk(cold), cold, toCold),
           SeriesTable.bytes(series, duck, peer, ""));
     } finally {
-      delete(directory);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+      Folders.delete(directory);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.series;
 
+import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDateTime;
-import java.util.stream.Stream;
 
 /** A series as a table of times and values, in the files of a database. */
 final class SeriesTable {
@@ -40,7 +40,7 @@ final class SeriesTable {
         statement.execute("CHECKPOINT");
         expect(series, statement);
       }
-      return bytes(folder);
+      return Folders.bytes(folder);
     } finally {
       Files.delete(csv);
     }
@@ -66,17 +66,5 @@ final class SeriesTable {
         throw new IllegalStateException(series.name() + " is not what was loaded");
       }
     }
-  }
-
-  /** All files but the log, which is made in advance and used again. */
-  private static long bytes(Path folder) throws IOException {
-    long bytes = 0;
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String name = file.toString();
-        bytes += name.endsWith(".log") || name.endsWith(".wal") ? 0 : Files.size(file);
-      }
-    }
-    return bytes;
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.text;
 
 import com.sun.management.ThreadMXBean;
+import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.ProcessClock;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -146,15 +146,7 @@ public final class TextCommand implements Callable<Integer> {
           times.micros(0.95) / 1e3);
       out.flush();
     } finally {
-      delete(folder);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+      Folders.delete(folder);
     }
   }
 }

@@ -10,6 +10,9 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of a call over one batch. An argument that is constant is held once. Positions are
@@ -76,6 +79,24 @@ public final class Arguments {
   public String string(int argument, int row) {
     int start = start(argument, row);
     return new String(bytes(argument), start, end(argument, row) - start, StandardCharsets.UTF_8);
+  }
+
+  /** What a text argument means for each row; a constant one is read once, when it is asked for. */
+  public <T> IntFunction<T> meaning(int argument, Function<String, T> reading) {
+    if (!constant(argument)) {
+      return row -> reading.apply(string(argument, row));
+    }
+    return new IntFunction<>() {
+      private @Nullable T known;
+
+      @Override
+      public T apply(int row) {
+        if (known == null) {
+          known = reading.apply(string(argument, row));
+        }
+        return known;
+      }
+    };
   }
 
   /** A text argument as patterns see it: one of type CHAR with the blanks that fill it up. */

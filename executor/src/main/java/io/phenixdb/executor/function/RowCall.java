@@ -7,6 +7,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 
@@ -70,7 +71,10 @@ public final class RowCall implements Evaluator {
     }
     Arguments values = new Arguments(columns, steps, context);
     RowFunction open = function.open(values);
-    ColumnBuilder out = new ColumnBuilder(type);
+    ColumnBuilder out =
+        type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE
+            ? new ColumnBuilder(type, size)
+            : new ColumnBuilder(type);
     for (int row = 0; row < size; row++) {
       if (strict && nullable && anyNull(values, row)) {
         out.appendNull();

@@ -2,13 +2,11 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -42,7 +40,6 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +61,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private final Map<Long, TransactionReader> readers = HashMap.newHashMap(1);
   private final Map<Long, TableReads> reads = new HashMap<>();
   private final TransactionLocks locks;
-  private final KeyLocks keyLocks;
+  private final RowChanges changes;
   private final PrivateIndexes privateIndexes;
   private final @Nullable AccessTrace trace;
   private final @Nullable AccessTrace learning;
@@ -91,7 +88,7 @@ final class EngineTransaction implements Transaction, RowSource {
     this.sequences = new OwnSequences(writes, state);
     this.firstSnapshot = pin.snapshot();
     this.locks = new TransactionLocks(system.locks());
-    this.keyLocks = new KeyLocks(locks);
+    this.changes = new RowChanges(this, system, writes, locks);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
     AccessRecorder recorder = recorded ? system.recorder() : null;
@@ -251,7 +248,7 @@ final class EngineTransaction implements Transaction, RowSource {
     if (isolation == IsolationLevel.READ_COMMITTED) {
       DatabaseState.Published newest = state.published();
       // First, so that a transaction which has lost a row cannot go on by asking once more.
-      requireEndedStanding(pin.snapshot());
+      changes.requireEndedStanding(pin.snapshot());
       system.sequencer().lockRules().check(this);
       pin.moveTo(newest.timestamp());
       if (!writes.hasCatalogChanges() && newest.catalog() != writes.catalog()) {
@@ -381,111 +378,20 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
-    return append(
-        table, table.versioning() == null ? rows : new RowVersions(this, table).begin(rows), null);
-  }
-
-  /** Appends new rows, or new versions of rows in which only some columns may have changed. */
-  private long[] append(TableDefinition table, Batch rows, @Nullable BitSet changed) {
     checkWritable();
-    ColumnVector[] columns = RowChecks.check(table, rows);
-    keyLocks.take(table, columns, rows.size(), changed);
-    int position = writes.position();
-    OwnTable own = writes.table(table.id());
-    int from = own.ordinals();
-    long[] rowIds = own.append(table.columnIds(), columns, rows.size());
-    writes.inserted(own, from);
-    try {
-      UniqueKeys.check(reader(table), own, columns, rowIds, changed);
-    } catch (DatabaseException e) {
-      writes.rollbackTo(position);
-      throw e;
-    }
-    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
-    if (!followers.isEmpty()) {
-      new StaleSpans(this).added(table, followers, rows);
-    }
-    return rowIds;
-  }
-
-  /**
-   * The rows that this transaction has replaced or deleted must not have been changed by others
-   * since: a newer snapshot would show their version beside ours, and commit would refuse anyway.
-   */
-  private void requireEndedStanding(long before) {
-    for (OwnTable own : writes.tables()) {
-      TableStore store = state.table(own.tableId());
-      TableDefinition table = writes.catalog().table(own.tableId());
-      if (store != null
-          && table != null
-          && own.endedCount() > 0
-          && store.lastCommitTimestamp() > before) {
-        for (long[] ended : own.endedRows()) {
-          requireStanding(table, ended, ended.length);
-        }
-      }
-    }
+    return changes.insert(table, rows);
   }
 
   @Override
   public void delete(TableDefinition table, long[] rowIds, int count) {
     checkWritable();
-    locks.takeRows(table.id(), rowIds, count);
-    requireStanding(table, rowIds, count);
-    int position = writes.position();
-    writes.end(writes.table(table.id()), rowIds, count, false);
-    if (table.versioning() != null
-        && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
-      new RowVersions(this, table).keep(ended.rowIds());
-    }
-    tellFollowers(table, rowIds, count);
-  }
-
-  private void tellFollowers(TableDefinition table, long[] endedRowIds, int count) {
-    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
-    if (!followers.isEmpty()) {
-      new StaleSpans(this).ended(table, followers, endedRowIds, count);
-    }
-  }
-
-  private void requireStanding(TableDefinition table, long[] rowIds, int count) {
-    TransactionReader reader = reader(table);
-    for (int i = 0; i < count; i++) {
-      if (rowIds[i] > 0 && !reader.standing(rowIds[i])) {
-        system.countConflict();
-        throw new DatabaseException(
-            SqlState.SERIALIZATION_FAILURE,
-            "a row of table "
-                + table.name()
-                + " was changed by a concurrent transaction; run the transaction again");
-      }
-    }
+    changes.delete(table, rowIds, count);
   }
 
   @Override
   public long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
     checkWritable();
-    if (rows.size() > rowIds.length) {
-      throw new IllegalArgumentException(rows.size() + " new rows for " + rowIds.length);
-    }
-    locks.takeRows(table.id(), rowIds, rows.size());
-    requireStanding(table, rowIds, rows.size());
-    RowVersions versions = table.versioning() == null ? null : new RowVersions(this, table);
-    RowVersions.Replacement replaced =
-        versions == null ? null : versions.replace(rowIds, rows, changed);
-    int position = writes.position();
-    writes.end(writes.table(table.id()), rowIds, rows.size(), true);
-    try {
-      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed);
-      if (versions != null && replaced != null) {
-        versions.keep(replaced.ended());
-      }
-      tellFollowers(table, rowIds, rows.size());
-      return added;
-    } catch (DatabaseException e) {
-      writes.rollbackTo(position);
-      throw e;
-    }
+    return changes.update(table, rowIds, rows, changed);
   }
 
   @Override
@@ -503,7 +409,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void share(TableDefinition table, long[] rowIds) {
     checkWritable();
-    requireStanding(table, rowIds, rowIds.length);
+    changes.requireStanding(table, rowIds, rowIds.length);
     for (long rowId : rowIds) {
       if (rowId > 0) {
         locks.unwritten().add(new Claim(table.id(), rowId), LockStrength.SHARED);

@@ -11,14 +11,16 @@ import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
+import java.util.function.IntFunction;
 
 /** EXTRACT and DATE_TRUNC. */
 final class FieldExtraction {
   private FieldExtraction() {}
 
   static RowFunction extract(Arguments args) {
+    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
     return (row, out) -> {
-      DatetimeField field = DatetimeField.of(args.string(0, row));
+      DatetimeField field = fields.apply(row);
       append(out, micros(field, args.longAt(1, row), args));
     };
   }
@@ -129,14 +131,13 @@ final class FieldExtraction {
   }
 
   static RowFunction truncate(Arguments args) {
+    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
     TypeKind kind = args.type(1).kind();
     if (kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS) {
-      return (row, out) ->
-          out.appendLong(
-              wholeUnits(DatetimeField.of(args.string(0, row)), args.longAt(1, row), kind));
+      return (row, out) -> out.appendLong(wholeUnits(fields.apply(row), args.longAt(1, row), kind));
     }
     return (row, out) -> {
-      DatetimeField field = DatetimeField.of(args.string(0, row));
+      DatetimeField field = fields.apply(row);
       long value = args.longAt(1, row);
       boolean date = kind == TypeKind.DATE;
       if (kind == TypeKind.TIMESTAMP_TZ && out.type().kind() == kind && unit(field) > 0) {

@@ -59,6 +59,9 @@ public final class SpanFunctions {
       throw Errors.invalidArgument("the spans of WITHIN_SPANS must be the same for all rows");
     }
     TimeSpans spans = spans(args.arrays(1), 0);
+    if (spans.isEmpty()) {
+      return (row, out) -> out.appendLong(0);
+    }
     return (row, out) -> {
       long time = args.isNull(0, row) ? TimeSpans.NULL : args.longAt(0, row);
       out.appendLong(spans.overlaps(time, time) ? 1 : 0);

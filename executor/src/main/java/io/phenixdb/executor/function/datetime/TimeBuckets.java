@@ -4,9 +4,12 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +33,13 @@ final class TimeBuckets {
           "TIME_BUCKET with a zone needs a TIMESTAMP WITH TIME ZONE, not a " + args.type(1));
     }
     int origin = zoned ? 3 : 2;
+    if (!months && args.count() == 2 && args.constant(0) && args.type(1).kind() != TypeKind.DATE) {
+      return even(args);
+    }
+    IntFunction<ZoneId> zones = zoned ? args.meaning(2, ZoneNames::of) : row -> ZoneOffset.UTC;
     return (row, out) -> {
-      long width = args.longAt(0, row);
-      if (width <= 0) {
-        throw Errors.invalidArgument("the width of TIME_BUCKET must be positive");
-      }
-      ZoneId zone = zoned ? ZoneNames.of(args.string(2, row)) : null;
+      long width = width(args, row);
+      ZoneId zone = zoned ? zones.apply(row) : null;
       long moment = micros(args, 1, row, null);
       long from = months ? FIRST_OF_YEAR : MONDAY;
       from = args.count() > origin ? micros(args, origin, row, zone) : from;
@@ -50,6 +54,33 @@ final class TimeBuckets {
           out.type().kind() == TypeKind.DATE
               ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY)
               : start);
+    };
+  }
+
+  private static long width(Arguments args, int row) {
+    long width = args.longAt(0, row);
+    if (width <= 0) {
+      throw Errors.invalidArgument("the width of TIME_BUCKET must be positive");
+    }
+    return width;
+  }
+
+  /** Buckets of one width. Most rows are in that of the row before, which takes no division. */
+  private static RowFunction even(Arguments args) {
+    return new RowFunction() {
+      private long start;
+      private long end;
+
+      @Override
+      public void apply(int row, ColumnBuilder out) {
+        long moment = args.longAt(1, row);
+        if (moment < start || moment >= end) {
+          long width = width(args, row);
+          start = start(false, width, MONDAY, moment);
+          end = start + width;
+        }
+        out.appendLong(start);
+      }
     };
   }
 

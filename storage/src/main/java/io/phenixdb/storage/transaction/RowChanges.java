@@ -1,0 +1,142 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.TableStore;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a transaction inserts, replaces and deletes rows, with all that goes with it: locks, unique
+ * keys, history, and what continuous aggregates are told. Every change of rows comes through here.
+ * Confined to the transaction's thread.
+ */
+final class RowChanges {
+  private final EngineTransaction transaction;
+  private final TransactionSystem system;
+  private final WriteSet writes;
+  private final TransactionLocks locks;
+  private final KeyLocks keyLocks;
+
+  RowChanges(
+      EngineTransaction transaction,
+      TransactionSystem system,
+      WriteSet writes,
+      TransactionLocks locks) {
+    this.transaction = transaction;
+    this.system = system;
+    this.writes = writes;
+    this.locks = locks;
+    this.keyLocks = new KeyLocks(locks);
+  }
+
+  long[] insert(TableDefinition table, Batch rows) {
+    return append(
+        table,
+        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows),
+        null);
+  }
+
+  /** Appends new rows, or new versions of rows in which only some columns may have changed. */
+  private long[] append(TableDefinition table, Batch rows, @Nullable BitSet changed) {
+    ColumnVector[] columns = RowChecks.check(table, rows);
+    keyLocks.take(table, columns, rows.size(), changed);
+    int position = writes.position();
+    OwnTable own = writes.table(table.id());
+    int from = own.ordinals();
+    long[] rowIds = own.append(table.columnIds(), columns, rows.size());
+    writes.inserted(own, from);
+    try {
+      UniqueKeys.check(transaction.reader(table), own, columns, rowIds, changed);
+    } catch (DatabaseException e) {
+      writes.rollbackTo(position);
+      throw e;
+    }
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new StaleSpans(transaction).added(table, followers, rows);
+    }
+    return rowIds;
+  }
+
+  /**
+   * The rows that this transaction has replaced or deleted must not have been changed by others
+   * since: a newer snapshot would show their version beside ours, and commit would refuse anyway.
+   */
+  void requireEndedStanding(long before) {
+    for (OwnTable own : writes.tables()) {
+      TableStore store = system.state().table(own.tableId());
+      TableDefinition table = writes.catalog().table(own.tableId());
+      if (store != null
+          && table != null
+          && own.endedCount() > 0
+          && store.lastCommitTimestamp() > before) {
+        for (long[] ended : own.endedRows()) {
+          requireStanding(table, ended, ended.length);
+        }
+      }
+    }
+  }
+
+  void delete(TableDefinition table, long[] rowIds, int count) {
+    locks.takeRows(table.id(), rowIds, count);
+    requireStanding(table, rowIds, count);
+    int position = writes.position();
+    writes.end(writes.table(table.id()), rowIds, count, false);
+    if (table.versioning() != null
+        && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
+      new RowVersions(transaction, table).keep(ended.rowIds());
+    }
+    tellFollowers(table, rowIds, count);
+  }
+
+  private void tellFollowers(TableDefinition table, long[] endedRowIds, int count) {
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new StaleSpans(transaction).ended(table, followers, endedRowIds, count);
+    }
+  }
+
+  void requireStanding(TableDefinition table, long[] rowIds, int count) {
+    TransactionReader reader = transaction.reader(table);
+    for (int i = 0; i < count; i++) {
+      if (rowIds[i] > 0 && !reader.standing(rowIds[i])) {
+        system.countConflict();
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "a row of table "
+                + table.name()
+                + " was changed by a concurrent transaction; run the transaction again");
+      }
+    }
+  }
+
+  long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
+    if (rows.size() > rowIds.length) {
+      throw new IllegalArgumentException(rows.size() + " new rows for " + rowIds.length);
+    }
+    locks.takeRows(table.id(), rowIds, rows.size());
+    requireStanding(table, rowIds, rows.size());
+    RowVersions versions = table.versioning() == null ? null : new RowVersions(transaction, table);
+    RowVersions.Replacement replaced =
+        versions == null ? null : versions.replace(rowIds, rows, changed);
+    int position = writes.position();
+    writes.end(writes.table(table.id()), rowIds, rows.size(), true);
+    try {
+      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed);
+      if (versions != null && replaced != null) {
+        versions.keep(replaced.ended());
+      }
+      tellFollowers(table, rowIds, rows.size());
+      return added;
+    } catch (DatabaseException e) {
+      writes.rollbackTo(position);
+      throw e;
+    }
+  }
+}
