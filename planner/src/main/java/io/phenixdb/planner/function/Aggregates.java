@@ -12,7 +12,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperandCountRange;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOperatorBinding;
+import org.apache.calcite.sql.SqlSyntax;
 import org.apache.calcite.sql.fun.SqlBasicAggFunction;
+import org.apache.calcite.sql.fun.SqlCountAggFunction;
 import org.apache.calcite.sql.fun.SqlLibraryOperators;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.OperandTypes;
@@ -97,11 +99,7 @@ public final class Aggregates {
         regression("REGR_SXX"),
         regression("REGR_SYY"),
         regression("REGR_SXY"),
-        new Aggregate(
-            "REGR_COUNT",
-            SqlKind.OTHER_FUNCTION,
-            ReturnTypes.BIGINT,
-            OperandTypes.NUMERIC_NUMERIC));
+        new PairCount());
   }
 
   private static RelDataType interpolated(SqlOperatorBinding binding) {
@@ -139,6 +137,23 @@ public final class Aggregates {
                   ((PhenixTypeFactory) binding.getTypeFactory()).computed(vector, vector), true)
           : others.inferReturnType(binding);
     };
+  }
+
+  /** By its class Calcite knows that it is 0 for no rows, also in a correlated subquery. */
+  private static final class PairCount extends SqlCountAggFunction {
+    PairCount() {
+      super("REGR_COUNT", OperandTypes.NUMERIC_NUMERIC);
+    }
+
+    @Override
+    public SqlKind getKind() {
+      return SqlKind.OTHER_FUNCTION;
+    }
+
+    @Override
+    public SqlSyntax getSyntax() {
+      return SqlSyntax.FUNCTION;
+    }
   }
 
   /** One of them. */

@@ -10,6 +10,7 @@ import java.util.Locale;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlCountAggFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /** Aggregate calls without Calcite types. */
@@ -54,6 +55,10 @@ final class AggregateLowering {
   static AggregateFunction function(SqlAggFunction aggregate, int arguments) {
     if (aggregate.equals(SqlStdOperatorTable.APPROX_COUNT_DISTINCT) && arguments > 0) {
       return AggregateFunction.APPROX_COUNT_DISTINCT;
+    }
+    if (aggregate instanceof SqlCountAggFunction && arguments < 2) {
+      // Of REGR_COUNT, too, Calcite leaves out the arguments that cannot be NULL.
+      return arguments == 0 ? AggregateFunction.COUNT_ROWS : AggregateFunction.COUNT;
     }
     return switch (aggregate.getKind()) {
       case COUNT -> arguments == 0 ? AggregateFunction.COUNT_ROWS : AggregateFunction.COUNT;
