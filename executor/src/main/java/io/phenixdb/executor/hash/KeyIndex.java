@@ -18,6 +18,7 @@ import java.util.List;
  */
 public abstract sealed class KeyIndex
     permits LongKeyIndex,
+        LongsKeyIndex,
         DirectKeyIndex,
         RankedKeyIndex,
         PackedKeyIndex,
@@ -74,7 +75,9 @@ public abstract sealed class KeyIndex
         return new TextKeyIndex(nullSafe.getFirst());
       }
     }
-    return new EncodedKeyIndex(types, nullSafe);
+    return LongsKeyIndex.takes(types)
+        ? new LongsKeyIndex(nullSafe)
+        : new EncodedKeyIndex(types, nullSafe);
   }
 
   /**

@@ -62,15 +62,11 @@ public final class TableScan implements BatchCursor {
   }
 
   /** A part of another scan. */
-  private TableScan(
-      TableScan whole,
-      List<Slice> slices,
-      @Nullable LongPredicate hidden,
-      ScanStatistics statistics) {
+  private TableScan(TableScan whole, List<Slice> slices, ScanStatistics statistics) {
     this.columns = whole.columns;
     this.rangeColumnIds = whole.rangeColumnIds;
     this.snapshot = whole.snapshot;
-    this.hidden = hidden;
+    this.hidden = whole.hidden;
     this.request = whole.request;
     this.statistics = statistics;
     this.slices = slices;
@@ -91,9 +87,11 @@ public final class TableScan implements BatchCursor {
       return this;
     }
     List<Slice> later =
-        slices.stream().filter(slice -> slice.unit().lastRowId() >= firstRowId).toList();
-    LongPredicate earlier = rowId -> rowId < firstRowId;
-    return new TableScan(this, later, hidden == null ? earlier : earlier.or(hidden), statistics);
+        slices.stream()
+            .filter(slice -> slice.unit().lastRowId() >= firstRowId)
+            .map(slice -> slice.fromRowId(firstRowId))
+            .toList();
+    return new TableScan(this, later, statistics);
   }
 
   /**
@@ -129,10 +127,7 @@ public final class TableScan implements BatchCursor {
               statistics.add(skipped); // what was passed over when the scan was cut
             }
             return new TableScan(
-                whole,
-                whole.slices.subList(starts[part], starts[part + 1]),
-                whole.hidden,
-                statistics);
+                whole, whole.slices.subList(starts[part], starts[part + 1]), statistics);
           }
         };
   }
@@ -163,6 +158,21 @@ public final class TableScan implements BatchCursor {
   private record Slice(ScanUnit unit, int from, int to) {
     static Slice all(ScanUnit unit) {
       return new Slice(unit, 0, unit.count());
+    }
+
+    /** Those from a row id on. */
+    Slice fromRowId(long firstRowId) {
+      int low = from;
+      int high = unit.firstRowId() >= firstRowId ? from : to;
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        if (unit.rowId(middle) < firstRowId) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return new Slice(unit, low, to);
     }
   }
 

@@ -1,0 +1,117 @@
+package io.phenixdb.executor.hash;
+
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
+import java.util.List;
+
+/**
+ * An index of keys of several LONG values, such as a time and a device. A key is kept as its
+ * values, with 0 for NULL, and a last long with a bit for each of them that is NULL.
+ */
+final class LongsKeyIndex extends KeyIndex {
+  private static final long ODD = 0x9E3779B97F4A7C15L;
+
+  private final int width;
+
+  /** A bit for each column in which NULL equals nothing. */
+  private final long strict;
+
+  private long[] keys = new long[32];
+
+  LongsKeyIndex(List<Boolean> nullSafe) {
+    this.width = nullSafe.size() + 1;
+    long bits = 0;
+    for (int i = 0; i < nullSafe.size(); i++) {
+      bits |= nullSafe.get(i) ? 0 : 1L << i;
+    }
+    this.strict = bits;
+  }
+
+  /** Whether keys of some types fit. */
+  static boolean takes(List<DataType> types) {
+    return types.size() > 1
+        && types.size() <= Long.SIZE
+        && types.stream().allMatch(type -> type.layout() == Layout.LONG);
+  }
+
+  @Override
+  void assignEach(ColumnVector[] columns, int rows, int[] ids, boolean insert) {
+    long[] given = new long[Math.multiplyExact(rows, width)];
+    for (int i = 0; i < columns.length; i++) {
+      spread((LongColumn) columns[i], i, rows, given);
+    }
+    for (int row = 0, at = 0; row < rows; row++, at += width) {
+      ids[row] = (given[at + width - 1] & strict) == 0 ? id(given, at, insert) : ABSENT;
+    }
+  }
+
+  /** Writes the values of a column into the keys of its rows. */
+  private void spread(LongColumn column, int ordinal, int rows, long[] given) {
+    long[] values = column.values();
+    boolean nullable = column.mayHaveNulls();
+    for (int row = 0, at = 0; row < rows; row++, at += width) {
+      if (nullable && column.isNull(row)) {
+        given[at + width - 1] |= 1L << ordinal;
+      } else {
+        given[at + ordinal] = values[row];
+      }
+    }
+  }
+
+  private int id(long[] given, int at, boolean insert) {
+    int mask = slots.length - 1;
+    int slot = hash(given, at) & mask;
+    while (slots[slot] != 0) {
+      if (same(slots[slot] - 1, given, at)) {
+        return slots[slot] - 1;
+      }
+      slot = (slot + 1) & mask;
+    }
+    if (!insert) {
+      return ABSENT;
+    }
+    keys = grown(keys, Math.multiplyExact(size + 1, width));
+    System.arraycopy(given, at, keys, size * width, width);
+    slots[slot] = ++size;
+    if (full()) {
+      rehash();
+    }
+    return size - 1;
+  }
+
+  private boolean same(int id, long[] given, int at) {
+    for (int i = 0; i < width; i++) {
+      if (keys[id * width + i] != given[at + i]) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private int hash(long[] longs, int at) {
+    long hash = 0;
+    for (int i = 0; i < width; i++) {
+      hash = Long.rotateLeft((hash ^ longs[at + i]) * ODD, 29);
+    }
+    return mix(hash);
+  }
+
+  private void rehash() {
+    enlarge();
+    int mask = slots.length - 1;
+    for (int id = 0; id < size; id++) {
+      int slot = hash(keys, id * width) & mask;
+      while (slots[slot] != 0) {
+        slot = (slot + 1) & mask;
+      }
+      slots[slot] = id + 1;
+    }
+  }
+
+  @Override
+  public long sizeBytes() {
+    return slots.length * 4L + keys.length * 8L;
+  }
+}
