@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Client {
   private static final String TIMEOUTS = "?connectTimeout=3000&socketTimeout=30000";
-  private static final long PATIENCE_NANOS = 180_000_000_000L;
-  private static final int PAUSE_MILLIS = 300;
+  static final long PATIENCE_NANOS = 180_000_000_000L;
+  static final int PAUSE_MILLIS = 300;
 
   /** More than a file of each of a node's logs takes. */
   private static final int BALLAST_MEBIBYTES = 10;

@@ -98,6 +98,17 @@ final class Laboratory implements AutoCloseable {
     return times;
   }
 
+  /** Returns when they have written them so many times. */
+  void awaitLogged(String words, long times) throws IOException, InterruptedException {
+    long end = System.nanoTime() + Client.PATIENCE_NANOS;
+    while (timesLogged(words) < times) {
+      if (System.nanoTime() - end > 0) {
+        throw new IOException("no node has said '" + words + "'");
+      }
+      Thread.sleep(Client.PAUSE_MILLIS);
+    }
+  }
+
   /** What was done, and what the nodes said last. */
   String story() throws IOException {
     List<String> story = new ArrayList<>(events);

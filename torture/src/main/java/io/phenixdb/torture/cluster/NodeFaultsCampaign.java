@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 public final class NodeFaultsCampaign implements Campaign {
   private static final int MOST_FAULT_MILLIS = 3_000;
   private static final long LONG_FREEZE_MILLIS = 65_000;
+  private static final String WAITS_FOR_ROOM = "MiB on its disk";
 
   private final BooleanSupplier isLate;
 
@@ -64,12 +65,14 @@ public final class NodeFaultsCampaign implements Campaign {
     Client client = trial.client();
     int any = random.nextInt(Laboratory.NODES);
     int node = random.nextBoolean() ? client.leader() : any;
+    long waits = trial.laboratory().timesLogged(WAITS_FOR_ROOM);
     trial.history().hurry();
     Breaker.Mending mending = new Breaker(trial.laboratory(), random).inflict(fault, node);
     Thread.sleep(
         fault == Fault.FROZEN_LONG ? LONG_FREEZE_MILLIS : random.nextInt(MOST_FAULT_MILLIS));
     if (fault == Fault.FULL_DISK) {
       client.commitBallast();
+      trial.laboratory().awaitLogged(WAITS_FOR_ROOM, waits + 1);
     } else if (fault == Fault.DOWN_LONG || fault == Fault.CUT_OFF_LONG) {
       client.commitBallast();
       client.commit(2 * Laboratory.KEPT_ENTRIES);
