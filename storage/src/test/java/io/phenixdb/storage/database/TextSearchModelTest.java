@@ -89,9 +89,11 @@ class TextSearchModelTest {
 
   private StorageEngine open() {
     Disk local = new LocalDisk();
+    Thread test = Thread.currentThread();
     InvocationHandler watch =
         (proxy, method, arguments) -> {
-          if (WRITING.contains(method.getName()) && callsToLive-- == 0) {
+          boolean writes = WRITING.contains(method.getName());
+          if (writes && Thread.currentThread().equals(test) && callsToLive-- == 0) {
             keepWhatACrashLeaves();
           }
           try {
@@ -277,10 +279,10 @@ class TextSearchModelTest {
       if (random.nextInt(8) == 0) {
         engine.checkpoint();
       }
-      if (random.nextInt(6) == 0) {
+      if (round % 5 == 4) {
         check(engine);
         old.close();
-        if (random.nextInt(3) > 0) {
+        if (round % 20 != 4) {
           crash(engine);
         }
         engine.close();
@@ -292,7 +294,8 @@ class TextSearchModelTest {
     }
     old.close();
     check(engine);
-    assertTrue(nextId > 300 && crashes > 2, nextId + " rows, " + crashes + " crashes");
+    assertTrue(nextId > 300);
+    assertEquals(6, crashes);
     engine.close();
   }
 }
