@@ -112,15 +112,8 @@ final class BestSearch {
     for (int word = 0; word < matches.length; word++) {
       for (long rest = matches[word]; rest != 0; rest &= rest - 1) {
         int place = (word << 6) + Long.numberOfTrailingZeros(rest);
-        // Scores add up without rounding, so what is left at the end is the score.
-        double most = scores[place] + weakBound;
+        double most = completed(from + place, scores[place] + weakBound, weak, least);
         scores[place] = 0;
-        for (int i = weak - 1; i >= 0 && most >= least && bounds[i] > 0; i--) {
-          most -= bounds[i];
-          if (cursors[i].advance(from + place) == from + place) {
-            most += cursors[i].score();
-          }
-        }
         if (most >= least) {
           hits.add(from + place, most);
           least = hits.least();
@@ -128,5 +121,26 @@ final class BestSearch {
       }
       matches[word] = 0;
     }
+  }
+
+  /**
+   * The score of a document, or any number below the least one that counts where it is below that.
+   * Scores add up without rounding, so what is left of the bound at the end is the score.
+   *
+   * @param bound its score with the best scores of all weak words
+   */
+  private double completed(int document, double bound, int weak, double least) {
+    double most = bound;
+    for (int i = weak - 1; i >= 0 && most >= least; i--) {
+      most -= cursors[i].lacks(document) ? bounds[i] : 0;
+    }
+    for (int i = weak - 1; i >= 0 && most >= least && bounds[i] > 0; i--) {
+      BlockCursor cursor = cursors[i];
+      if (!cursor.lacks(document)) {
+        most -= bounds[i];
+        most += cursor.advance(document) == document ? cursor.score() : 0;
+      }
+    }
+    return most;
   }
 }

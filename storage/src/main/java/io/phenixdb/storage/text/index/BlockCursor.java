@@ -91,6 +91,11 @@ final class BlockCursor {
     return documents[next];
   }
 
+  /** Whether a document is known to lack the word, without a block being read. */
+  boolean lacks(int document) {
+    return blocks.lacks(document);
+  }
+
   /** The score of the current document. */
   double score() {
     return score.of(frequencies[at], lengths[documents[at]] & 0xFF);

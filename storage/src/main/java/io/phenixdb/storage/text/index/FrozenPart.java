@@ -31,7 +31,7 @@ final class FrozenPart implements PartView {
   private final long texts;
   private final long length;
 
-  /** Of the long lists that were searched, by where they begin: a quarter of a byte a document. */
+  /** Of the long lists that were searched, by where they begin. */
   private final Map<Long, PostingBlocks> keptBlocks = new ConcurrentHashMap<>();
 
   /**

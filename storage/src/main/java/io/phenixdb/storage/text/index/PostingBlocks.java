@@ -1,11 +1,13 @@
 package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.text.Bm25;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where in a word's list of documents each block of {@link #SIZE} begins, and what its documents
  * can score at best, whatever the word counts: of those that have the word once, twice and more
- * often it knows the shortest. Immutable; 16 bytes a block.
+ * often it knows the shortest. Of a frequent word it also knows which documents lack it. Immutable;
+ * 16 bytes a block, and for a frequent word up to 4 for each of its documents.
  */
 final class PostingBlocks {
   /** Documents of a block, the last one has fewer. */
@@ -23,7 +25,13 @@ final class PostingBlocks {
   /** A length code in each of the lowest {@link #CLASSES} bytes. */
   private static final int SHORTEST = 3;
 
+  /** A word is frequent that one of so many documents has. */
+  private static final int FREQUENT = 32;
+
   private final int[] blocks;
+
+  /** A bit for each document of the part; null unless the word is frequent. */
+  private final long @Nullable [] members;
 
   /**
    * Reads a list once.
@@ -32,11 +40,16 @@ final class PostingBlocks {
    */
   PostingBlocks(WordPostings postings, byte[] lengths) {
     blocks = new int[FIELDS * Math.ceilDiv(postings.count(), SIZE)];
+    boolean frequent = (long) FREQUENT * postings.count() >= lengths.length;
+    members = frequent ? new long[Math.ceilDiv(lengths.length, Long.SIZE)] : null;
     PostingCursor cursor = new PostingCursor(postings);
     for (int at = 0, left = postings.count(); left > 0; at += FIELDS, left -= SIZE) {
       int shortest = -1;
       for (int i = Math.min(SIZE, left); i > 0; i--) {
         int length = lengths[cursor.next()] & 0xFF;
+        if (members != null) {
+          members[cursor.document() >>> 6] |= 1L << cursor.document();
+        }
         int shift = Byte.SIZE * (Math.min(CLASSES, cursor.frequency()) - 1);
         if (length < (shortest >>> shift & 0xFF)) {
           shortest = (shortest & ~(0xFF << shift)) | length << shift;
@@ -51,6 +64,11 @@ final class PostingBlocks {
 
   int count() {
     return blocks.length / FIELDS;
+  }
+
+  /** Whether a document is known to lack the word. */
+  boolean lacks(int document) {
+    return members != null && (members[document >>> 6] & 1L << document) == 0;
   }
 
   /** The last document of a block; -1 before the first one. */
@@ -79,6 +97,7 @@ final class PostingBlocks {
   }
 
   long memoryBytes() {
-    return (long) Integer.BYTES * blocks.length;
+    return (long) Integer.BYTES * blocks.length
+        + (members == null ? 0 : (long) Long.BYTES * members.length);
   }
 }
