@@ -9,15 +9,15 @@ import org.apache.calcite.sql.parser.SqlParserUtil;
  * TIMESTAMP(3) WITH TIME ZONE '...'}, among the tokens that a parser has not read yet.
  */
 final class TypedTexts implements GeneratedParserConstants {
-  private final GrammarSupport parser;
+  private final Lookahead parser;
   private int next = 1;
 
-  private TypedTexts(GrammarSupport parser) {
+  private TypedTexts(Lookahead parser) {
     this.parser = parser;
   }
 
   /** Whether one comes next. */
-  static boolean follow(GrammarSupport parser) {
+  static boolean follow(Lookahead parser) {
     return new TypedTexts(parser).follow();
   }
 
