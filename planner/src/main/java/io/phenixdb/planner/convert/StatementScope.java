@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.jdbc.CalciteSchema;
 import org.apache.calcite.plan.ConventionTraitDef;
 import org.apache.calcite.plan.RelOptCluster;
@@ -304,12 +305,9 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     SqlNode withoutGraphs = graphs.rewrite(query, user.context(), this);
     SqlNode present =
         Objects.requireNonNull(withoutGraphs.accept(new PastRows(this, user.context())));
+    UnaryOperator<SqlNode> patterns = pattern -> graphs.rewrite(pattern, user.context(), this);
     SyntaxRewriter rewriter =
-        new SyntaxRewriter(
-            validator(searchPath),
-            user.context(),
-            this::rowType,
-            pattern -> graphs.rewrite(pattern, user.context(), this));
+        new SyntaxRewriter(validator(searchPath), user.context(), this::rowType, patterns);
     SqlNode rewritten = Objects.requireNonNull(present.accept(rewriter));
     PhenixValidator validator = validator(searchPath);
     SqlNode valid = validator.validate(rewritten);
