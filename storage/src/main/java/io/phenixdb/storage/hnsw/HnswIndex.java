@@ -2,6 +2,7 @@ package io.phenixdb.storage.hnsw;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.vector.Accelerator;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.FreshSlots;
 import io.phenixdb.storage.vector.HeldBackQueries;
@@ -396,7 +397,13 @@ public final class HnswIndex implements VectorIndex {
   }
 
   @Override
+  public Accelerator accelerator() {
+    return store.accelerator();
+  }
+
+  @Override
   public void close() {
+    store.accelerator().close();
     walks.clear();
   }
 }

@@ -214,18 +214,7 @@ final class BulkBuild {
   }
 
   private int[] assign(Node root, int[] slots) {
-    int[] assignment = new int[slots.length];
-    ParallelRanges.run(
-        slots.length,
-        (start, end) -> {
-          LeafRouting routing = new LeafRouting(space.dimension());
-          float[] image = new float[space.dimension()];
-          for (int i = start; i < end; i++) {
-            space.project(store, slots[i], image, 0);
-            assignment[i] = routing.nearest(root, image, 0, TreeEditor.INSERT_BEAM).id();
-          }
-        });
-    return assignment;
+    return LeafAssignment.of(store, space, root, slots, 0, slots.length);
   }
 
   /** The leaves with their vectors; those that none was assigned to are left out. */

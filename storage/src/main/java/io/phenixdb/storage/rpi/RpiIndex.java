@@ -2,6 +2,7 @@ package io.phenixdb.storage.rpi;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.vector.Accelerator;
 import io.phenixdb.storage.vector.BatchFilter;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.ExactVectorIndex;
@@ -549,7 +550,13 @@ public final class RpiIndex implements VectorIndex {
   }
 
   @Override
+  public Accelerator accelerator() {
+    return store.accelerator();
+  }
+
+  @Override
   public void close() {
+    store.accelerator().close();
     filtered.clear();
     searching.clear();
   }

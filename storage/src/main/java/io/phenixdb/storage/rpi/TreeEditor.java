@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * vectors in the tree are tagged with their leaf's number plus one.
  */
 final class TreeEditor {
-  /** Nodes opened on each level on the way to the leaf of an insert. */
-  static final int INSERT_BEAM = 3;
-
   private final VectorStore store;
   private final TreeShape shape;
   private final LeafEncoding encoding;
@@ -99,19 +96,9 @@ final class TreeEditor {
 
   /** The leaf of each vector, and behind it the vector's place after {@code from}; in order. */
   private long[] route(int[] slots, int from, int to) {
-    Node root = root();
-    long[] routed = new long[to - from];
-    ParallelRanges.run(
-        routed.length,
-        (start, end) -> {
-          LeafRouting routing = new LeafRouting(encoding.space().dimension());
-          float[] image = new float[encoding.space().dimension()];
-          for (int i = start; i < end; i++) {
-            encoding.space().project(store, slots[from + i], image, 0);
-            int leafId = routing.nearest(root, image, 0, INSERT_BEAM).id();
-            routed[i] = (long) leafId << 32 | i;
-          }
-        });
+    int[] leaves = LeafAssignment.of(store, encoding.space(), root(), slots, from, to);
+    long[] routed = new long[leaves.length];
+    Arrays.setAll(routed, i -> (long) leaves[i] << 32 | i);
     Arrays.parallelSort(routed);
     return routed;
   }

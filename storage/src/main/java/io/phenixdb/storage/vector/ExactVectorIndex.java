@@ -116,7 +116,12 @@ public final class ExactVectorIndex implements VectorIndex {
   }
 
   @Override
+  public Accelerator accelerator() {
+    return store.accelerator();
+  }
+
+  @Override
   public void close() {
-    // Memory alone, which the garbage collector takes.
+    store.accelerator().close();
   }
 }

@@ -23,6 +23,11 @@ public final class Ranking {
     this.queryNorm = Distances.squaredNorm(query, 0, query.length);
   }
 
+  /** The distance that it ranks by. */
+  public Distance metric() {
+    return distance;
+  }
+
   /** The query's components; not to be written. */
   public float[] query() {
     return query;

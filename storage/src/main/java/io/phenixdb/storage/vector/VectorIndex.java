@@ -22,6 +22,9 @@ public interface VectorIndex extends AutoCloseable {
   /** Rows held, removed ones not counted. */
   long size();
 
+  /** What may take its large work off the processor; closed with the index. */
+  Accelerator accelerator();
+
   /** Bytes held in memory. */
   long memoryBytes();
 

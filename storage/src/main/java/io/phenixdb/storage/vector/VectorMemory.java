@@ -10,4 +10,9 @@ public interface VectorMemory {
 
   /** Zeros in the machine's byte order; the memory lives as long as somebody refers to it. */
   MemorySegment allocate(int floats);
+
+  /** What helps with the vectors of a store that is being made; the store's index closes it. */
+  default Accelerator accelerator(VectorStore store) {
+    return Accelerator.NONE;
+  }
 }

@@ -34,6 +34,7 @@ public final class VectorStore {
 
   private final int dimension;
   private final VectorMemory memory;
+  private final Accelerator accelerator;
   private final ThreadLocal<float[][]> copies;
   private final int shift;
   private final int mask;
@@ -57,6 +58,12 @@ public final class VectorStore {
         Math.max(1, Math.min(MAX_CHUNK_ROWS, Integer.highestOneBit(CHUNK_FLOATS / dimension)));
     this.shift = Integer.numberOfTrailingZeros(rows);
     this.mask = rows - 1;
+    this.accelerator = memory.accelerator(this);
+  }
+
+  /** What may take large work on these vectors off the processor. */
+  public Accelerator accelerator() {
+    return accelerator;
   }
 
   /** Components of a vector. */
@@ -98,6 +105,7 @@ public final class VectorStore {
       end = slot + 1;
     }
     size++;
+    accelerator.written(slot);
     return slot;
   }
 
@@ -142,6 +150,7 @@ public final class VectorStore {
     ROW_ID.setRelease(chunk.rowIds, slot & mask, rowId);
     slots.put(rowId, slot);
     size++;
+    accelerator.written(slot);
     return slot;
   }
 
@@ -378,6 +387,10 @@ public final class VectorStore {
 
   /** Ranks every vector. O(size * dimension). */
   public VectorMatches nearest(Ranking ranking, int k, RowFilter filter) {
+    VectorMatches accelerated = accelerator.nearest(ranking, clampCount(k), filter);
+    if (accelerated != null) {
+      return accelerated;
+    }
     NearestRows nearest = new NearestRows(clampCount(k));
     int limit = end;
     for (int slot = 0; slot < limit; slot++) {
@@ -417,6 +430,10 @@ public final class VectorStore {
 
   /** Every accepted row at a distance of at most {@code radius}. */
   public VectorMatches within(Ranking ranking, double radius, RowFilter filter) {
+    VectorMatches accelerated = accelerator.within(ranking, radius, filter);
+    if (accelerated != null) {
+      return accelerated;
+    }
     NearestRows nearest = new NearestRows(Integer.MAX_VALUE - 8);
     int limit = end;
     for (int slot = 0; slot < limit; slot++) {
