@@ -3,6 +3,7 @@ package io.phenixdb.benchmarks;
 import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
+import io.phenixdb.benchmarks.regress.RegressCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
 import io.phenixdb.benchmarks.time.TimeCommand;
@@ -20,6 +21,7 @@ public final class Main {
           case "slt" -> new ConformanceCommand();
           case "adaptive" -> new AdaptiveCommand();
           case "forecast" -> new ForecastCommand();
+          case "regress" -> new RegressCommand();
           case "series" -> new SeriesCommand();
           case "text" -> new TextCommand();
           case "time" -> new TimeCommand();

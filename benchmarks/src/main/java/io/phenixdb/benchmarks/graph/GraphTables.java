@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** The tables of a graph, and the property graph over them. */
-final class GraphTables {
+public final class GraphTables {
   private static final int BATCH_ROWS = 1_000;
 
   private GraphTables() {}
@@ -23,7 +23,8 @@ final class GraphTables {
    *
    * @param asGraph whether a property graph is defined over them
    */
-  static void create(Connection connection, EdgeList graph, boolean asGraph) throws SQLException {
+  public static void create(Connection connection, EdgeList graph, boolean asGraph)
+      throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE person (id INT PRIMARY KEY)");
       statement.execute(
