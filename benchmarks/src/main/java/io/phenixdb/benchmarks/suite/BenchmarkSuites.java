@@ -43,6 +43,7 @@ import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
 import io.phenixdb.benchmarks.vector.MappedVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
 import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
+import io.phenixdb.benchmarks.ycsb.YcsbBenchmark;
 import java.util.List;
 import java.util.Optional;
 
@@ -109,6 +110,10 @@ public final class BenchmarkSuites {
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
                 new MappedVectorsBenchmark())),
+        new BenchmarkSuite(
+            "ycsb",
+            "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",
+            List.of(new YcsbBenchmark())),
         new BenchmarkSuite(
             "storage",
             "lookups, inserts, commits, recovery and sizes, beside H2, HSQLDB, Derby, SQLite and"

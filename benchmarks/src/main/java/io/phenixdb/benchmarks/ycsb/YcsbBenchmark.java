@@ -1,0 +1,133 @@
+package io.phenixdb.benchmarks.ycsb;
+
+import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Latencies;
+import io.phenixdb.benchmarks.measure.Measurement;
+import io.phenixdb.benchmarks.measure.Operation;
+import io.phenixdb.benchmarks.measure.Sampling;
+import io.phenixdb.benchmarks.measure.Throughput;
+import io.phenixdb.benchmarks.remote.DatabaseServer;
+import io.phenixdb.benchmarks.remote.PostgresServer;
+import io.phenixdb.benchmarks.remote.ServerProcess;
+import io.phenixdb.benchmarks.suite.Benchmark;
+import io.phenixdb.benchmarks.suite.Workbench;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/**
+ * The six workloads, one after the other on one table of 100,000 records, for one server after the
+ * other. Each server has a process of its own and keeps the table in files. Eight clients send
+ * their next request when the one before is answered, so that a stall counts once for each of them
+ * in the percentile.
+ */
+public final class YcsbBenchmark implements Benchmark {
+  private static final int CLIENTS = 8;
+  private static final String POSTGRES = "PostgreSQL";
+
+  private static final Duration WARMUP = Duration.ofSeconds(30);
+  private static final Sampling SAMPLING = new Sampling(1_500, 1_000, 3);
+
+  @Override
+  public String name() {
+    return "ycsb";
+  }
+
+  @Override
+  public List<Measurement> run(Workbench bench) throws Exception {
+    List<String> flags =
+        bench.scale().isQuick()
+            ? List.of("-XX:TieredStopAtLevel=1")
+            : List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages");
+    List<Measurement> measurements = new ArrayList<>();
+    if (bench.wants(SqlEngines.PHENIX)) {
+      try (DatabaseServer server = ServerProcess.phenix(bench.newDirectory("ycsb"), flags)) {
+        measurements.addAll(measure(server, bench));
+      }
+    }
+    if (bench.peers() && bench.wants("H2")) {
+      try (DatabaseServer server = ServerProcess.h2(bench.newDirectory("ycsb"), flags)) {
+        measurements.addAll(measure(server, bench));
+      }
+    }
+    if (bench.peers() && bench.wants(POSTGRES)) {
+      try (DatabaseServer server = PostgresServer.start()) {
+        if (server == null) {
+          bench.say(POSTGRES + " is left out: it is not installed");
+        } else {
+          measurements.addAll(measure(server, bench));
+        }
+      }
+    }
+    measurements.sort(Comparator.comparing(Measurement::name));
+    return measurements;
+  }
+
+  private static List<Measurement> measure(DatabaseServer server, Workbench bench)
+      throws Exception {
+    Records records = new Records(bench.scale().rows());
+    List<Measurement> measurements = new ArrayList<>();
+    List<Client> clients = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(server.url())) {
+      Client.createTable(connection);
+      for (int i = 0; i < CLIENTS; i++) {
+        clients.add(new Client(DriverManager.getConnection(server.url()), records, i));
+      }
+      bench.say(server.name() + ": loading");
+      clients.getFirst().load();
+      boolean quick = bench.scale().isQuick();
+      bench.say(server.name() + ": warming up");
+      warmUp(clients.getFirst(), quick ? Duration.ZERO : WARMUP);
+      for (Workload workload : Workload.values()) {
+        bench.say(server.name() + ": " + workload.title());
+        measurements.addAll(
+            measure(server.name(), workload, clients, quick ? bench.scale().sampling() : SAMPLING));
+      }
+      clients.getFirst().checkCount();
+    } finally {
+      for (Client client : clients) {
+        client.close();
+      }
+    }
+    return measurements;
+  }
+
+  /** One client alone: eight would leave the compilers of two JVMs no processor. */
+  private static void warmUp(Client client, Duration time) throws SQLException {
+    long start = System.nanoTime();
+    do {
+      for (Workload workload : Workload.values()) {
+        client.request(workload);
+      }
+    } while (System.nanoTime() - start < time.toNanos());
+  }
+
+  private static List<Measurement> measure(
+      String engine, Workload workload, List<Client> clients, Sampling sampling) throws Exception {
+    long measuredFrom = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sampling.warmupMillis());
+    List<LongStream.Builder> nanos = new ArrayList<>();
+    List<Operation> operations = new ArrayList<>();
+    for (Client client : clients) {
+      LongStream.Builder own = LongStream.builder();
+      nanos.add(own);
+      operations.add(() -> {
+        long start = System.nanoTime();
+        client.request(workload);
+        if (start - measuredFrom >= 0) {
+          own.add(System.nanoTime() - start);
+        }
+      });
+    }
+    Throughput throughput = Throughput.measure(operations, sampling);
+    Latencies latencies = Latencies.of(nanos.stream().map(own -> own.build().toArray()).toList());
+    return List.of(
+        Measurement.of(workload.title(), engine, throughput.perSecond(), "1/s"),
+        Measurement.single(workload.title() + ", p99", engine, latencies.micros(0.99) / 1e3, "ms"));
+  }
+}

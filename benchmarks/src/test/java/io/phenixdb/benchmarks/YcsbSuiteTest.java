@@ -1,0 +1,24 @@
+package io.phenixdb.benchmarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class YcsbSuiteTest {
+  @TempDir Path folder;
+
+  @Test
+  void allWorkloadsRunAndTheirAnswersAreRight() throws IOException {
+    SuiteRun run = SuiteRun.of("ycsb", folder);
+    run.assertPositive();
+    assertTrue(
+        run.engines().containsAll(Set.of("PhenixDB", "H2 server (unsynced)")),
+        run.engines()::toString);
+    assertEquals(12 * run.engines().size(), run.measurements().size());
+  }
+}
