@@ -31,6 +31,9 @@ import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.UnionAllOperator;
 import io.phenixdb.executor.operator.ValuesOperator;
+import io.phenixdb.executor.order.KeyOrderOperator;
+import io.phenixdb.executor.order.KeyOrders;
+import io.phenixdb.executor.order.KeyedScan;
 import io.phenixdb.executor.program.RowProgramOperator;
 import io.phenixdb.executor.program.TableFunctionOperator;
 import io.phenixdb.executor.scan.KeyLookupOperator;
@@ -57,6 +60,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles physical plans to operators: the one implementation of {@link PlanRunner}. */
@@ -67,20 +71,25 @@ public final class PlanCompiler implements PlanRunner {
   private final @Nullable RepeatedParts repeated;
 
   private final RecentFilters recentFilters;
+  private final KeyOrders keyOrders;
 
   /** A compiler for any number of statements, of one database. Thread-safe. */
   public PlanCompiler() {
-    this(null, new RecentFilters());
+    this(null, new RecentFilters(), new KeyOrders());
   }
 
-  private PlanCompiler(@Nullable RepeatedParts repeated, RecentFilters recentFilters) {
+  private PlanCompiler(
+      @Nullable RepeatedParts repeated, RecentFilters recentFilters, KeyOrders keyOrders) {
     this.repeated = repeated;
     this.recentFilters = recentFilters;
+    this.keyOrders = keyOrders;
   }
 
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
-    return repeated == null ? new PlanCompiler(RepeatedParts.of(statement), recentFilters) : this;
+    return repeated == null
+        ? new PlanCompiler(RepeatedParts.of(statement), recentFilters, keyOrders)
+        : this;
   }
 
   @Override
@@ -212,13 +221,7 @@ public final class PlanCompiler implements PlanRunner {
               window.orderBy(),
               window.calls(),
               types(window.input()));
-      case PhysicalPlan.Sort sort ->
-          new SortOperator(
-              operator(sort.input()),
-              sort.keys(),
-              expressions.compileOptional(sort.limit()),
-              expressions.compileOptional(sort.offset()),
-              types(sort.input()));
+      case PhysicalPlan.Sort sort -> sort(sort);
       case PhysicalPlan.Limit limit ->
           new LimitOperator(
               operator(limit.input()),
@@ -272,6 +275,37 @@ public final class PlanCompiler implements PlanRunner {
       }
     }
     return measured(project, new ProjectOperator(operator(project.input()), evaluators));
+  }
+
+  /** A sort; one that wants the first rows by a table's key may do without most of its input. */
+  private Operator sort(PhysicalPlan.Sort sort) {
+    Evaluator limit = expressions.compileOptional(sort.limit());
+    Evaluator offset = expressions.compileOptional(sort.offset());
+    List<DataType> types = types(sort.input());
+    UnaryOperator<Operator> sortOf =
+        input -> new SortOperator(input, sort.keys(), limit, offset, types);
+    Operator sortOfAll = sortOf.apply(operator(sort.input()));
+    KeyedScan keyed = KeyedScan.below(sort);
+    if (keyed == null || ThreadBound.by(keyed.scan()) || ThreadBound.by(sort.input())) {
+      return sortOfAll;
+    }
+    PhysicalPlan.SegmentScan scan = keyed.scan();
+    PhysicalPlan.Project project = keyed.project();
+    List<Evaluator> projected =
+        project == null ? List.of() : typed(project.expressions(), project.columns(), expressions);
+    return new KeyOrderOperator(
+        keyed,
+        new KeyOrderOperator.Evaluators(
+            ranges(scan.ranges()), expressions.compileOptional(scan.filter()), limit, offset),
+        sortOfAll,
+        rows -> {
+          Operator read = new ProfiledOperator(scan, rows);
+          return sortOf.apply(
+              project == null
+                  ? read
+                  : new ProfiledOperator(project, new ProjectOperator(read, projected)));
+        },
+        keyOrders);
   }
 
   private @Nullable Evaluator radius(@Nullable Expression radius) {
