@@ -115,13 +115,14 @@ final class ModificationCompiler {
   }
 
   /**
-   * Whether a plan only passes on the rows of a scan, each once: they can be changed while it goes
-   * on, for a scan does not see what came after its start.
+   * Whether a plan only passes on the rows of a scan, each once, or the one row of a key: they can
+   * be changed while it goes on, for a scan does not see what came after its start.
    */
   private static boolean readsOnce(PhysicalPlan plan) {
     return SubqueryPlans.of(plan).isEmpty()
         && switch (plan) {
           case PhysicalPlan.SegmentScan scan -> true;
+          case PhysicalPlan.KeyLookup lookup -> lookup.index() == null;
           case PhysicalPlan.Filter filter -> readsOnce(filter.input());
           case PhysicalPlan.Project project -> readsOnce(project.input());
           default -> false;

@@ -47,6 +47,11 @@ public final class CatalogVersion implements Catalog {
   /** The continuous aggregates that follow a table, by its id. */
   private final Map<Long, List<StaleTable.Follower>> followers;
 
+  /** The tables whose foreign keys refer to a table, by its id. */
+  private final Map<Long, List<TableDefinition>> children = new HashMap<>();
+
+  private final boolean defersForeignKeys;
+
   CatalogVersion(long version, CatalogEditor from) {
     this.version = version;
     this.schemas = Collections.unmodifiableSortedSet(from.schemas);
@@ -92,6 +97,18 @@ public final class CatalogVersion implements Catalog {
     this.learnedFrom = Set.copyOf(learned);
     this.histories = Map.copyOf(kept);
     this.followers = StaleTable.followers(from.tables.values());
+    boolean defers = false;
+    for (TableDefinition table : from.tables.values()) {
+      Set<Long> parents = new HashSet<>();
+      for (ForeignKeyDefinition key : table.foreignKeys()) {
+        defers |= key.deferred();
+        if (parents.add(key.referencedTableId())) {
+          children.computeIfAbsent(key.referencedTableId(), id -> new ArrayList<>()).add(table);
+        }
+      }
+    }
+    children.replaceAll((id, referring) -> List.copyOf(referring));
+    this.defersForeignKeys = defers;
   }
 
   /** The catalog of a new database: the default schema alone. */
@@ -120,6 +137,16 @@ public final class CatalogVersion implements Catalog {
     editor.access = new AccessControl(contents.roles(), contents.grants(), contents.owners());
     editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
     return new CatalogVersion(contents.version(), editor);
+  }
+
+  /** The tables that have a foreign key to a table, in the order of their names. */
+  public List<TableDefinition> childrenOf(long tableId) {
+    return children.isEmpty() ? List.of() : children.getOrDefault(tableId, List.of());
+  }
+
+  /** Whether any foreign key is checked at the end of a transaction. */
+  public boolean defersForeignKeys() {
+    return defersForeignKeys;
   }
 
   /** Everything in this version. */

@@ -25,11 +25,13 @@ public final class KeyRuns {
   private final List<KeyRun> runs;
   private final long below;
   private final long maxKey;
+  private final long memoryBytes;
 
   private KeyRuns(List<KeyRun> runs, long below, long maxKey) {
     this.runs = runs;
     this.below = below;
     this.maxKey = maxKey;
+    this.memoryBytes = runs.stream().mapToLong(KeyRun::memoryBytes).sum();
   }
 
   /** Runs that were kept, as they were then. */
@@ -138,6 +140,6 @@ public final class KeyRuns {
   }
 
   long memoryBytes() {
-    return runs.stream().mapToLong(KeyRun::memoryBytes).sum();
+    return memoryBytes;
   }
 }

@@ -227,8 +227,11 @@ public final class CommitSequencer {
     InFlight flight =
         new InFlight(
             effects.commitTimestamp(), position -> state.apply(effects), durability, future, room);
-    writesInFlight.add(transaction.writeSet(), () -> isSettled(flight));
     add(flight);
+    // Where the log takes no time it is applied by now, and the next commit finds it in the tables.
+    if (!isSettled(flight)) {
+      writesInFlight.add(transaction.writeSet(), () -> isSettled(flight));
+    }
     return flight;
   }
 

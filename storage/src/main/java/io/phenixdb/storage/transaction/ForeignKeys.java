@@ -106,7 +106,7 @@ final class ForeignKeys {
   /** Foreign keys that refer to a table. */
   static List<Reference> to(CatalogVersion catalog, TableDefinition parent) {
     List<Reference> references = new ArrayList<>();
-    for (TableDefinition child : catalog.tables().values()) {
+    for (TableDefinition child : catalog.childrenOf(parent.id())) {
       for (ForeignKeyDefinition key : child.foreignKeys()) {
         if (key.referencedTableId() == parent.id()) {
           references.add(new Reference(child, key, parent));
@@ -118,12 +118,7 @@ final class ForeignKeys {
 
   /** Checks the foreign keys that are deferred (23503). */
   void completeTransaction() {
-    WriteSet writes = transaction.writeSet();
-    boolean any =
-        writes.catalog().tables().values().stream()
-            .flatMap(table -> table.foreignKeys().stream())
-            .anyMatch(ForeignKeyDefinition::deferred);
-    if (any) {
+    if (transaction.writeSet().catalog().defersForeignKeys()) {
       ending = true;
       complete(0);
     }

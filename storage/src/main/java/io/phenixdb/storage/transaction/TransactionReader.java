@@ -41,7 +41,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   private final TableDefinition table;
   private final @Nullable TableStore store;
   private @Nullable KeyProbe[] keys = {};
-  private final Map<LookupIndex, KeyProbe> probes = new IdentityHashMap<>();
+  private final Map<LookupIndex, KeyProbe> probes = new IdentityHashMap<>(0);
   private final KeyEncoder encoder = new KeyEncoder();
 
   /** A list of columns to look rows up by. */

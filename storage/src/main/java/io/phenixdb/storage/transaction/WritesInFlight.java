@@ -5,7 +5,6 @@ import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +49,11 @@ final class WritesInFlight {
       if (own.endedCount() >= MANY_ENDED_ROWS) {
         endingMany.add(own);
       } else if (own.endedCount() > 0) {
-        own.endedRows().forEach(rowIds -> Arrays.stream(rowIds).forEach(ended::add));
+        for (long[] rowIds : own.endedRows()) {
+          for (long rowId : rowIds) {
+            ended.add(rowId);
+          }
+        }
       }
     }
 
@@ -63,7 +66,11 @@ final class WritesInFlight {
       if (own.endedCount() >= MANY_ENDED_ROWS) {
         endingMany.remove(own);
       } else if (own.endedCount() > 0) {
-        own.endedRows().forEach(rowIds -> Arrays.stream(rowIds).forEach(ended::remove));
+        for (long[] rowIds : own.endedRows()) {
+          for (long rowId : rowIds) {
+            ended.remove(rowId);
+          }
+        }
       }
     }
   }
