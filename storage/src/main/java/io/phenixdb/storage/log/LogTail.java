@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class LogTail {
+  private static final ByteBuffer ZEROS = ByteBuffer.allocate(1 << 16).asReadOnlyBuffer();
+
   private final LogFiles files;
 
   LogTail(LogFiles files) {
@@ -122,7 +124,9 @@ final class LogTail {
    * suffices: what damaged the bad record may have hit the payload of the later one too.
    */
   private void refuseHole(ByteBuffer file, long firstIndex, int offset, long expected) {
-    for (int at = offset; at + Envelope.HEADER_BYTES <= file.limit(); at++) {
+    for (int at = behindZeros(file, offset);
+        at + Envelope.HEADER_BYTES <= file.limit();
+        at = behindZeros(file, at + 1)) {
       if (Envelope.provesDurable(file, at, expected)) {
         throw damaged(
             firstIndex,
@@ -130,6 +134,20 @@ final class LogTail {
             "the record with index " + expected + " is damaged, although later ones follow it");
       }
     }
+  }
+
+  /**
+   * The first offset from one on where a byte is not 0, as the first of a header is, or the end.
+   * The room behind the last record is zeros, up to many megabytes of them.
+   */
+  private static int behindZeros(ByteBuffer file, int offset) {
+    int at = offset;
+    while (at < file.limit() && file.get(at) == 0) {
+      int length = Math.min(ZEROS.capacity(), file.limit() - at);
+      int other = file.slice(at, length).mismatch(ZEROS.slice(0, length));
+      at += other < 0 ? length : other;
+    }
+    return at;
   }
 
   private DatabaseException damaged(long firstIndex, long offset, String what) {

@@ -296,6 +296,20 @@ class FileCommitLogTest {
   }
 
   @Test
+  void aLaterRecordProvesDamageBehindAnyRunOfZeros() {
+    for (int length : new int[] {1, 65_535 - Envelope.HEADER_BYTES, 200_000}) {
+      files.content.clear();
+      try (CommitLog log = open(Durability.ON)) {
+        append(log, "one", "x".repeat(length), "three");
+      }
+      int second = Envelope.HEADER_BYTES + 3;
+      Arrays.fill(files.content.get(1L), second, second + Envelope.HEADER_BYTES + length, (byte) 0);
+      DatabaseException error = assertThrows(DatabaseException.class, () -> open(Durability.ON));
+      assertEquals(SqlState.DATA_CORRUPTED, error.state());
+    }
+  }
+
+  @Test
   void aBatchThatWasTornInItsMiddleIsATornTail() {
     try (CommitLog log = open(Durability.ON)) {
       append(log, "one");
