@@ -104,12 +104,7 @@ public final class Batch {
 
   private static int[] positions(long[] mask, int count) {
     int[] positions = new int[count];
-    int next = 0;
-    for (int word = 0; next < count; word++) {
-      for (long bits = mask[word]; bits != 0; bits &= bits - 1) {
-        positions[next++] = (word << 6) + Long.numberOfTrailingZeros(bits);
-      }
-    }
+    NullBits.positions(mask, count, positions);
     return positions;
   }
 

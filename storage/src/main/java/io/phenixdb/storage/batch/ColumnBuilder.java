@@ -177,6 +177,22 @@ public final class ColumnBuilder {
     }
   }
 
+  /** Appends all rows of a column of the same layout. */
+  public void appendAll(ColumnVector source) {
+    if (source instanceof LongColumn column && !column.mayHaveNulls()) {
+      int needed = Math.addExact(size, column.size());
+      if (needed > longs.length) {
+        longs = Arrays.copyOf(longs, Math.max(needed, size * 2));
+      }
+      System.arraycopy(column.values(), 0, longs, size, column.size());
+      size = needed;
+      return;
+    }
+    for (int row = 0; row < source.size(); row++) {
+      appendFrom(source, row);
+    }
+  }
+
   /** The finished column; the builder starts over. */
   public ColumnVector build() {
     ColumnVector column =

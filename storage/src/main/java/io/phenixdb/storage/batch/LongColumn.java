@@ -91,11 +91,19 @@ public final class LongColumn implements ColumnVector {
   @Override
   public LongColumn gather(int[] positions, int count) {
     long[] out = new long[count];
-    for (int i = 0; i < count; i++) {
-      int position = positions[i];
-      out[i] = position < 0 ? 0 : get(position);
+    long[] taken = NullBits.gather(nulls, positions, count);
+    long[] own = values;
+    if (taken == null && own != null) {
+      for (int i = 0; i < count; i++) {
+        out[i] = own[positions[i]];
+      }
+    } else {
+      for (int i = 0; i < count; i++) {
+        int position = positions[i];
+        out[i] = position < 0 ? 0 : get(position);
+      }
     }
-    return new LongColumn(type, out, NullBits.gather(nulls, positions, count), count);
+    return new LongColumn(type, out, taken, count);
   }
 
   /**

@@ -35,6 +35,16 @@ public final class NullBits {
     return mask;
   }
 
+  /** Writes the positions of the {@code count} bits that are set in a mask, ascending. */
+  public static void positions(long[] mask, int count, int[] positions) {
+    int next = 0;
+    for (int word = 0; next < count; word++) {
+      for (long bits = mask[word]; bits != 0; bits &= bits - 1) {
+        positions[next++] = (word << 6) + Long.numberOfTrailingZeros(bits);
+      }
+    }
+  }
+
   /** Clears the bits of the rows that are null in a mask of rows. */
   public static void clear(long[] mask, long @Nullable [] nulls) {
     if (nulls != null) {
@@ -61,6 +71,9 @@ public final class NullBits {
 
   /** The bitmap of the rows at the given positions; a negative position is null. */
   public static long @Nullable [] gather(long @Nullable [] nulls, int[] positions, int count) {
+    if (nulls == null && !anyNegative(positions, count)) {
+      return null;
+    }
     long[] out = null;
     for (int i = 0; i < count; i++) {
       int position = positions[i];
@@ -72,5 +85,14 @@ public final class NullBits {
       }
     }
     return out;
+  }
+
+  /** Without a branch, so that the compiler takes many at once. */
+  private static boolean anyNegative(int[] positions, int count) {
+    int all = 0;
+    for (int i = 0; i < count; i++) {
+      all |= positions[i];
+    }
+    return all < 0;
   }
 }

@@ -6,15 +6,13 @@ import org.slf4j.LoggerFactory;
 /** The choice of kernels, made when this class is loaded and said once in the log. */
 final class KernelChoice {
   static final VectorKernels SCALAR = new ScalarKernels();
-  static final VectorKernels BEST = choose(ModuleLayer.boot());
-  static final LongKernels SCALAR_LONGS = new ScalarLongKernels();
-  static final LongKernels LONGS = BEST == SCALAR ? SCALAR_LONGS : loadLongs();
+  static final VectorKernels BEST = choose();
 
   private KernelChoice() {}
 
-  private static VectorKernels choose(ModuleLayer layer) {
+  private static VectorKernels choose() {
     Logger logger = LoggerFactory.getLogger(VectorKernels.class);
-    if (layer.findModule("jdk.incubator.vector").isEmpty()) {
+    if (!VectorModule.load()) {
       logger.warn(
           "Vector search and filters compute without SIMD and are several times slower: start Java with"
               + " --add-modules jdk.incubator.vector");
@@ -28,6 +26,11 @@ final class KernelChoice {
   /** Kept apart so that the class over the Vector API is linked only when the module is there. */
   private static VectorKernels load() {
     return new SimdKernels();
+  }
+
+  /** The loops over longs that go with {@link #BEST}. */
+  static LongKernels longs() {
+    return BEST == SCALAR ? ScalarLongKernels.INSTANCE : loadLongs();
   }
 
   private static LongKernels loadLongs() {

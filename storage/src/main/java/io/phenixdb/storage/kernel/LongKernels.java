@@ -7,9 +7,9 @@ package io.phenixdb.storage.kernel;
  */
 public interface LongKernels {
 
-  /** The kernels for this machine: over the Vector API where its module is there. */
+  /** The kernels for this machine: over the Vector API where that is there and pays. */
   static LongKernels best() {
-    return KernelChoice.LONGS;
+    return WarmingLongKernels.OF_PROCESS;
   }
 
   /**
@@ -27,6 +27,17 @@ public interface LongKernels {
    * @return how many bits are left
    */
   int except(long[] values, int size, long value, long[] mask);
+
+  /**
+   * Keeps the bits of the rows whose left value is less than the right one, or of the others.
+   *
+   * @param wanted whether it has to be less
+   * @return how many bits are left
+   */
+  int less(long[] left, long[] right, int size, boolean wanted, long[] mask);
+
+  /** As {@link #less}, for equal values. */
+  int equal(long[] left, long[] right, int size, boolean wanted, long[] mask);
 
   /**
    * Adds the values under the mask, each split into its low 32 bits, unsigned, and the rest, so

@@ -2,6 +2,8 @@ package io.phenixdb.storage.kernel;
 
 /** The reference: one value after the other. */
 final class ScalarLongKernels implements LongKernels {
+  static final LongKernels INSTANCE = new ScalarLongKernels();
+
   private static final long LOW = 0xFFFFFFFFL;
 
   @Override
@@ -41,6 +43,48 @@ final class ScalarLongKernels implements LongKernels {
     }
     int word = start >> 6;
     mask[word] &= bits;
+    return Long.bitCount(mask[word]);
+  }
+
+  @Override
+  public int less(long[] left, long[] right, int size, boolean wanted, long[] mask) {
+    return less(left, right, 0, size, wanted, mask);
+  }
+
+  /** The rows from the first of a word on. */
+  static int less(long[] left, long[] right, int first, int size, boolean wanted, long[] mask) {
+    int kept = 0;
+    for (int start = first; start < size; start += Long.SIZE) {
+      long bits = 0;
+      for (int i = start, end = Math.min(size, start + Long.SIZE); i < end; i++) {
+        bits |= (left[i] < right[i] ? 1L : 0L) << i;
+      }
+      kept += keep(mask, start >> 6, bits, wanted);
+    }
+    return kept;
+  }
+
+  @Override
+  public int equal(long[] left, long[] right, int size, boolean wanted, long[] mask) {
+    return equal(left, right, 0, size, wanted, mask);
+  }
+
+  /** The rows from the first of a word on. */
+  static int equal(long[] left, long[] right, int first, int size, boolean wanted, long[] mask) {
+    int kept = 0;
+    for (int start = first; start < size; start += Long.SIZE) {
+      long bits = 0;
+      for (int i = start, end = Math.min(size, start + Long.SIZE); i < end; i++) {
+        bits |= (left[i] == right[i] ? 1L : 0L) << i;
+      }
+      kept += keep(mask, start >> 6, bits, wanted);
+    }
+    return kept;
+  }
+
+  /** Keeps some bits of a word, or the others; returns how many are left. */
+  static int keep(long[] mask, int word, long bits, boolean wanted) {
+    mask[word] &= wanted ? bits : ~bits;
     return Long.bitCount(mask[word]);
   }
 

@@ -9,7 +9,9 @@ import jdk.incubator.vector.VectorSpecies;
 final class SimdLongKernels implements LongKernels {
   private static final VectorSpecies<Long> L = LongVector.SPECIES_PREFERRED;
   private static final int LANES = L.length();
-  private static final long LOW = 0xFFFFFFFFL;
+
+  /** So few rows of a word are taken quicker one by one, which reads less of the memory, too. */
+  private static final int FEW_ROWS = 12;
 
   @Override
   public int between(long[] values, int size, long from, long to, long[] mask) {
@@ -56,29 +58,67 @@ final class SimdLongKernels implements LongKernels {
   }
 
   @Override
-  public void sum(long[] values, int size, long[] mask, long[] halves) {
+  public int less(long[] left, long[] right, int size, boolean wanted, long[] mask) {
     int whole = size & -Long.SIZE;
-    LongVector low = LongVector.zero(L);
-    LongVector high = low;
+    int kept = 0;
     for (int start = 0; start < whole; start += Long.SIZE) {
-      long bits = mask[start >> 6];
-      if (bits == -1) {
+      if (mask[start >> 6] != 0) {
+        long bits = 0;
         for (int lane = 0; lane < Long.SIZE; lane += LANES) {
-          LongVector some = LongVector.fromArray(L, values, start + lane);
-          low = low.add(some.and(LOW));
-          high = high.add(some.lanewise(VectorOperators.ASHR, 32));
+          LongVector some = LongVector.fromArray(L, left, start + lane);
+          LongVector others = LongVector.fromArray(L, right, start + lane);
+          bits |= some.compare(VectorOperators.LT, others).toLong() << lane;
         }
-      } else if (bits != 0) {
-        for (int lane = 0; lane < Long.SIZE; lane += LANES) {
-          VectorMask<Long> chosen = VectorMask.fromLong(L, bits >>> lane);
-          LongVector some = LongVector.fromArray(L, values, start + lane);
-          low = low.add(some.and(LOW), chosen);
-          high = high.add(some.lanewise(VectorOperators.ASHR, 32), chosen);
-        }
+        kept += ScalarLongKernels.keep(mask, start >> 6, bits, wanted);
       }
     }
-    halves[0] += low.reduceLanes(VectorOperators.ADD);
-    halves[1] += high.reduceLanes(VectorOperators.ADD);
+    return kept + ScalarLongKernels.less(left, right, whole, size, wanted, mask);
+  }
+
+  @Override
+  public int equal(long[] left, long[] right, int size, boolean wanted, long[] mask) {
+    int whole = size & -Long.SIZE;
+    int kept = 0;
+    for (int start = 0; start < whole; start += Long.SIZE) {
+      if (mask[start >> 6] != 0) {
+        long bits = 0;
+        for (int lane = 0; lane < Long.SIZE; lane += LANES) {
+          LongVector some = LongVector.fromArray(L, left, start + lane);
+          LongVector others = LongVector.fromArray(L, right, start + lane);
+          bits |= some.compare(VectorOperators.EQ, others).toLong() << lane;
+        }
+        kept += ScalarLongKernels.keep(mask, start >> 6, bits, wanted);
+      }
+    }
+    return kept + ScalarLongKernels.equal(left, right, whole, size, wanted, mask);
+  }
+
+  @Override
+  public void sum(long[] values, int size, long[] mask, long[] halves) {
+    int whole = size & -Long.SIZE;
+    int rows = 0;
+    for (int word = 0; word < whole >> 6; word++) {
+      rows += Long.bitCount(mask[word]);
+    }
+    if (rows <= whole / Long.SIZE * FEW_ROWS / 2) {
+      ScalarLongKernels.INSTANCE.sum(values, size, mask, halves);
+      return;
+    }
+    // No branch within the loops: vectors that pass a junction would be put on the heap.
+    LongVector wrapped = LongVector.zero(L);
+    LongVector high = LongVector.zero(L);
+    for (int start = 0; start < whole; start += Long.SIZE) {
+      long bits = mask[start >> 6];
+      for (int lane = 0; lane < Long.SIZE; lane += LANES) {
+        VectorMask<Long> chosen = VectorMask.fromLong(L, bits >>> lane);
+        LongVector some = LongVector.fromArray(L, values, start + lane);
+        wrapped = wrapped.add(some, chosen);
+        high = high.add(some.lanewise(VectorOperators.ASHR, 32), chosen);
+      }
+    }
+    long upper = high.reduceLanes(VectorOperators.ADD);
+    halves[0] += wrapped.reduceLanes(VectorOperators.ADD) - (upper << 32);
+    halves[1] += upper;
     if (whole < size) {
       ScalarLongKernels.sum(values, whole, mask[whole >> 6], halves);
     }
@@ -94,7 +134,7 @@ final class SimdLongKernels implements LongKernels {
       if (bits == -1) {
         System.arraycopy(values, start, out, count, Long.SIZE);
         count += Long.SIZE;
-      } else if (bits != 0 && count + Long.SIZE <= room) {
+      } else if (Long.bitCount(bits) > FEW_ROWS && count + Long.SIZE <= room) {
         for (int lane = 0; lane < Long.SIZE; lane += LANES) {
           VectorMask<Long> chosen = VectorMask.fromLong(L, bits >>> lane);
           LongVector.fromArray(L, values, start + lane).compress(chosen).intoArray(out, count);

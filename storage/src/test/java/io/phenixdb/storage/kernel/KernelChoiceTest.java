@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A process that does not have the Vector API falls back to scalar code. */
+/** What a process gets that was not started with the module of the Vector API. */
 class KernelChoiceTest {
 
   /** Runs in a process of its own, without {@code --add-modules}. */
@@ -25,10 +25,22 @@ class KernelChoiceTest {
 
   @Test
   void kernelsLoadWithoutTheVectorModule() throws IOException, InterruptedException {
+    assertEquals("scalar 14.0", probe("-ea"));
+  }
+
+  @Test
+  void theModuleIsLoadedLaterWhereThatIsAllowed() throws IOException, InterruptedException {
+    assertEquals(
+        VectorKernels.best().description() + " 14.0",
+        probe("--add-exports=java.base/jdk.internal.module=ALL-UNNAMED"));
+  }
+
+  private static String probe(String flag) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
                 List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    flag,
                     "-cp",
                     System.getProperty("java.class.path"),
                     Probe.class.getName()))
@@ -36,6 +48,6 @@ class KernelChoiceTest {
             .start();
     String output = new String(process.getInputStream().readAllBytes()).trim();
     assertEquals(0, process.waitFor(), output);
-    assertEquals("scalar 14.0", output);
+    return output;
   }
 }

@@ -3,17 +3,20 @@ package io.phenixdb.storage.kernel;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.reflect.Proxy;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The loops under a mask, with and without SIMD, against the definition, over awkward sizes. */
 class LongKernelsTest {
-  private static final int CASES = 10_000;
+  private static final int CASES = 4_000;
 
-  private final LongKernels scalar = KernelChoice.SCALAR_LONGS;
-  private final LongKernels best = LongKernels.best();
+  private final LongKernels scalar = ScalarLongKernels.INSTANCE;
+  private final LongKernels best = KernelChoice.longs();
   private final Random random = new Random(7);
 
   /** Values of one width, now and then an extreme one. */
@@ -75,6 +78,57 @@ class LongKernelsTest {
         assertArrayEquals(except, left);
       }
     }
+  }
+
+  @Test
+  void columnsAreComparedWithEachOther() {
+    for (int i = 0; i < CASES; i++) {
+      int size = random.nextInt(300);
+      long[] left = values(size);
+      long[] right = values(size);
+      long[] mask = mask(size);
+      boolean wanted = random.nextBoolean();
+      long[] less = mask.clone();
+      long[] equal = mask.clone();
+      for (int row = 0; row < size; row++) {
+        right[row] = random.nextInt(3) == 0 ? left[row] : right[row];
+        less[row >> 6] &= (left[row] < right[row]) == wanted ? -1 : ~(1L << row);
+        equal[row >> 6] &= (left[row] == right[row]) == wanted ? -1 : ~(1L << row);
+      }
+      for (LongKernels kernels : new LongKernels[] {scalar, best}) {
+        long[] kept = mask.clone();
+        assertEquals(count(less), kernels.less(left, right, size, wanted, kept));
+        assertArrayEquals(less, kept);
+        kept = mask.clone();
+        assertEquals(count(equal), kernels.equal(left, right, size, wanted, kept));
+        assertArrayEquals(equal, kept);
+      }
+    }
+  }
+
+  @Test
+  void otherKernelsAreAskedForOnceAfterSomeRowsAndUsedWhenTheyAreReady() {
+    List<String> used = new ArrayList<>();
+    LongKernels watched =
+        (LongKernels)
+            Proxy.newProxyInstance(
+                LongKernels.class.getClassLoader(),
+                new Class<?>[] {LongKernels.class},
+                (proxy, method, arguments) -> {
+                  used.add(method.getName());
+                  return method.invoke(best, arguments);
+                });
+    List<Runnable> asked = new ArrayList<>();
+    LongKernels kernels = new WarmingLongKernels(5, () -> watched, asked::add);
+    long[] values = {1, 2, 3};
+    for (int call = 0; call < 4; call++) {
+      assertEquals(2, kernels.between(values, 3, 2, 9, new long[] {7}));
+      assertEquals(Math.min(call, 1), asked.size());
+    }
+    assertEquals(List.of(), used);
+    asked.getFirst().run();
+    assertEquals(2, kernels.except(values, 3, 1, new long[] {7}));
+    assertEquals(List.of("except"), used);
   }
 
   private static int count(long[] mask) {

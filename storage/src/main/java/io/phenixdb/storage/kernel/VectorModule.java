@@ -1,0 +1,30 @@
+package io.phenixdb.storage.kernel;
+
+/**
+ * Finds the module of the Vector API. Stateless.
+ *
+ * <p>A JVM that is started with an incubating module cannot use classes that were linked ahead of
+ * time, and takes most of a second longer to its first row. The launcher therefore leaves the
+ * module out and exports {@code jdk.internal.module} instead, by which it is loaded when it is
+ * needed.
+ */
+final class VectorModule {
+  private static final String NAME = "jdk.incubator.vector";
+
+  private VectorModule() {}
+
+  /** Whether its classes can be used from now on. */
+  static boolean load() {
+    if (ModuleLayer.boot().findModule(NAME).isPresent()) {
+      return true;
+    }
+    try {
+      Class.forName("jdk.internal.module.Modules")
+          .getMethod("loadModule", String.class)
+          .invoke(null, NAME);
+      return true;
+    } catch (ReflectiveOperationException e) {
+      return false; // not exported to us, or a runtime without the module
+    }
+  }
+}
