@@ -2,16 +2,19 @@ package io.phenixdb.executor.copy;
 
 import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.file.text.CsvBatches;
 import io.phenixdb.executor.file.text.CsvDialect;
 import io.phenixdb.executor.file.text.CsvReader;
 import io.phenixdb.executor.file.text.FieldValues;
 import io.phenixdb.executor.file.text.OnError;
+import io.phenixdb.executor.file.text.RecordBatchSource;
 import io.phenixdb.executor.file.text.RecordBatches;
 import io.phenixdb.executor.file.text.RecordReader;
 import io.phenixdb.executor.file.text.RecordRules;
 import io.phenixdb.executor.file.text.SkippedRecords;
 import io.phenixdb.executor.file.text.TabFormat;
 import io.phenixdb.executor.file.text.TabReader;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
@@ -29,7 +32,6 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;
-import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -100,15 +102,14 @@ final class TextImport {
     RecordReader records = open(text, name);
     FieldPlaces places = FieldPlaces.of(records, copy, tabbed, name);
     BatchInserter inserter = new BatchInserter(runner, copy, places.columns(), context);
-    ZoneId zone = context.execution(new @Nullable Object[0], null).zone();
-    List<FieldValues> fields = places.values(inserter.types(), zone);
-    RecordBatches batches =
-        new RecordBatches(
-            records,
-            new RecordRules(
-                name, places.width(), options.flag(FileOption.NULL_PADDING, false), false),
-            fields,
-            skipped);
+    ExecutionContext execution = context.execution(new @Nullable Object[0], null);
+    List<FieldValues> fields = places.values(inserter.types(), execution.zone());
+    RecordRules rules =
+        new RecordRules(name, places.width(), options.flag(FileOption.NULL_PADDING, false), false);
+    RecordBatchSource batches =
+        records instanceof CsvReader csv
+            ? new CsvBatches(csv, rules, fields, skipped, execution)
+            : new RecordBatches(records, rules, fields, skipped);
     long read = 0;
     for (Batch batch = batches.next(); batch != null; batch = batches.next()) {
       context.activity().cancellation().check();

@@ -27,6 +27,15 @@ public final class CsvReader implements RecordReader {
     this.skipsEmptyLines = skipsEmptyLines;
   }
 
+  /** A reader like this one of another text. */
+  CsvReader of(Reader other) {
+    return new CsvReader(other, dialect, skipsEmptyLines, "a part of the text");
+  }
+
+  CsvDialect dialect() {
+    return dialect;
+  }
+
   /** Passes over lines, before the first record. */
   public void skipLines(long count) {
     for (long i = 0; i < count && record.peek() >= 0; i++) {

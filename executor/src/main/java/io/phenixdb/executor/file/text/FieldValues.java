@@ -13,8 +13,10 @@ import java.time.ZoneId;
 public final class FieldValues {
   private final TextColumn column;
   private final TextValues values;
-  private final boolean text;
   private final boolean plain;
+
+  /** A field of up to so many characters is a value as it stands; -1 where none is. */
+  private final int longestText;
 
   /**
    * Values of a column.
@@ -24,8 +26,11 @@ public final class FieldValues {
   public FieldValues(TextColumn column, ZoneId zone) {
     this.column = column;
     this.values = new TextValues(column.type(), zone);
-    this.text = column.type().equals(DataType.VARCHAR);
     this.plain = column.style().isPlain(column.type());
+    DataType type = column.type();
+    boolean limited = type.kind() == TypeKind.VARCHAR && plain && !column.found();
+    this.longestText =
+        type.equals(DataType.VARCHAR) ? Integer.MAX_VALUE : limited ? type.precision() : -1;
   }
 
   /** The column. */
@@ -44,7 +49,7 @@ public final class FieldValues {
       return;
     }
     TextRecord record = reader.record();
-    if (text) {
+    if (record.length(field) <= longestText) {
       record.appendTo(out, field);
       return;
     }

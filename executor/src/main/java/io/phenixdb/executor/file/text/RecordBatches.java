@@ -5,13 +5,15 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The records of a text as batches of values. Confined to one thread; its reader stays open. */
-public final class RecordBatches {
+/** Batches of the records of one reader, made in the caller's thread. */
+public final class RecordBatches implements RecordBatchSource {
   private static final long MAX_BATCH_CHARACTERS = 4 << 20;
 
   private final RecordReader reader;
@@ -41,23 +43,21 @@ public final class RecordBatches {
     this.rules = rules;
     this.fields = fields.toArray(FieldValues[]::new);
     this.skipped = skipped;
-    this.columns =
-        fields.stream()
-            .map(field -> new ColumnBuilder(field.column().type(), Batch.TARGET_ROWS))
-            .toArray(ColumnBuilder[]::new);
+    this.columns = new ColumnBuilder[fields.size()];
   }
 
-  /** The line on which a row of the last batch begins. */
+  @Override
   public long line(int row) {
     return lines[row];
   }
 
-  /** The next rows, or null at the end. */
+  @Override
   public @Nullable Batch next() {
     while (true) {
       rows = 0;
       characters = 0;
       bad.clear();
+      Arrays.setAll(columns, i -> builder(fields[i].column().type()));
       boolean more = true;
       while (more && rows < Batch.TARGET_ROWS && characters < MAX_BATCH_CHARACTERS) {
         more = readRecord();
@@ -75,6 +75,11 @@ public final class RecordBatches {
         return withoutBad(batch);
       }
     }
+  }
+
+  /** Room for a batch of vectors would be far more than a short text needs. */
+  private static ColumnBuilder builder(DataType type) {
+    return new ColumnBuilder(type, type.layout() == Layout.VECTOR ? 1 : Batch.TARGET_ROWS);
   }
 
   /** Reads a record, which may become a row; false at the end of the text. */

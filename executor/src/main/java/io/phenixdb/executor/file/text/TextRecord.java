@@ -242,6 +242,17 @@ public final class TextRecord {
     }
   }
 
+  /**
+   * Leaves the record, and has at least so many characters ahead in the buffer if there are any.
+   */
+  void readAhead(int count) {
+    beginRecord();
+    boolean more = true;
+    while (more && filled - position < count) {
+      more = fill();
+    }
+  }
+
   /** Reads on behind the characters that are there; false at the end of the text. */
   boolean fill() {
     if (recordStart > 0) {
