@@ -20,6 +20,15 @@ interface Accumulator {
    */
   void add(Batch input, int[] groups);
 
+  /**
+   * Adds rows of a few groups, which are counted once for all aggregates.
+   *
+   * @param sizes for each group how many of the rows it has
+   */
+  default void add(Batch input, int[] groups, int[] sizes) {
+    add(input, groups);
+  }
+
   /** Whether {@link #merge} can be called. */
   default boolean merges() {
     return false;

@@ -144,6 +144,16 @@ public final class AggregateRun {
     }
   }
 
+  /** The same for rows of a few groups, with the number of rows of each. */
+  void add(Batch input, int[] groups, int[] sizes) {
+    if (call.filter() >= 0 || distinct != null) {
+      add(input, groups, sizes.length);
+      return;
+    }
+    accumulator.ensure(sizes.length);
+    accumulator.add(input, groups, sizes);
+  }
+
   /** The group of each row beside the columns that a DISTINCT call needs. */
   private Batch withGroups(Batch rows, int[] groups) {
     int size = rows.size();

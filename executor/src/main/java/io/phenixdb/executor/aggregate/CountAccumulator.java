@@ -28,10 +28,7 @@ final class CountAccumulator implements Accumulator {
   @Override
   public void add(Batch input, int[] groups) {
     int size = input.size();
-    boolean nullable = false;
-    for (int argument : arguments) {
-      nullable |= input.column(argument).mayHaveNulls();
-    }
+    boolean nullable = mayHaveNulls(input);
     if (!nullable && onlyGroup) {
       counts[0] += size;
       return;
@@ -49,6 +46,25 @@ final class CountAccumulator implements Accumulator {
       }
       counts[groups[i]] += counted ? 1 : 0;
     }
+  }
+
+  @Override
+  public void add(Batch input, int[] groups, int[] sizes) {
+    if (mayHaveNulls(input)) {
+      add(input, groups);
+      return;
+    }
+    for (int group = 0; group < sizes.length; group++) {
+      counts[group] += sizes[group];
+    }
+  }
+
+  private boolean mayHaveNulls(Batch input) {
+    boolean nullable = false;
+    for (int argument : arguments) {
+      nullable |= input.column(argument).mayHaveNulls();
+    }
+    return nullable;
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
 import io.phenixdb.storage.kernel.LongKernels;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -20,25 +21,30 @@ import java.nio.ByteBuffer;
 /**
  * SUM and AVG of exact numbers and intervals, in 128-bit sums; NULL for a group without a value.
  * 22003 when the result does not fit its type, or a sum 128 bits.
+ *
+ * <p>Most sums never need so much. Values of few bits go into a small sum of 64 bits, which is
+ * taken over into the large one before it could overflow; large sums exist only once one is needed.
  */
 final class ExactSumAccumulator implements Accumulator {
-  private static final int MAX_SMALL_BITS = 36;
-  private static final int MAX_SMALL_ROWS = 1 << 15;
-  private static final long MAX_SMALL_SUM = 1L << 62;
+  private static final int SMALL_BITS = 62;
+  private static final long MAX_SMALL_SUM = 1L << SMALL_BITS;
 
   private final int argument;
   private final DataType argumentType;
   private final DataType type;
   private final boolean average;
-  private long[] high = new long[16];
-  private long[] low = new long[16];
-  private long[] counts = new long[16];
 
-  /** Sums of small values that are not in the others yet, none above {@link #smallBound}. */
-  private long[] small = new long[16];
+  /** For each group its small sum and its number of values, side by side for one access. */
+  private long[] cells = new long[16];
 
+  /** No small sum is further from 0. */
   private long smallBound;
-  private boolean onlyGroup;
+
+  /** The halves of the large sums of the first groups. */
+  private long[] high = {};
+
+  private long[] low = {};
+  private int groupCount;
 
   ExactSumAccumulator(int argument, DataType argumentType, DataType type, boolean average) {
     this.argument = argument;
@@ -49,44 +55,42 @@ final class ExactSumAccumulator implements Accumulator {
 
   @Override
   public void ensure(int groups) {
-    high = Growth.to(high, groups);
-    low = Growth.to(low, groups);
-    counts = Growth.to(counts, groups);
-    small = Growth.to(small, groups);
-    onlyGroup = groups == 1;
+    cells = Growth.to(cells, Math.multiplyExact(groups, 2));
+    groupCount = groups;
   }
 
   @Override
   public void add(Batch input, int[] groups) {
-    if (onlyGroup && input.source(argument) instanceof LongColumn longs) {
+    if (groupCount == 1 && input.source(argument) instanceof LongColumn longs) {
       long[] mask = input.selectedRows();
       if (mask != null) {
         addUnder(mask, longs);
         return;
       }
     }
-    ColumnVector column = input.column(argument);
+    switch (input.column(argument)) {
+      case LongColumn longs -> addLongs(longs, groups, input.size());
+      case ColumnVector wide -> addWide((BytesColumn) wide, groups, input.size());
+    }
+  }
+
+  @Override
+  public void add(Batch input, int[] groups, int[] sizes) {
     int size = input.size();
-    boolean nullable = column.mayHaveNulls();
-    if (column instanceof LongColumn longs) {
-      long[] values = longs.values();
-      if (!nullable && size <= MAX_SMALL_ROWS && addSmall(values, groups, size)) {
-        return;
-      }
-      for (int i = 0; i < size; i++) {
-        if (!nullable || !column.isNull(i)) {
-          add(groups[i], values[i] >> 63, values[i]);
-        }
-      }
+    if (!(input.column(argument) instanceof LongColumn column)
+        || column.mayHaveNulls()
+        || !makeRoom(column.values(), size)) {
+      add(input, groups);
       return;
     }
-    BytesColumn wide = (BytesColumn) column;
-    ByteBuffer buffer = ByteBuffer.wrap(wide.bytes());
+    long[] values = column.values();
+    long[] sums = new long[sizes.length];
     for (int i = 0; i < size; i++) {
-      if (!nullable || !column.isNull(i)) {
-        int start = wide.start(i);
-        add(groups[i], buffer.getLong(start), buffer.getLong(start + 8));
-      }
+      sums[groups[i]] += values[i];
+    }
+    for (int group = 0; group < sizes.length; group++) {
+      cells[2 * group] += sums[group];
+      cells[2 * group + 1] += sizes[group];
     }
   }
 
@@ -97,74 +101,85 @@ final class ExactSumAccumulator implements Accumulator {
       mask = rows.clone();
       NullBits.clear(mask, column.nulls());
     }
-    long count = 0;
-    for (long word : mask) {
-      count += Long.bitCount(word);
-    }
-    if (count == 0) {
-      return;
-    }
     long[] halves = new long[2];
     LongKernels.best().sum(column.values(), column.size(), mask, halves);
-    add(0, halves[1] >> 32, halves[1] << 32);
-    add(0, 0, halves[0]);
-    counts[0] += count - 2;
+    addLarge(0, halves[1] >> 32, halves[1] << 32);
+    addLarge(0, 0, halves[0]);
+    for (long word : mask) {
+      cells[1] += Long.bitCount(word);
+    }
+  }
+
+  private void addLongs(LongColumn column, int[] groups, int size) {
+    long[] values = column.values();
+    boolean small = makeRoom(values, size);
+    long[] sums = cells;
+    if (small && !column.mayHaveNulls()) {
+      for (int i = 0; i < size; i++) {
+        int cell = 2 * groups[i];
+        sums[cell] += values[i];
+        sums[cell + 1]++;
+      }
+      return;
+    }
+    for (int i = 0; i < size; i++) {
+      if (!column.isNull(i)) {
+        if (small) {
+          sums[2 * groups[i]] += values[i];
+        } else {
+          addLarge(groups[i], values[i] >> 63, values[i]);
+        }
+        sums[2 * groups[i] + 1]++;
+      }
+    }
+  }
+
+  private void addWide(BytesColumn column, int[] groups, int size) {
+    byte[] bytes = column.bytes();
+    int[] starts = column.offsets();
+    for (int i = 0; i < size; i++) {
+      if (!column.isNull(i)) {
+        addLarge(groups[i], Decimals.high(bytes, starts[i]), Decimals.low(bytes, starts[i]));
+        cells[2 * groups[i] + 1]++;
+      }
+    }
   }
 
   /**
-   * Adds values of few bits to sums of 64 bits, which are taken over into those of 128 bits before
-   * they could overflow; does nothing and says so when a value has more bits.
+   * Makes sure that the small sums can take some values; false when these have so many bits that
+   * taking the sums over would cost more than they save.
    */
-  private boolean addSmall(long[] values, int[] groups, int size) {
+  private boolean makeRoom(long[] values, int size) {
     long all = 0;
     for (int i = 0; i < size; i++) {
       all |= values[i] ^ values[i] >> 63;
     }
     int bits = Long.SIZE - Long.numberOfLeadingZeros(all);
-    if (bits > MAX_SMALL_BITS) {
+    if (bits > SMALL_BITS || Math.max(size, 4L * groupCount) > MAX_SMALL_SUM >> bits) {
       return false;
     }
-    long more = (long) size << bits;
-    if (smallBound > MAX_SMALL_SUM - more) {
-      takeSmall();
-    }
-    smallBound += more;
-    if (onlyGroup) {
-      long sum = 0;
-      for (int i = 0; i < size; i++) {
-        sum += values[i];
-      }
-      small[0] += sum;
-      counts[0] += size;
-      return true;
-    }
-    long[] sums = small;
-    long[] rows = counts;
-    for (int i = 0; i < size; i++) {
-      int group = groups[i];
-      sums[group] += values[i];
-      rows[group]++;
-    }
+    makeRoom((long) size << bits);
     return true;
   }
 
-  /** Takes the sums of 64 bits over; they start from zero again. */
-  private void takeSmall() {
-    if (smallBound == 0) {
-      return;
-    }
-    for (int group = 0; group < small.length; group++) {
-      long sum = small[group];
-      if (sum != 0) {
-        add(group, sum >> 63, sum);
-        counts[group]--;
-        small[group] = 0;
+  private void makeRoom(long more) {
+    if (smallBound > MAX_SMALL_SUM - more) {
+      for (int cell = 0; cell < cells.length; cell += 2) {
+        if (cells[cell] != 0) {
+          addLarge(cell / 2, cells[cell] >> 63, cells[cell]);
+          cells[cell] = 0;
+        }
       }
+      smallBound = 0;
     }
-    smallBound = 0;
+    smallBound += more;
   }
 
-  private void add(int group, long moreHigh, long moreLow) {
+  private void addLarge(int group, long moreHigh, long moreLow) {
+    if (group >= high.length) {
+      high = Growth.to(high, group + 1);
+      low = Growth.to(low, group + 1);
+    }
     long oldLow = low[group];
     long newLow = oldLow + moreLow;
     long carry = Long.compareUnsigned(newLow, oldLow) < 0 ? 1 : 0;
@@ -176,12 +191,19 @@ final class ExactSumAccumulator implements Accumulator {
     }
     low[group] = newLow;
     high[group] = newHigh;
-    counts[group]++;
+  }
+
+  private boolean isLarge(int group) {
+    return group < high.length && (high[group] | low[group]) != 0;
   }
 
   private BigInteger sum(int group) {
+    BigInteger small = BigInteger.valueOf(cells[2 * group]);
+    if (!isLarge(group)) {
+      return small;
+    }
     byte[] bytes = ByteBuffer.allocate(16).putLong(high[group]).putLong(low[group]).array();
-    return new BigInteger(bytes);
+    return new BigInteger(bytes).add(small);
   }
 
   @Override
@@ -192,27 +214,36 @@ final class ExactSumAccumulator implements Accumulator {
   @Override
   public void merge(Accumulator other, int[] groups, int count) {
     ExactSumAccumulator from = (ExactSumAccumulator) other;
-    from.takeSmall();
+    makeRoom(from.smallBound);
     for (int i = 0; i < count; i++) {
-      if (from.counts[i] > 0) {
-        add(groups[i], from.high[i], from.low[i]);
-        counts[groups[i]] += from.counts[i] - 1;
-      }
+      cells[2 * groups[i]] += from.cells[2 * i];
+      cells[2 * groups[i] + 1] += from.cells[2 * i + 1];
+    }
+    for (int i = 0; i < Math.min(count, from.high.length); i++) {
+      addLarge(groups[i], from.high[i], from.low[i]);
     }
   }
 
   @Override
   public ColumnVector finish(int groups) {
-    takeSmall();
-    ColumnBuilder out = new ColumnBuilder(type);
+    ColumnBuilder out = new ColumnBuilder(type, groups);
     int scale = Decimals.scale(argumentType);
+    boolean whole = type.kind() != TypeKind.DECIMAL && scale == 0;
+    boolean wide = type.layout() == Layout.BYTES && type.scale() == scale;
+    byte[] bytes = new byte[Decimals.WIDE_BYTES];
     for (int group = 0; group < groups; group++) {
-      if (counts[group] == 0) {
+      long count = cells[2 * group + 1];
+      if (count == 0) {
         out.appendNull();
-      } else if (!average && type.kind() != TypeKind.DECIMAL && scale == 0) {
+      } else if (!average && wide && !isLarge(group)) {
+        Decimals.writeWide(cells[2 * group], bytes); // 19 digits hold any long
+        out.appendBytes(bytes, 0, bytes.length);
+      } else if (!average && whole && type.kind() == TypeKind.BIGINT && !isLarge(group)) {
+        out.appendLong(cells[2 * group]);
+      } else if (!average && whole) {
         appendWhole(out, sum(group));
       } else {
-        append(out, new BigDecimal(sum(group), scale), counts[group]);
+        append(out, new BigDecimal(sum(group), scale), count);
       }
     }
     return out.build();
@@ -245,6 +276,6 @@ final class ExactSumAccumulator implements Accumulator {
 
   @Override
   public long sizeBytes() {
-    return counts.length * 32L;
+    return (cells.length + 2L * high.length) * Long.BYTES;
   }
 }

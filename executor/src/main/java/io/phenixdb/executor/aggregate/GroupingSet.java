@@ -15,12 +15,21 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The groups of one grouping set in a run, and the values of the calls for each. */
 final class GroupingSet {
   private static final int MAX_LEVEL = 6;
+  private static final int LEAST_ROWS_PER_GROUP = 8;
+  private static final Set<AggregateFunction> COUNTING =
+      EnumSet.of(
+          AggregateFunction.COUNT_ROWS,
+          AggregateFunction.COUNT,
+          AggregateFunction.SUM,
+          AggregateFunction.AVG);
 
   private final List<Integer> groupBy;
   private final List<Integer> kept;
@@ -29,8 +38,15 @@ final class GroupingSet {
   private final List<ColumnBuilder> keys = new ArrayList<>();
   private final List<AggregateCall> calls;
   private final List<@Nullable AggregateRun> runs = new ArrayList<>();
+
+  /** How many of the calls count their rows. */
+  private final long counting;
+
   private long keyBytes;
-  private int[] zeros = {};
+
+  /** The group of each row of a batch; zeros when there is the one group. */
+  private int[] rowGroups = {};
+
   private @Nullable SpillPartitions others;
 
   /**
@@ -51,6 +67,7 @@ final class GroupingSet {
     this.index = KeyIndex.grouping(types);
     types.forEach(type -> keys.add(new ColumnBuilder(type)));
     this.calls = calls;
+    this.counting = calls.stream().map(AggregateCall::function).filter(COUNTING::contains).count();
     for (AggregateCall call : calls) {
       boolean constant = call.function() == AggregateFunction.GROUPING;
       runs.add(constant ? null : new AggregateRun(call, inputTypes));
@@ -134,7 +151,10 @@ final class GroupingSet {
       return;
     }
     int size = input.size();
-    int[] groups = kept.isEmpty() ? onlyGroup(size) : new int[size];
+    if (rowGroups.length < size) {
+      rowGroups = new int[size];
+    }
+    int[] groups = rowGroups;
     if (!kept.isEmpty()) {
       ColumnVector[] columns = keyColumns(input);
       int known = index.size();
@@ -143,19 +163,26 @@ final class GroupingSet {
         keepNewKeys(columns, groups, size, known);
       }
     }
+    int[] sizes = sizes(groups, size);
     for (AggregateRun run : runs) {
-      if (run != null) {
+      if (run != null && sizes != null) {
+        run.add(input, groups, sizes);
+      } else if (run != null) {
         run.add(input, groups, groupCount());
       }
     }
   }
 
-  /** Zeros, at least so many: every row belongs to the one group. */
-  private int[] onlyGroup(int size) {
-    if (zeros.length < size) {
-      zeros = new int[size];
+  /** How many of some rows each group has; null unless several aggregates gain by knowing it. */
+  private int @Nullable [] sizes(int[] groups, int size) {
+    if (counting < 2 || groupCount() == 1 || groupCount() > size / LEAST_ROWS_PER_GROUP) {
+      return null;
     }
-    return zeros;
+    int[] sizes = new int[groupCount()];
+    for (int i = 0; i < size; i++) {
+      sizes[groups[i]]++;
+    }
+    return sizes;
   }
 
   /** Whether {@link #merge} can be called. */
@@ -188,20 +215,15 @@ final class GroupingSet {
   private void keepNewKeys(ColumnVector[] columns, int[] groups, int size, int known) {
     int[] positions = new int[size];
     int count = 0;
-    int next = known;
     for (int i = 0; i < size; i++) {
-      if (groups[i] == next) { // numbers grow by one: this is the first row of its group
-        next++;
-        positions[count++] = i;
-      }
+      positions[count] = i;
+      // Numbers grow by one: the first row of a group has the next one, no row has a later one.
+      count += (known + count - 1 - groups[i]) >>> 31;
     }
     for (int i = 0; i < columns.length; i++) {
       ColumnVector fresh = columns[i].gather(positions, count);
       keyBytes += Columns.sizeBytes(fresh);
-      ColumnBuilder builder = keys.get(i);
-      for (int row = 0; row < count; row++) {
-        builder.appendFrom(fresh, row);
-      }
+      keys.get(i).appendAll(fresh);
     }
   }
 

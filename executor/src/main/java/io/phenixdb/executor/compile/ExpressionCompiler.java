@@ -10,9 +10,12 @@ import io.phenixdb.executor.expression.SequenceEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.function.comparison.InListEvaluator;
 import io.phenixdb.executor.operator.CompiledPlan;
+import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles expressions to evaluators. Thread-safe. */
 public final class ExpressionCompiler {
+  private static final int INTEGER_DIGITS = 10;
+
   private final Function<PhysicalPlan, CompiledPlan> subqueries;
   private final boolean parametersAreColumns;
 
@@ -102,6 +107,14 @@ public final class ExpressionCompiler {
   }
 
   private static Evaluator cast(Expression.Cast cast, Evaluator operand) {
+    // The 1 of "1 - discount": as a constant it is written out once and not for each batch.
+    if (cast.operand() instanceof Expression.Constant(Long number, DataType from)
+        && from.kind() == TypeKind.INTEGER
+        && cast.type().kind() == TypeKind.DECIMAL
+        && cast.type().precision() - cast.type().scale() >= INTEGER_DIGITS) {
+      return new ConstantEvaluator(
+          Decimals.box(BigDecimal.valueOf(number), cast.type()), cast.type());
+    }
     return operand.type().kind() == TypeKind.NULL
         ? new ConstantEvaluator(null, cast.type())
         : new CastEvaluator(operand, cast.type(), cast.safe());

@@ -105,8 +105,14 @@ public final class PlanCompiler implements PlanRunner {
 
   /** The operator of a plan, measured when the execution has a profile. */
   Operator operator(PhysicalPlan plan) {
-    Operator operator = measured(plan, unmeasured(plan));
+    return operator(plan, ReadColumns.all(plan));
+  }
+
+  /** The same where only some columns are read: the others may hold anything. */
+  private Operator operator(PhysicalPlan plan, ReadColumns read) {
     PhysicalPlan first = repeated == null ? null : repeated.first(plan);
+    Operator operator =
+        measured(plan, unmeasured(plan, first == null ? read : ReadColumns.all(plan)));
     return first == null ? operator : new OnceOperator(first, operator, types(plan));
   }
 
@@ -115,7 +121,7 @@ public final class PlanCompiler implements PlanRunner {
     return new ProfiledOperator(plan, ThreadBound.by(plan) ? (Operator) operator::open : operator);
   }
 
-  private Operator unmeasured(PhysicalPlan plan) {
+  private Operator unmeasured(PhysicalPlan plan, ReadColumns read) {
     return switch (plan) {
       case PhysicalPlan.SegmentScan scan ->
           new SegmentScanOperator(
@@ -128,7 +134,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.KeyLookupJoin join ->
           new KeyLookupJoinOperator(
               join,
-              operator(join.input()),
+              operator(join.input(), read.below(join)),
               expressions.compileAll(join.keyValues()),
               expressions.compileOptional(join.condition()));
       case PhysicalPlan.VectorSearch search ->
@@ -175,12 +181,14 @@ public final class PlanCompiler implements PlanRunner {
               function.outer(),
               types(function));
       case PhysicalPlan.Filter filter ->
-          new FilterOperator(operator(filter.input()), expressions.compile(filter.condition()));
+          new FilterOperator(
+              operator(filter.input(), read.below(filter)),
+              expressions.compile(filter.condition()));
       case PhysicalPlan.Project project ->
           new ProjectOperator(
-              operator(project.input()),
-              typed(project.expressions(), project.columns(), expressions));
-      case PhysicalPlan.HashJoin join -> hashJoin(join);
+              operator(project.input(), read.below(project)),
+              read.of(project, typed(project.expressions(), project.columns(), expressions)));
+      case PhysicalPlan.HashJoin join -> hashJoin(join, read);
       case PhysicalPlan.AsofJoin join ->
           new AsofJoinOperator(
               operator(join.left()),
@@ -274,7 +282,8 @@ public final class PlanCompiler implements PlanRunner {
         evaluators.set(i, DecimalArithmetic.narrowed(evaluators.get(i)));
       }
     }
-    return measured(project, new ProjectOperator(operator(project.input()), evaluators));
+    Operator input = operator(project.input(), ReadColumns.all(project).below(project));
+    return measured(project, new ProjectOperator(input, evaluators));
   }
 
   /** A sort; one that wants the first rows by a table's key may do without most of its input. */
@@ -414,7 +423,7 @@ public final class PlanCompiler implements PlanRunner {
     return out;
   }
 
-  private Operator hashJoin(PhysicalPlan.HashJoin join) {
+  private Operator hashJoin(PhysicalPlan.HashJoin join, ReadColumns read) {
     List<Evaluator> leftKeys = new ArrayList<>();
     List<Evaluator> rightKeys = new ArrayList<>();
     for (int i = 0; i < join.leftKeys().size(); i++) {
@@ -424,9 +433,10 @@ public final class PlanCompiler implements PlanRunner {
       leftKeys.add(FunctionCompiler.fit(left, common));
       rightKeys.add(FunctionCompiler.fit(right, common));
     }
+    ReadColumns built = read.right(join);
     return new HashJoinOperator(
-        operator(join.left()),
-        operator(join.right()),
+        operator(join.left(), read.left(join)),
+        built.of(operator(join.right(), built), types(join.right())),
         join.kind(),
         leftKeys,
         rightKeys,

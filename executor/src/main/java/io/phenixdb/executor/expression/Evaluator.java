@@ -57,7 +57,8 @@ public interface Evaluator {
 
   /**
    * Whether {@link #narrow} can be called: the expression compares columns of the input as they are
-   * with constants, which costs less for all rows at once than for some of them one by one.
+   * with constants or with each other, which costs less for all rows at once than for some of them
+   * one by one.
    */
   default boolean narrows() {
     return false;

@@ -33,11 +33,7 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
   @Override
   public int filter(Batch input, int[] positions, int count, EvaluationContext context) {
     if (and) {
-      int kept = count;
-      for (Evaluator operand : operands) {
-        kept = operand.filter(input, positions, kept, context);
-      }
-      return kept;
+      return filterByAll(input, positions, count, context);
     }
     boolean[] passed = new boolean[input.size()];
     int[] open = Arrays.copyOf(positions, count);
@@ -51,6 +47,27 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
       openCount = found == 0 ? openCount : keep(open, openCount, passed, false);
     }
     return keep(positions, count, passed, true);
+  }
+
+  /** Where all rows are still in, what narrows a mask goes first: it is the cheapest. */
+  private int filterByAll(Batch input, int[] positions, int count, EvaluationContext context) {
+    int kept = count;
+    long[] mask = null;
+    for (Evaluator operand : operands) {
+      if (count == input.size() && kept > 0 && operand.narrows()) {
+        mask = mask == null ? NullBits.all(count) : mask;
+        kept = operand.narrow(input, mask, context);
+      }
+    }
+    if (mask != null) {
+      NullBits.positions(mask, kept, positions);
+    }
+    for (Evaluator operand : operands) {
+      if (kept > 0 && (mask == null || !operand.narrows())) {
+        kept = operand.filter(input, positions, kept, context);
+      }
+    }
+    return kept;
   }
 
   @Override

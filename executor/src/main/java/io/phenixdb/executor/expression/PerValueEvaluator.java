@@ -100,16 +100,16 @@ public final class PerValueEvaluator implements Evaluator {
       return expression.filter(input, positions, count, context);
     }
     LongColumn values = (LongColumn) results.ofValues();
-    boolean[] passes = new boolean[values.size()];
+    int[] passes = new int[values.size()];
     for (int i = 0; i < passes.length; i++) {
-      passes[i] = !values.isNull(i) && values.get(i) != 0;
+      passes[i] = !values.isNull(i) && values.get(i) != 0 ? 1 : 0;
     }
     int[] codes = results.positions();
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = positions[i];
       positions[kept] = row;
-      kept += passes[codes[row]] ? 1 : 0;
+      kept += passes[codes[row]];
     }
     return kept;
   }

@@ -21,6 +21,7 @@ public abstract sealed class KeyIndex
         LongsKeyIndex,
         DirectKeyIndex,
         RankedKeyIndex,
+        SievedKeyIndex,
         PackedKeyIndex,
         TextKeyIndex,
         EncodedKeyIndex {
@@ -95,19 +96,21 @@ public abstract sealed class KeyIndex
     }
     KeyRange range =
         keys.length == 1 && keys[0] instanceof LongColumn column ? KeyRange.of(column) : null;
-    if (range != null) {
-      LongColumn column = (LongColumn) keys[0];
-      long count = column.size();
-      if (range.places() <= DIRECT_FACTOR * (64L + count)) {
-        return new DirectKeyIndex(nullSafe.getFirst(), range.least(), (int) range.places());
-      }
-      boolean nulls = nullSafe.getFirst() && column.mayHaveNulls();
-      long worth = RANKED_FACTOR * count + Math.min(RANKED_PLACES, LEAST_RANKED * count);
-      if (range.places() <= Math.min(worth, Integer.MAX_VALUE) && !nulls) {
-        return new RankedKeyIndex(column, range.least(), (int) range.places());
-      }
+    if (range == null) {
+      return of(types, nullSafe);
     }
-    return of(types, nullSafe);
+    LongColumn column = (LongColumn) keys[0];
+    long count = column.size();
+    if (range.places() <= DIRECT_FACTOR * (64L + count)) {
+      return new DirectKeyIndex(nullSafe.getFirst(), range.least(), (int) range.places());
+    }
+    if (nullSafe.getFirst() && column.mayHaveNulls()) {
+      return of(types, nullSafe);
+    }
+    long worth = RANKED_FACTOR * count + Math.min(RANKED_PLACES, LEAST_RANKED * count);
+    return range.places() <= Math.min(worth, Integer.MAX_VALUE)
+        ? new RankedKeyIndex(column, range.least(), (int) range.places())
+        : new SievedKeyIndex(column);
   }
 
   /** An empty index in which NULL equals NULL. */
@@ -129,6 +132,39 @@ public abstract sealed class KeyIndex
     } else {
       coded.assign(this, ids, insert);
     }
+  }
+
+  /**
+   * Finds the rows whose keys are there: what a join asks, most of whose rows have no partner.
+   *
+   * @param keys one column a key column
+   * @param found room for all rows; receives the positions of those, ascending
+   * @param ids room for all rows; receives the number of the key of each of those
+   * @return how many there are
+   */
+  public int find(ColumnVector[] keys, int rows, int[] found, int[] ids) {
+    assign(keys, rows, ids, false);
+    int count = 0;
+    for (int row = 0; row < rows; row++) {
+      int id = ids[row];
+      found[count] = row;
+      ids[count] = id;
+      count += ~id >>> 31; // no branch, which could not be foreseen
+    }
+    return count;
+  }
+
+  /** Takes the rows that are NULL out of some positions; returns how many are left. */
+  static int withoutNulls(ColumnVector column, int[] positions, int count) {
+    if (!column.mayHaveNulls()) {
+      return count;
+    }
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      positions[kept] = positions[i];
+      kept += column.isNull(positions[i]) ? 0 : 1;
+    }
+    return kept;
   }
 
   /** {@link #assign} without regard to dictionaries. */
@@ -160,6 +196,11 @@ public abstract sealed class KeyIndex
    */
   final void rehash(long[] codes, int nullId) {
     enlarge();
+    fill(codes, nullId);
+  }
+
+  /** Puts the keys into an empty table, as {@link #rehash} does. */
+  final void fill(long[] codes, int nullId) {
     int mask = slots.length - 1;
     for (int id = 0; id < size; id++) {
       if (id != nullId) {

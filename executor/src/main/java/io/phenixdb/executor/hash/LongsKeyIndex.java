@@ -18,10 +18,11 @@ final class LongsKeyIndex extends KeyIndex {
   /** A bit for each column in which NULL equals nothing. */
   private final long strict;
 
-  private long[] keys = new long[32];
+  private long[] keys;
 
   LongsKeyIndex(List<Boolean> nullSafe) {
     this.width = nullSafe.size() + 1;
+    this.keys = new long[8 * width];
     long bits = 0;
     for (int i = 0; i < nullSafe.size(); i++) {
       bits |= nullSafe.get(i) ? 0 : 1L << i;
@@ -42,8 +43,32 @@ final class LongsKeyIndex extends KeyIndex {
     for (int i = 0; i < columns.length; i++) {
       spread((LongColumn) columns[i], i, rows, given);
     }
+    guess(given, rows, ids);
     for (int row = 0, at = 0; row < rows; row++, at += width) {
-      ids[row] = (given[at + width - 1] & strict) == 0 ? id(given, at, insert) : ABSENT;
+      if (ids[row] < 0 && (given[at + width - 1] & strict) == 0) {
+        ids[row] = id(given, at, insert);
+      }
+    }
+  }
+
+  /**
+   * Writes the numbers of the keys that are in their first slot, {@link #ABSENT} for the others.
+   * Nothing branches, so the accesses to memory do not wait for each other.
+   */
+  private void guess(long[] given, int rows, int[] ids) {
+    int mask = slots.length - 1;
+    for (int row = 0; row < rows; row++) {
+      ids[row] = hash(given, row * width) & mask;
+    }
+    for (int row = 0; row < rows; row++) {
+      ids[row] = slots[ids[row]] - 1;
+    }
+    for (int i = 0; i < width; i++) {
+      for (int row = 0; row < rows; row++) {
+        int id = ids[row];
+        long difference = keys[(id & ~id >> 31) * width + i] ^ given[row * width + i];
+        ids[row] = id | (int) ((difference | -difference) >> 63);
+      }
     }
   }
 

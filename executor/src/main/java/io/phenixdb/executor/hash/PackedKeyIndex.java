@@ -61,8 +61,9 @@ final class PackedKeyIndex extends KeyIndex {
       long range = ranges[i];
       for (int row = 0; row < rows; row++) {
         long place = values[row] - least; // wraps around to a large number when it is far away
-        // A negative number is no key and stays negative.
-        out[row] = out[row] < 0 | place < 0 | place >= range ? -1 : out[row] * range + place;
+        // -1 is no key and stays so. Without a branch the compiler takes many rows at once.
+        long outside = (out[row] | place | range - 1 - place) >> 63;
+        out[row] = out[row] * range + place | outside;
       }
     }
     return new LongColumn(DataType.BIGINT, out, nulls, rows);
@@ -75,6 +76,11 @@ final class PackedKeyIndex extends KeyIndex {
     if (insert) {
       size = packed.size();
     }
+  }
+
+  @Override
+  public int find(ColumnVector[] keys, int rows, int[] found, int[] ids) {
+    return packed.find(new ColumnVector[] {pack(keys, rows, leasts, ranges)}, rows, found, ids);
   }
 
   @Override

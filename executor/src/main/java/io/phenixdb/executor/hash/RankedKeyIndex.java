@@ -82,6 +82,31 @@ final class RankedKeyIndex extends KeyIndex {
   }
 
   @Override
+  public int find(ColumnVector[] keys, int rows, int[] found, int[] ids) {
+    long[] values = ((LongColumn) keys[0]).values();
+    int count = withoutNulls(keys[0], found, sieve(values, rows, found));
+    for (int i = 0; i < count; i++) {
+      int place = (int) (values[found[i]] - least);
+      long word = words[place >>> SHIFT];
+      ids[i] = numbers[(int) (word >>> 32) + Integer.bitCount((int) word & (1 << place) - 1)];
+    }
+    return count;
+  }
+
+  /** Writes the positions of the values whose bits are set. */
+  private int sieve(long[] values, int rows, int[] found) {
+    int count = 0;
+    for (int row = 0; row < rows; row++) {
+      long place = values[row] - least;
+      if (Long.compareUnsigned(place, places) < 0) {
+        found[count] = row;
+        count += (int) words[(int) place >>> SHIFT] >>> (int) place & 1;
+      }
+    }
+    return count;
+  }
+
+  @Override
   public long sizeBytes() {
     return words.length * 8L + numbers.length * 4L;
   }

@@ -9,6 +9,7 @@ import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,20 @@ final class HashJoinCursor implements BatchCursor {
   private final @Nullable LeftMarks marks;
 
   private @Nullable Batch batch;
-  private int[] ids = {};
   private boolean[] leftMatched = {};
+
+  /** The rows of the left batch whose keys the right side has, and the numbers of these keys. */
+  private int[] found = {};
+
+  private int[] ids = {};
+  private int foundCount;
+
+  /** Where pairs of positions are written before it is known how many there are. */
+  private int[] someLefts = {};
+
+  private int[] someRights = {};
+
+  /** Among the rows that were {@link #found}. */
   private int row;
 
   /** Among the partners of {@link #row}, or {@link #UNSTARTED}. */
@@ -144,21 +157,25 @@ final class HashJoinCursor implements BatchCursor {
   private void start(Batch current) {
     int size = current.size();
     batch = current;
-    ids = ids.length < size ? new int[size] : ids;
+    if (ids.length < size) {
+      ids = new int[size];
+      found = new int[size];
+    }
     leftMatched = marksLeft ? new boolean[size] : leftMatched;
     row = 0;
     place = UNSTARTED;
-    build.index().assign(BuildSide.keys(join.leftKeys(), current, context), size, ids, false);
+    ColumnVector[] keys = BuildSide.keys(join.leftKeys(), current, context);
+    foundCount = build.index().find(keys, size, found, ids);
   }
 
   /** SEMI and ANTI: the whole left batch at once. */
   private @Nullable Batch existing(Batch current) {
     if (join.condition() == null) {
-      for (int i = 0; i < current.size(); i++) {
-        leftMatched[i] = ids[i] >= 0;
+      for (int i = 0; i < foundCount; i++) {
+        leftMatched[found[i]] = true;
       }
     } else {
-      while (row < current.size()) {
+      while (row < foundCount) {
         context.checkCancelled();
         matchingPairs(current);
       }
@@ -168,7 +185,7 @@ final class HashJoinCursor implements BatchCursor {
   }
 
   private @Nullable Batch pairs(Batch current) {
-    if (row >= current.size()) {
+    if (row >= foundCount) {
       finish(current);
       return keepsLeft ? unmatchedLeft(current) : null;
     }
@@ -183,15 +200,14 @@ final class HashJoinCursor implements BatchCursor {
   }
 
   private @Nullable Batch matchingPairs(Batch current) {
-    int room = Math.max(Batch.TARGET_ROWS, current.size());
-    int[] lefts = new int[room];
-    int[] rights = new int[room];
     boolean simple = build.unique() && !existence && !rightExistence;
-    int count =
-        simple ? fillUnique(current.size(), lefts, rights) : fill(current.size(), lefts, rights);
+    int count = simple ? foundCount : fill(Math.max(Batch.TARGET_ROWS, current.size()));
+    row = simple ? foundCount : row;
     if (count == 0) {
       return null;
     }
+    int[] lefts = Arrays.copyOf(simple ? found : someLefts, count);
+    int[] rights = Arrays.copyOf(simple ? ids : someRights, count);
     Batch pairs =
         (existence || rightExistence) && join.condition() == null
             ? null
@@ -199,7 +215,7 @@ final class HashJoinCursor implements BatchCursor {
     Evaluator condition = join.condition();
     if (condition != null && pairs != null) {
       int[] passed = new int[count];
-      int passedCount = Selection.positions(condition.evaluate(pairs, context), passed);
+      int passedCount = Selection.positions(condition, pairs, passed, context);
       for (int i = 0; i < passedCount; i++) {
         mark(lefts[passed[i]], rights[passed[i]]);
       }
@@ -229,24 +245,15 @@ final class HashJoinCursor implements BatchCursor {
     }
   }
 
-  /** Writes the pairs of a whole left batch, of which each row has at most one partner. */
-  private int fillUnique(int size, int[] lefts, int[] rights) {
-    int count = 0;
-    for (int i = 0; i < size; i++) {
-      int id = ids[i];
-      lefts[count] = i;
-      rights[count] = id;
-      count += id >= 0 ? 1 : 0;
+  /** Writes pairs of positions until there are so many or the left batch is done. */
+  private int fill(int room) {
+    if (someLefts.length < room) {
+      someLefts = new int[room];
+      someRights = new int[room];
     }
-    row = size;
-    return count;
-  }
-
-  /** Writes pairs of positions until the arrays are full or the left batch is done. */
-  private int fill(int size, int[] lefts, int[] rights) {
     int count = 0;
     int steps = 0;
-    while (row < size && count < lefts.length) {
+    while (row < foundCount && count < room) {
       if ((++steps & CHECK_MASK) == 0) {
         context.checkCancelled();
       }
@@ -255,14 +262,14 @@ final class HashJoinCursor implements BatchCursor {
         endPlace = build.endPlace(ids[row]);
       }
       // Where existence is all that counts one partner is enough.
-      if (place == endPlace || (existence && leftMatched[row])) {
+      if (place == endPlace || (existence && leftMatched[found[row]])) {
         row++;
         place = UNSTARTED;
       } else {
         int right = build.row(place++);
         if (!rightExistence || rightMatched == null || !rightMatched[right]) {
-          lefts[count] = row;
-          rights[count++] = right;
+          someLefts[count] = found[row];
+          someRights[count++] = right;
         }
       }
     }

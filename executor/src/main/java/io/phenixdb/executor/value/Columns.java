@@ -12,6 +12,7 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ public final class Columns {
   /** A column that repeats the only row of another. */
   public static ColumnVector broadcast(ColumnVector single, int size) {
     assert single.size() == 1 : single.size();
+    if (size > 1 && single instanceof LongColumn longs && !single.isNull(0)) {
+      long[] values = new long[size];
+      Arrays.fill(values, longs.get(0));
+      return new LongColumn(single.type(), values, null, size);
+    }
     return size == 1 ? single : single.gather(new int[size], size);
   }
 
@@ -181,19 +187,25 @@ public final class Columns {
     int at = 0;
     for (ColumnVector part : parts) {
       long[] nulls = part.nulls();
-      if (nulls != null) {
-        for (int i = 0; i < part.size(); i++) {
-          if (NullBits.isNull(nulls, i)) {
-            if (out == null) {
-              out = new long[NullBits.words(size)];
-            }
-            NullBits.set(out, at + i);
-          }
+      for (int row = 0; nulls != null && row < part.size(); row += Long.SIZE) {
+        long bits = nulls[row >> 6] & -1L >>> Math.max(0, row + Long.SIZE - part.size());
+        if (bits != 0) {
+          out = out == null ? new long[NullBits.words(size)] : out;
+          setBits(out, at + row, bits);
         }
       }
       at += part.size();
     }
     return out;
+  }
+
+  /** Sets the bits of a word in a bitmap from a row on. */
+  private static void setBits(long[] bitmap, int row, long bits) {
+    bitmap[row >> 6] |= bits << row;
+    long beyond = (row & 63) == 0 ? 0 : bits >>> -row;
+    if (beyond != 0) {
+      bitmap[(row >> 6) + 1] |= beyond;
+    }
   }
 
   private static int limited(long count) {

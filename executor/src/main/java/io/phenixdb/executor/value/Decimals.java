@@ -7,9 +7,12 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.nio.ByteOrder;
 
 /**
  * Decimals and integers as exact numbers: up to 18 digits a scaled long, beyond it a 16-byte
@@ -19,6 +22,8 @@ public final class Decimals {
   /** Bytes of a long decimal. */
   public static final int WIDE_BYTES = 16;
 
+  private static final VarHandle HALVES =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final long[] POWERS = new long[19];
   private static final BigInteger[] LIMITS = new BigInteger[DataType.MAX_DECIMAL_PRECISION + 1];
 
@@ -111,6 +116,22 @@ public final class Decimals {
         && unscaled.abs().compareTo(LIMITS[type.precision()]) >= 0) {
       throw Errors.outOfRange(new BigDecimal(unscaled, type.scale()).toPlainString(), type);
     }
+  }
+
+  /** The upper half of the 16-byte form that starts at a position. */
+  public static long high(byte[] bytes, int start) {
+    return (long) HALVES.get(bytes, start);
+  }
+
+  /** Its lower half, which has no sign. */
+  public static long low(byte[] bytes, int start) {
+    return (long) HALVES.get(bytes, start + Long.BYTES);
+  }
+
+  /** Writes the 16-byte form of an unscaled value. */
+  public static void writeWide(long unscaled, byte[] out) {
+    HALVES.set(out, 0, unscaled >> 63);
+    HALVES.set(out, Long.BYTES, unscaled);
   }
 
   /** The 16-byte form of an unscaled value of at most 38 digits. */

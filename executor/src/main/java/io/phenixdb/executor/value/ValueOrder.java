@@ -96,8 +96,12 @@ public interface ValueOrder {
   }
 
   private static int compareWide(BytesColumn a, int i, BytesColumn b, int j) {
-    int sign = Byte.compare(a.bytes()[a.start(i)], b.bytes()[b.start(j)]);
-    return sign != 0 ? sign : compareBytes(a, i, b, j);
+    byte[] left = a.bytes();
+    byte[] right = b.bytes();
+    int order = Long.compare(Decimals.high(left, a.start(i)), Decimals.high(right, b.start(j)));
+    return order != 0
+        ? order
+        : Long.compareUnsigned(Decimals.low(left, a.start(i)), Decimals.low(right, b.start(j)));
   }
 
   private static int compareVectors(VectorColumn a, int i, VectorColumn b, int j) {

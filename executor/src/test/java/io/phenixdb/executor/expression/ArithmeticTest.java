@@ -172,6 +172,27 @@ class ArithmeticTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"ADD", "SUBTRACT", "MULTIPLY"})
+  void decimalsNearTheLimitOfTheirTypeAreExactOrOutOfRange(ArithmeticOperator function) {
+    Random random = new Random(3);
+    DataType left = DataType.decimal(18, 0);
+    DataType right = DataType.decimal(18, 2);
+    for (int round = 0; round < 3000; round++) {
+      DataType result = DataType.decimal(3 + random.nextInt(16), 2);
+      BigDecimal a = BigDecimal.valueOf(random.nextLong() >> 5 + random.nextInt(59));
+      BigDecimal b = BigDecimal.valueOf(random.nextLong() >> 5 + random.nextInt(59), 2);
+      Expression inner = call(ArithmeticOperator.ADD, left, constant(a, left), constant(0, left));
+      Expression expression = call(function, result, inner, constant(b, right));
+      BigDecimal expected = exact(function, a, b, result);
+      if (expected.precision() > result.precision()) {
+        assertFails(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, expression);
+      } else {
+        assertEquals(expected, value(expression), a + " " + function + " " + b);
+      }
+    }
+  }
+
   private static DataType decimal(Random random) {
     return random.nextBoolean()
         ? DataType.decimal(15, random.nextInt(4))

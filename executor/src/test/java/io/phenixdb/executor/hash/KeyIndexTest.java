@@ -1,5 +1,6 @@
 package io.phenixdb.executor.hash;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.fixture.Values;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Numbers of keys against those of a map of Java values. */
@@ -115,6 +117,41 @@ class KeyIndexTest {
       for (int row = 0; row < others.length; row++) {
         List<Object> key = Arrays.asList(others[row]);
         assertEquals(numbers.getOrDefault(key, KeyIndex.ABSENT), ids[row], () -> "key " + key);
+      }
+      assertFinds(index, columns(Values.batch(types, others)), ids);
+    }
+  }
+
+  /** Finding rows agrees with the numbers of their keys. */
+  private static void assertFinds(KeyIndex index, ColumnVector[] keys, int[] numbers) {
+    int[] found = new int[numbers.length];
+    int[] ids = new int[numbers.length];
+    int count = index.find(keys, numbers.length, found, ids);
+    int[] rows = IntStream.range(0, numbers.length).filter(row -> numbers[row] >= 0).toArray();
+    assertArrayEquals(rows, Arrays.copyOf(found, count));
+    assertArrayEquals(
+        Arrays.stream(rows).map(row -> numbers[row]).toArray(), Arrays.copyOf(ids, count));
+  }
+
+  @Test
+  void numbersStayWhileKeysDrawTogetherAndApart() {
+    for (int round = 0; round < 60; round++) {
+      KeyIndex index = KeyIndex.grouping(List.of(DataType.BIGINT));
+      Map<Long, Integer> numbers = new HashMap<>();
+      long centre = List.of(0L, Long.MAX_VALUE - 900, Long.MIN_VALUE + 900).get(round % 3);
+      for (int batch = 0; batch < 12; batch++) {
+        int reach = 1 << random.nextInt(4 + batch);
+        Object[][] rows = new Object[1 + random.nextInt(1500)][];
+        for (int row = 0; row < rows.length; row++) {
+          Long key = centre + (round % 2 == 0 ? random.nextInt(-reach, reach) : batch * 999L + row);
+          rows[row] = new Object[] {batch % 3 == 1 && row % 50 == 7 ? null : key};
+        }
+        int[] ids = new int[rows.length];
+        index.assign(columns(Values.batch(List.of(DataType.BIGINT), rows)), ids.length, ids, true);
+        for (int row = 0; row < rows.length; row++) {
+          numbers.putIfAbsent((Long) rows[row][0], numbers.size());
+          assertEquals(numbers.get((Long) rows[row][0]), ids[row], "round " + round);
+        }
       }
     }
   }

@@ -114,7 +114,7 @@ public final class CompareEvaluator implements Evaluator {
   @Override
   public boolean narrows() {
     return left instanceof ColumnEvaluator
-        && right.constant()
+        && (right.constant() || right instanceof ColumnEvaluator)
         && left.type().kind() != TypeKind.NULL
         && right.type().kind() != TypeKind.NULL
         && left.type().layout() == Layout.LONG;
@@ -123,11 +123,16 @@ public final class CompareEvaluator implements Evaluator {
   @Override
   public int narrow(Batch input, long[] mask, EvaluationContext context) {
     LongColumn column = (LongColumn) left.evaluate(input, context);
+    NullBits.clear(mask, column.nulls());
+    if (right instanceof ColumnEvaluator) {
+      LongColumn other = (LongColumn) right.evaluate(input, context);
+      NullBits.clear(mask, other.nulls());
+      return narrow(column.values(), other.values(), input.size(), mask);
+    }
     LongColumn constant = (LongColumn) right.evaluate(ONE_ROW, context);
     if (constant.isNull(0)) {
       return 0;
     }
-    NullBits.clear(mask, column.nulls());
     long bound = constant.get(0);
     long[] values = column.values();
     int size = input.size();
@@ -145,6 +150,18 @@ public final class CompareEvaluator implements Evaluator {
               ? 0
               : kernels.between(values, size, bound + 1, Long.MAX_VALUE, mask);
       case GREATER_OR_EQUAL -> kernels.between(values, size, bound, Long.MAX_VALUE, mask);
+    };
+  }
+
+  private int narrow(long[] a, long[] b, int size, long[] mask) {
+    LongKernels kernels = LongKernels.best();
+    return switch (operator) {
+      case EQUAL -> kernels.equal(a, b, size, true, mask);
+      case NOT_EQUAL -> kernels.equal(a, b, size, false, mask);
+      case LESS -> kernels.less(a, b, size, true, mask);
+      case LESS_OR_EQUAL -> kernels.less(b, a, size, false, mask);
+      case GREATER -> kernels.less(b, a, size, true, mask);
+      case GREATER_OR_EQUAL -> kernels.less(a, b, size, false, mask);
     };
   }
 

@@ -35,9 +35,7 @@ public final class DecimalArithmetic implements Evaluator {
   private final @Nullable WideDecimalLoop wide;
   private final int leftShift;
   private final int rightShift;
-  private final int wideLeftShift;
-  private final int wideRightShift;
-  private final boolean narrow;
+  private final @Nullable NarrowDecimalLoop unchecked;
 
   /** An operation on exact numbers whose result type is a DECIMAL. */
   public DecimalArithmetic(
@@ -51,7 +49,6 @@ public final class DecimalArithmetic implements Evaluator {
       Evaluator right,
       DataType type,
       boolean narrow) {
-    this.narrow = narrow;
     this.operation = operation;
     this.left = left;
     this.right = right;
@@ -71,14 +68,14 @@ public final class DecimalArithmetic implements Evaluator {
             && right.type().layout() == Layout.LONG
             && type.layout() == Layout.LONG;
     boolean additive = operation != ArithmeticOperation.MULTIPLY;
-    this.wideLeftShift = additive ? scale - leftScale : 0;
-    this.wideRightShift = additive ? scale - rightScale : 0;
+    this.leftShift = additive ? scale - leftScale : 0;
+    this.rightShift = additive ? scale - rightScale : 0;
     this.wide =
         fits && WideDecimalLoop.takes(operation) && type.layout() == Layout.BYTES
-            ? wideLoop(operation, type, wideLeftShift, wideRightShift)
+            ? wideLoop(operation, type, leftShift, rightShift)
             : null;
-    this.leftShift = longs && operation != ArithmeticOperation.MULTIPLY ? scale - leftScale : 0;
-    this.rightShift = longs && operation != ArithmeticOperation.MULTIPLY ? scale - rightScale : 0;
+    this.unchecked =
+        longs || narrow ? new NarrowDecimalLoop(operation, type, leftShift, rightShift) : null;
   }
 
   /**
@@ -118,22 +115,16 @@ public final class DecimalArithmetic implements Evaluator {
     ColumnVector a = left.evaluate(input, context);
     ColumnVector b = right.evaluate(input, context);
     long[] nulls = NullBits.or(a.nulls(), b.nulls(), input.size());
-    if (longs) {
-      return onLongs((LongColumn) a, (LongColumn) b, nulls);
-    }
-    if (narrow && a instanceof LongColumn x && b instanceof LongColumn y) {
-      LongColumn result =
-          NarrowDecimalLoop.evaluate(
-              operation,
-              x,
-              y,
-              Decimals.power(wideLeftShift),
-              Decimals.power(wideRightShift),
-              nulls,
-              type.scale());
+    if (unchecked != null && a instanceof LongColumn x && b instanceof LongColumn y) {
+      LongColumn spare =
+          left instanceof DecimalArithmetic ? x : right instanceof DecimalArithmetic ? y : null;
+      LongColumn result = unchecked.evaluate(x, y, nulls, spare);
       if (result != null) {
         return result;
       }
+    }
+    if (longs) {
+      return onLongs((LongColumn) a, (LongColumn) b, nulls);
     }
     return wide != null
         ? wide.evaluate(a, b, nulls, input.size(), row -> exactWide(a, b, row))

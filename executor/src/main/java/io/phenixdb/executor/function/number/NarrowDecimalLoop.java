@@ -1,81 +1,95 @@
 package io.phenixdb.executor.function.number;
 
+import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addition, subtraction and multiplication of a batch of decimals whose type is too wide for longs
- * but whose values are not: the largest operands tell whether a long holds every result, and the
- * loops that follow need no checks. Stateless.
+ * Addition, subtraction and multiplication of a batch of decimals whose values are far from the
+ * limits of a long and of their type: the largest operands tell that every result fits, so the
+ * loops need no checks and the compiler takes many rows at once. Immutable.
  */
 final class NarrowDecimalLoop {
-  private NarrowDecimalLoop() {}
+  private final ArithmeticOperation operation;
+  private final DataType type;
+  private final long leftFactor;
+  private final long rightFactor;
+
+  /** Results of a magnitude up to two to this power fit. */
+  private final int mostBits;
 
   /**
-   * The results as longs of the scale, or null when they may not fit.
+   * A loop whose results are longs, also where their type is too wide for longs.
    *
-   * @param leftFactor power of ten that left operands are multiplied by before they are added
-   * @param rightFactor likewise for right operands
+   * @param leftShift digits that left operands are moved by before they are added
+   * @param rightShift likewise for right operands
    */
-  static @Nullable LongColumn evaluate(
-      ArithmeticOperation operation,
-      LongColumn left,
-      LongColumn right,
-      long leftFactor,
-      long rightFactor,
-      long @Nullable [] nulls,
-      int scale) {
+  NarrowDecimalLoop(ArithmeticOperation operation, DataType type, int leftShift, int rightShift) {
+    boolean wide = type.layout() != Layout.LONG;
+    this.operation = operation;
+    this.type = wide ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, type.scale()) : type;
+    this.leftFactor = Decimals.power(leftShift);
+    this.rightFactor = Decimals.power(rightShift);
+    this.mostBits = wide ? Long.SIZE - 2 : bits(Decimals.power(type.precision()) - 1) - 1;
+  }
+
+  /**
+   * The results, or null when they may not fit. Rows that are NULL count as well.
+   *
+   * @param spare an operand that nobody else has and that may be written over, or null: fresh
+   *     memory costs more than the arithmetic
+   */
+  @Nullable LongColumn evaluate(
+      LongColumn left, LongColumn right, long @Nullable [] nulls, @Nullable LongColumn spare) {
     int size = left.size();
     long[] a = left.values();
     long[] b = right.values();
-    int leftBits = bits(a, size) + bits(leftFactor);
-    int rightBits = bits(b, size) + bits(rightFactor);
-    long[] out = new long[size];
-    switch (operation) {
-      case MULTIPLY -> {
-        if (leftBits + rightBits > 63) {
-          return null;
-        }
-        for (int i = 0; i < size; i++) {
-          out[i] = a[i] * b[i];
-        }
-      }
-      case ADD -> {
-        if (Math.max(leftBits, rightBits) > 62) {
-          return null;
-        }
-        for (int i = 0; i < size; i++) {
-          out[i] = a[i] * leftFactor + b[i] * rightFactor;
-        }
-      }
-      case SUBTRACT -> {
-        if (Math.max(leftBits, rightBits) > 62) {
-          return null;
-        }
-        for (int i = 0; i < size; i++) {
-          out[i] = a[i] * leftFactor - b[i] * rightFactor;
-        }
-      }
-      case DIVIDE, MODULO -> {
-        return null;
-      }
+    int leftBits = bits(a, size) + bits(leftFactor - 1);
+    int rightBits = bits(b, size) + bits(rightFactor - 1);
+    boolean fits =
+        switch (operation) {
+          case MULTIPLY -> leftBits + rightBits <= mostBits;
+          case ADD, SUBTRACT -> Math.max(leftBits, rightBits) < mostBits;
+          case DIVIDE, MODULO -> false;
+        };
+    if (!fits) {
+      return null;
     }
-    return new LongColumn(
-        DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, scale), out, nulls, size);
+    long[] out = spare == null ? new long[size] : spare.values();
+    if (operation == ArithmeticOperation.MULTIPLY) {
+      multiply(a, b, out, size);
+    } else {
+      add(a, b, out, size);
+    }
+    return new LongColumn(type, out, nulls, size);
   }
 
-  /** How many bits hold the magnitude of every value; rows that are NULL count as well. */
+  private static void multiply(long[] a, long[] b, long[] out, int size) {
+    for (int i = 0; i < size; i++) {
+      out[i] = a[i] * b[i];
+    }
+  }
+
+  private void add(long[] a, long[] b, long[] out, int size) {
+    long aFactor = leftFactor;
+    long bFactor = operation == ArithmeticOperation.SUBTRACT ? -rightFactor : rightFactor;
+    for (int i = 0; i < size; i++) {
+      out[i] = a[i] * aFactor + b[i] * bFactor;
+    }
+  }
+
+  /** No value has a magnitude above two to this power. */
   private static int bits(long[] values, int size) {
     long all = 0;
     for (int i = 0; i < size; i++) {
       all |= values[i] ^ values[i] >> 63;
     }
-    return Long.SIZE - Long.numberOfLeadingZeros(all);
+    return bits(all);
   }
 
-  /** Bits that a positive factor adds to a magnitude. */
-  private static int bits(long factor) {
-    return factor == 1 ? 0 : Long.SIZE - Long.numberOfLeadingZeros(factor);
+  private static int bits(long value) {
+    return Long.SIZE - Long.numberOfLeadingZeros(value);
   }
 }
