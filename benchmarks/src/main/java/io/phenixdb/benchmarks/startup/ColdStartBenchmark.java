@@ -48,12 +48,13 @@ public final class ColdStartBenchmark implements Benchmark {
     bench.say("plain");
     measurements.addAll(
         measure("cold start to the first row", launch, List.of(), arguments, bench));
-    Path cache = makeCache(directory.resolve("classes.aot"), launch, arguments, bench);
+    Path cache = makeCache(directory.resolve("classes.aot"), launch.quick(), arguments, bench);
     if (cache != null) {
       bench.say("with an AOT cache");
       List<String> flags = List.of("-XX:AOTCache=" + cache);
       measurements.addAll(
-          measure("cold start to the first row, AOT cache", launch, flags, arguments, bench));
+          measure(
+              "cold start to the first row, AOT cache", launch.quick(), flags, arguments, bench));
     }
     return measurements;
   }

@@ -39,6 +39,18 @@ public record JavaLaunch(List<String> flags, String classPath) {
         flags.isEmpty() ? List.of() : List.of(flags.split("\\s+")), launcher(root, "classpath"));
   }
 
+  /** The same with the flags that the launcher gives a JVM that uses recorded classes. */
+  JavaLaunch quick() {
+    return new JavaLaunch(
+        flags.stream()
+            .map(flag ->
+                flag.equals("--add-modules=jdk.incubator.vector")
+                    ? "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED"
+                    : flag)
+            .toList(),
+        classPath);
+  }
+
   private static String launcher(Path root, String command) throws IOException {
     Process process =
         new ProcessBuilder(root.resolve("phenix").toString(), command)

@@ -38,8 +38,9 @@ public final class ServerStartBenchmark implements Benchmark {
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
     String root = System.getProperty("phenix.root");
-    JavaLaunch launch = JavaLaunch.of(root == null ? null : Path.of(root));
+    JavaLaunch plain = JavaLaunch.of(root == null ? null : Path.of(root));
     Path cache = root == null ? null : cache(Path.of(root));
+    JavaLaunch launch = cache == null ? plain : plain.quick();
     List<String> flags = cache == null ? List.of() : List.of("-XX:AOTCache=" + cache);
     Path data = bench.newDirectory("server").resolve("db");
     int starts = bench.scale().starts();

@@ -1,20 +1,44 @@
 package io.phenixdb.server.demo;
 
+import io.phenixdb.server.console.ConsoleCommand;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Takes the tour on a few papers in memory, without a word: the launcher records the classes that
- * it loads, so that later starts are quicker. What it answers does not matter.
+ * Takes the tour on a few papers and has the console open a database in files, without a word: the
+ * launcher records the classes that are loaded, so that later starts are quicker. What is answered
+ * does not matter.
  */
 public final class Rehearsal {
   private static final int PAPERS = 200;
+  private static final String WRITING =
+      """
+      CREATE TABLE item (id BIGINT PRIMARY KEY, name VARCHAR(40), price DECIMAL(9, 2), v DOUBLE);
+      INSERT INTO item SELECT i, 'item ' || i % 9, i % 70, i FROM GENERATE_SERIES(1, 40000) AS s (i);
+      CHECKPOINT;
+      UPDATE item SET price = 1 WHERE id = 2;
+      DELETE FROM item WHERE id = 3;
+      """;
+  private static final String READING =
+      """
+      SELECT name FROM item WHERE id = 5;
+      SELECT name, SUM(price), AVG(v) FROM item WHERE price < 50 GROUP BY name ORDER BY name;
+      """;
 
   private Rehearsal() {}
 
@@ -31,10 +55,29 @@ public final class Rehearsal {
           case TourScript.Statement statement -> run(connection, statement.sql());
         }
       }
-      return 0;
-    } catch (SQLException e) {
+      return inFiles();
+    } catch (SQLException | IOException e) {
       return 1;
     }
+  }
+
+  private static int inFiles() throws IOException {
+    Path folder = Files.createTempDirectory("phenix-rehearsal");
+    try {
+      return console(folder, WRITING) | console(folder, READING);
+    } finally {
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  private static int console(Path folder, String script) {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    List<String> arguments = List.of(folder.resolve("db").toString(), "-e", script);
+    return ConsoleCommand.run(InputStream.nullInputStream(), nowhere, nowhere, arguments);
   }
 
   private static PaperData excerpt(PaperData data) {
