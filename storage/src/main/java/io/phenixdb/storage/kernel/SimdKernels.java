@@ -14,8 +14,8 @@ final class SimdKernels implements VectorKernels {
   private static final VectorSpecies<Float> F = FloatVector.SPECIES_PREFERRED;
   private static final int LANES = F.length();
 
-  /** Whether the table scan can run at 512 bits; below, looking bytes up one by one is faster. */
-  private static final boolean WIDE = LANES >= CENTROIDS;
+  /** Whether there are registers for {@link SignKernels}. */
+  private static final boolean WIDE = LANES >= 4;
 
   private static final VectorShuffle<Float> SWAP_8 = swap(8);
   private static final VectorShuffle<Float> SWAP_4 = swap(4);
@@ -385,20 +385,10 @@ final class SimdKernels implements VectorKernels {
 
   @Override
   public void hadamard(float[] values, int offset, int length) {
-    if (!WIDE) {
+    if (WIDE) {
+      SignKernels.hadamard(values, offset, length);
+    } else {
       scalar.hadamard(values, offset, length);
-      return;
-    }
-    SignKernels512.hadamardLanes(values, offset, length, (float) (1 / Math.sqrt(length)));
-    for (int half = LANES; half < length; half <<= 1) {
-      for (int start = offset; start < offset + length; start += half << 1) {
-        for (int i = start; i < start + half; i += LANES) {
-          FloatVector a = FloatVector.fromArray(F, values, i);
-          FloatVector b = FloatVector.fromArray(F, values, i + half);
-          a.add(b).intoArray(values, i);
-          a.sub(b).intoArray(values, i + half);
-        }
-      }
     }
   }
 
@@ -406,7 +396,7 @@ final class SimdKernels implements VectorKernels {
   public void signTable(
       float[] query, int groups, int levels, byte[] table, float[] scratch, float[] scaleAndBase) {
     if (WIDE) {
-      SignKernels512.signTable(query, groups, levels, table, scratch, scaleAndBase);
+      SignKernels.signTable(query, groups, levels, table, scratch, scaleAndBase);
     } else {
       scalar.signTable(query, groups, levels, table, scratch, scaleAndBase);
     }
@@ -441,8 +431,8 @@ final class SimdKernels implements VectorKernels {
           scratch,
           estimates);
     }
-    SignKernels512.sumEntries(codes, codesOffset, table, groups, scratch);
-    return SignKernels512.estimate(
+    SignKernels.sumEntries(codes, codesOffset, table, groups, scratch);
+    return SignKernels.estimate(
         scratch, slopes, offsets, factorsOffset, scale, base, threshold, estimates);
   }
 }
