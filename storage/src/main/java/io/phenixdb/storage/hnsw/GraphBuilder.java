@@ -9,12 +9,15 @@ import java.util.BitSet;
 
 /** Puts nodes into the graph and takes removed ones out of it. Confined to the writer. */
 final class GraphBuilder {
+  /** The effort above a new node's levels; a larger one makes no better graph. */
+  private static final WalkEffort DESCENT = WalkEffort.plain(1);
+
   private final VectorStore store;
   private final LinkGraph graph;
   private final LinkSelection selection;
   private final GraphWalk walk;
   private final Distance distance;
-  private final int effort;
+  private final WalkEffort effort;
   private final double levelScale;
   private final int[] links;
   private int[] candidates = new int[256];
@@ -26,7 +29,7 @@ final class GraphBuilder {
     this.selection = new LinkSelection(store, distance);
     this.walk = new GraphWalk(store, graph);
     this.distance = distance;
-    this.effort = options.buildEffort();
+    this.effort = WalkEffort.plain(options.buildEffort());
     this.levelScale = 1 / Math.log(options.links());
     this.links = new int[graph.capacity(0) + 1];
   }
@@ -41,17 +44,14 @@ final class GraphBuilder {
       return;
     }
     Ranking ranking = store.ranking(distance, slot);
-    int nearest =
-        walk.descend(ranking, entry.slot(), entry.level(), Math.min(level, entry.level()));
+    walk.begin();
+    walk.avoid(slot);
+    walk.descend(ranking, entry, level, DESCENT);
     for (int at = Math.min(level, entry.level()); at >= 0; at--) {
-      walk.begin();
-      SlotHeap found = walk.search(ranking, nearest, at, effort, RowFilter.ALL, null);
+      SlotHeap found = walk.search(ranking, at, effort, RowFilter.ALL, null);
       int count = collect(found, slot);
       int chosen = selection.choose(candidates, ranks, count, linksOf(at));
       graph.setLinks(slot, at, candidates, chosen);
-      if (chosen > 0) {
-        nearest = candidates[0];
-      }
       int[] targets = Arrays.copyOf(candidates, chosen);
       for (int target : targets) {
         linkBack(target, slot, at);

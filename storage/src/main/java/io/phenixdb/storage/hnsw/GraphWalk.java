@@ -21,6 +21,7 @@ final class GraphWalk {
   private final LinkGraph graph;
   private final SlotHeap open = SlotHeap.nearestFirst();
   private final SlotHeap nearest = SlotHeap.farthestFirst();
+  private final MetNodes met = new MetNodes();
   private final SlotRanker ranker;
   private final int[] links;
   private final long[] rowIds;
@@ -28,6 +29,10 @@ final class GraphWalk {
   private int[] collected = {};
   private int epoch;
   private int avoided = LinkGraph.NONE;
+
+  /** See {@link WalkEffort#within}. */
+  private double within;
+
   private long ranked;
   private long offered;
   private long accepted;
@@ -63,6 +68,7 @@ final class GraphWalk {
       Arrays.fill(collected, 0);
       epoch = 1;
     }
+    met.clear();
     ranked = 0;
     offered = 0;
     accepted = 0;
@@ -104,69 +110,62 @@ final class GraphWalk {
     return first;
   }
 
-  /** The node of a level that is locally nearest, beginning at one (ef = 1 in algorithm 2). */
-  int descend(Ranking ranking, int from, int fromLevel, int toLevel) {
-    int current = from;
-    double best = current == avoided ? Double.POSITIVE_INFINITY : store.rank(ranking, current);
-    for (int level = fromLevel; level > toLevel; level--) {
-      boolean moved = true;
-      while (moved) {
-        moved = false;
-        int count = graph.links(current, level, links);
-        double[] ranks = ranker.rank(ranking, links, count);
-        ranked += count;
-        for (int i = 0; i < count; i++) {
-          if (ranks[i] < best && links[i] != avoided) {
-            best = ranks[i];
-            current = links[i];
-            moved = true;
-          }
-        }
-      }
+  /**
+   * Walks down from the entry to above a level; {@link #search} goes on with all nodes that were
+   * met, level by level.
+   */
+  void descend(Ranking ranking, LinkGraph.Entry entry, int toLevel, WalkEffort effort) {
+    int slot = entry.slot();
+    if (visit(slot)) {
+      long rowId = store.rowId(slot);
+      met.add(slot, rowId, store.rank(ranking, slot));
+    } else if (slot == avoided) {
+      met.add(slot, VectorStore.EMPTY, Double.POSITIVE_INFINITY); // The way leads on from it.
     }
-    return current;
+    for (int level = entry.level(); level > toLevel; level--) {
+      search(ranking, level, effort, RowFilter.ALL, null);
+    }
   }
 
   /**
    * The nearest nodes on a level (algorithm 2).
    *
-   * @param effort how many nodes to keep as the nearest, whatever they are
    * @param filter decides which rows {@code rows} is offered
    * @param rows collects accepted rows, or null
-   * @return the nodes kept, in no order
+   * @return the nearest nodes, whatever they are, in no order
    */
   SlotHeap search(
-      Ranking ranking,
-      int from,
-      int level,
-      int effort,
-      RowFilter filter,
-      @Nullable NearestRows rows) {
+      Ranking ranking, int level, WalkEffort effort, RowFilter filter, @Nullable NearestRows rows) {
     open.clear();
     nearest.clear();
-    if (visit(from)) {
-      long rowId = store.rowId(from);
-      meet(from, rowId, store.rank(ranking, from), effort, filter, rows);
-    } else if (from == avoided) {
-      // The entry of all walks: the way leads on from it.
-      open.push(Double.NEGATIVE_INFINITY, from);
+    within = Double.NEGATIVE_INFINITY;
+    for (int i = met.count() - 1; i >= 0; i--) { // The last are the nearest, and keep others out.
+      meet(met.slot(i), met.rowId(i), met.rank(i), effort, filter, rows);
     }
-    for (int steps = 0; open.size() > 0; steps++) {
+    for (int steps = 0; open.size() > 0 && goesOn(effort, steps); steps++) {
       if ((steps & 0x3ff) == 0) {
         SearchCancellation.check();
-      }
-      if (nearest.size() >= effort && open.topRank() > nearest.topRank()) {
-        break;
       }
       int slot = open.topSlot();
       open.pop();
       int count = visitAll(graph.links(slot, level, links));
       double[] ranks = ranker.rank(ranking, links, count);
+      ranked += count;
       for (int i = 0; i < count; i++) {
         meet(links[i], rowIds[i], ranks[i], effort, filter, rows);
+        if (level > 0) {
+          met.add(links[i], rowIds[i], ranks[i]);
+        }
       }
     }
     return nearest;
+  }
+
+  private boolean goesOn(WalkEffort effort, int steps) {
+    double next = open.topRank();
+    return nearest.size() < effort.nodes()
+        || next <= nearest.topRank()
+        || (next < within && steps < effort.mostSteps());
   }
 
   /** Visits the first links; keeps those that were not visited before, with their rows. */
@@ -182,24 +181,30 @@ final class GraphWalk {
   }
 
   private void meet(
-      int slot, long rowId, double rank, int effort, RowFilter filter, @Nullable NearestRows rows) {
-    ranked++;
-    if (nearest.size() >= effort && !(rank < nearest.topRank())) {
+      int slot,
+      long rowId,
+      double rank,
+      WalkEffort effort,
+      RowFilter filter,
+      @Nullable NearestRows rows) {
+    if (nearest.size() < effort.nodes() || rank < nearest.topRank()) {
+      nearest.push(rank, slot);
+      if (nearest.size() > effort.nodes()) {
+        nearest.pop();
+      }
+    } else if (!(rank < within)) {
       return;
     }
     open.push(rank, slot);
-    nearest.push(rank, slot);
-    if (nearest.size() > effort) {
-      nearest.pop();
-    }
     if (rows != null
-        && collected[slot] != epoch
         && rowId != VectorStore.EMPTY
+        && collected[slot] != epoch
         && store.holds(slot, rowId)) {
       offered++;
       if (filter.accepts(rowId)) {
         accepted++;
         rows.offer(rank, rowId);
+        within = effort.within(rows.bound());
       }
     }
   }

@@ -244,7 +244,8 @@ public final class HnswIndex implements VectorIndex {
   }
 
   /** The fresh list is left out: the measurement is of the graph. */
-  private HeldBackQueries.Search measuredSearch(int effort, LongAdder ranked) {
+  private HeldBackQueries.Search measuredSearch(int nodes, LongAdder ranked) {
+    WalkEffort effort = WalkEffort.of(nodes, HeldBackQueries.K, distance);
     return (query, filter, rows) ->
         ranked.add(
             walk(query.ranking(), effort, filter, rows, FreshSlots.none(), query.slot()).ranked());
@@ -313,7 +314,7 @@ public final class HnswIndex implements VectorIndex {
   /** Ranks what is fresh and walks the graph. */
   private Walked walk(
       Ranking ranking,
-      int effort,
+      WalkEffort effort,
       RowFilter filter,
       NearestRows rows,
       FreshSlots unlinked,
@@ -329,8 +330,8 @@ public final class HnswIndex implements VectorIndex {
       walk.avoid(avoided);
     }
     if (entry.slot() != LinkGraph.NONE) {
-      int start = walk.descend(ranking, entry.slot(), entry.level(), 0);
-      walk.search(ranking, start, 0, effort, filter, rows);
+      walk.descend(ranking, entry, 0, effort.above());
+      walk.search(ranking, 0, effort, filter, rows);
     }
     Walked walked = new Walked(walk.acceptedShare(), walk.ranked());
     walks.offer(walk);
@@ -354,14 +355,16 @@ public final class HnswIndex implements VectorIndex {
     }
     // Taken before the walk: what becomes a node meanwhile is found here.
     FreshSlots unlinked = fresh;
-    int effort =
+    WalkEffort usual =
         options.searchEffort() > 0
-            ? Math.max(k, options.searchEffort())
-            : calibration.effort(accuracyPercent, k);
+            ? WalkEffort.plain(Math.max(k, options.searchEffort()))
+            : WalkEffort.of(calibration.effort(accuracyPercent, k), k, distance);
+    int effort = usual.nodes();
     long ranked = unlinked.count();
     for (boolean first = true; effort < size / SCAN_FROM_SHARE; first = false) {
       NearestRows rows = new NearestRows(k);
-      Walked walked = walk(ranking, effort, filter, rows, unlinked, LinkGraph.NONE);
+      Walked walked =
+          walk(ranking, usual.withNodes(effort), filter, rows, unlinked, LinkGraph.NONE);
       ranked += walked.ranked();
       long wider = (long) Math.min(size, effort / walked.acceptedShare());
       if (rows.size() == k && (!first || wider < 2L * effort)) {

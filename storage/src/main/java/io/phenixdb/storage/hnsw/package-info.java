@@ -7,7 +7,8 @@
  * search using Hierarchical Navigable Small World graphs, IEEE TPAMI 2020 (arXiv 1603.09320); its
  * algorithms are named where they are. Departures: nodes enter the graph in the background, from a
  * list that searches rank exactly; removed nodes stay as waypoints until a repair; how far a search
- * goes is measured, not set.
+ * goes is measured, not set; it keeps several nodes on upper levels, and goes on where nodes are
+ * nearly as near as its answer ({@code WalkEffort}).
  */
 @NullMarked
 package io.phenixdb.storage.hnsw;
