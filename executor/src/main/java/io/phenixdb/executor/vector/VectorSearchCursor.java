@@ -28,6 +28,7 @@ final class VectorSearchCursor implements BatchCursor {
 
   VectorSearchCursor(
       PhysicalPlan.VectorSearch plan,
+      int[] columns,
       BatchCursor input,
       Evaluator query,
       VectorMatcher matcher,
@@ -39,7 +40,7 @@ final class VectorSearchCursor implements BatchCursor {
     this.table = context.transaction().read(plan.table());
     this.statistics = context.statistics(plan);
     this.outer = plan.outer();
-    this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    this.columns = columns;
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class VectorSearchOperator implements Operator {
   private final @Nullable Evaluator offset;
   private final @Nullable Evaluator radius;
   private final SearchFilter filter;
+  private final int[] columns;
 
   /**
    * A search.
@@ -54,6 +55,7 @@ public final class VectorSearchOperator implements Operator {
     this.offset = offset;
     this.radius = radius;
     this.filter = filter;
+    this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
   }
 
   @Override
@@ -72,6 +74,6 @@ public final class VectorSearchOperator implements Operator {
     if (!bounds.limitsDistance()) {
       matcher = new NullDistanceMatcher(matcher, plan, bounds, condition, context);
     }
-    return new VectorSearchCursor(plan, input.open(context), query, matcher, context);
+    return new VectorSearchCursor(plan, columns, input.open(context), query, matcher, context);
   }
 }

@@ -284,7 +284,6 @@ final class TreeSearch {
     Leaf leaf = routing.leaf(place);
     float centroidDistance = routing.squaredDistance(place);
     int count = leaf.count();
-    scanned += count;
     float lift = slack * (float) Math.sqrt(centroidDistance) * leaf.relativeError();
     float threshold =
         space.squaredDistance(goal.nearest().bound(), goal.ranking()) - centroidDistance;
@@ -292,6 +291,11 @@ final class TreeSearch {
     if (near.length < blocks) {
       near = new long[2 * blocks];
     }
+    if (isAmongRejected(goal) && !acceptsAny(leaf, goal.filter())) {
+      rejected += count;
+      return;
+    }
+    scanned += count;
     // First all codes, without a branch that depends on them: so reads of several blocks overlap.
     for (int block = 0; block < blocks; block++) {
       near[block] =
@@ -311,6 +315,21 @@ final class TreeSearch {
     if (pending.count() >= (goal.asked() == null ? RANKED_TOGETHER : ASKED_TOGETHER)) {
       settle(goal);
     }
+  }
+
+  /** Whether rows near the query pass far less often than others: whole leaves may have none. */
+  private boolean isAmongRejected(SearchGoal goal) {
+    return goal.asked() == null && goal.share() < MOST_ACCEPTED && 2 * acceptance() < goal.share();
+  }
+
+  private static boolean acceptsAny(Leaf leaf, RowFilter filter) {
+    long[] rowIds = leaf.rowIds();
+    for (int i = 0; i < leaf.count(); i++) {
+      if (filter.accepts(rowIds[i])) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean accepts(Leaf leaf, int position, RowFilter filter) {

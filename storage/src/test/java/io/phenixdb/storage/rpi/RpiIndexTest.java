@@ -75,6 +75,33 @@ class RpiIndexTest implements VectorIndexConformance {
   }
 
   @Test
+  void leavesWithoutAcceptedRowsArePassedOver() {
+    int count = 10_000;
+    float[] line = new float[2 * count];
+    for (int row = 0; row < count; row++) {
+      line[2 * row] = row;
+    }
+    VectorIndex index =
+        RpiIndex.create(2, Distance.EUCLIDEAN, RpiOptions.defaults(), VectorMemory.HEAP);
+    index.add(LongStream.range(0, count).toArray(), line, count);
+    RowFilter farEnd =
+        new RowFilter() {
+          @Override
+          public boolean accepts(long rowId) {
+            return rowId >= 9_000;
+          }
+
+          @Override
+          public double share() {
+            return 0.1;
+          }
+        };
+    VectorMatches found = index.nearest(new float[2], 10, 95, farEnd);
+    assertArrayEquals(LongStream.range(9_000, 9_010).toArray(), found.rowIds());
+    assertTrue(found.vectorsScanned() < count / 5, found.vectorsScanned() + " codes were read");
+  }
+
+  @Test
   void manyRowsComeIntoTheTreeStepByStep() {
     int dimension = 8;
     int count = 150_000;
