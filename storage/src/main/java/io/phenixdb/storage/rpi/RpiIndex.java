@@ -23,7 +23,8 @@ import io.phenixdb.storage.vector.VectorStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.IntPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  *       exactly. {@link #maintain}, or a writer that finds the list full, moves them into the tree.
  *   <li>A search ({@link WideningSearch}) takes the current {@link TreeState}, routes to as many
  *       leaves as the {@link Calibration} says, scans their codes and ranks the survivors exactly.
- *   <li>The tree is built in bulk when more is fresh than it holds, and anew by {@link #maintain}
- *       when it has doubled. Many vectors come into it step by step, with searches, changes and
- *       {@link #save} in between, so that a build that is interrupted goes on where it was saved.
+ *   <li>The tree is built in bulk when more is fresh than it holds. Many vectors come into it step
+ *       by step, with searches, changes and {@link #save} in between, so that a build that is
+ *       interrupted goes on where it was saved.
+ *   <li>When it has doubled, {@link #maintain} makes a {@link Successor}, for which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
  * </ol>
  *
@@ -60,15 +62,6 @@ public final class RpiIndex implements VectorIndex {
   /** Fresh vectors, in units of the limit, that a writer tolerates while the tree is busy. */
   private static final int BUSY_FACTOR = 8;
 
-  /**
-   * Vectors that are built at once. Of more, a part makes the leaves, and the others come into them
-   * step by step.
-   */
-  private static final int BUILT_AT_ONCE = 1 << 16;
-
-  /** The part: one in so many. */
-  private static final int PART = 4;
-
   /** Rows that are put to a filter in the time in which it is asked about one candidate. */
   private static final int ROWS_FOR_ONE_ASKED = 32;
 
@@ -89,6 +82,9 @@ public final class RpiIndex implements VectorIndex {
   private final FilteredTrees filtered = new FilteredTrees();
 
   private TreeEditor editor;
+
+  /** The tree that is being made to replace the editor's. */
+  private @Nullable Successor successor;
 
   /** Vectors that the tree was made for. */
   private long builtSize;
@@ -215,7 +211,7 @@ public final class RpiIndex implements VectorIndex {
     } finally {
       loading = false;
       int waiting = state.fresh().count();
-      backlog = waiting <= BUILT_AT_ONCE ? 0 : waiting; // Few are arranged now.
+      backlog = waiting <= BuildSteps.AT_ONCE ? 0 : waiting; // Few are arranged now.
       upkeep.unlock();
       makeRoom();
     }
@@ -229,7 +225,7 @@ public final class RpiIndex implements VectorIndex {
     if (fresh <= limit) {
       return;
     }
-    if (fresh > limit * BUSY_FACTOR) {
+    if (fresh > Math.max(limit * BUSY_FACTOR, backlog)) {
       upkeep.lock();
     } else if (backlog > 0 || !upkeep.tryLock()) {
       return;
@@ -243,22 +239,24 @@ public final class RpiIndex implements VectorIndex {
 
   /** Moves the oldest fresh vectors into the tree, or makes it anew when it holds few. */
   private void drainFresh() {
-    TreeState current = state;
-    FreshSlots fresh = current.fresh();
+    FreshSlots fresh = state.fresh();
     if (fresh.count() == 0) {
       return;
     }
-    boolean outgrown =
-        distance == Distance.DOT && largestSquaredNorm > current.space().squaredNormBound();
-    long inTree = store.size() - fresh.live();
-    if (outgrown || (fresh.live() >= inTree && store.size() >= 2 * builtSize)) {
-      // Where the tree serves most vectors, it does so until the new one has all.
-      build(fresh.count(), fresh.live() < inTree);
+    boolean outgrown = isOutgrown();
+    if (2L * fresh.live() >= store.size() && (outgrown || store.size() >= 2 * builtSize)) {
+      build(fresh);
       return;
     }
-    int drained = Math.min(fresh.count(), BUILT_AT_ONCE);
+    if (outgrown) {
+      return; // They wait for a successor.
+    }
+    int drained = Math.min(fresh.count(), BuildSteps.AT_ONCE);
     int[] slots = fresh.liveAmongFirst(drained, store);
     editor.insert(slots, 0, slots.length);
+    if (successor != null) {
+      successor.insert(slots);
+    }
     insertedSinceBuild += slots.length;
     if (insertedSinceBuild > 0) {
       for (int slot : slots) {
@@ -266,7 +264,12 @@ public final class RpiIndex implements VectorIndex {
       }
     }
     upkeep.changed(slots.length);
-    publish(current.space(), current.codec(), drained, NO_SLOTS);
+    publish(drained, NO_SLOTS);
+  }
+
+  /** Whether there is a vector that is too long for the tree's space. */
+  private boolean isOutgrown() {
+    return distance == Distance.DOT && largestSquaredNorm > state.space().squaredNormBound();
   }
 
   /**
@@ -275,11 +278,12 @@ public final class RpiIndex implements VectorIndex {
    * @param drained fresh vectors to take off the list's front
    * @param waiting vectors that the tree lacks
    */
-  private void publish(IndexSpace space, VectorCodec codec, int drained, int[] waiting) {
+  private void publish(int drained, int[] waiting) {
     writeLock.lock();
     try {
       FreshSlots rest = state.fresh().withoutFirst(drained, store).behind(waiting);
-      state = new TreeState(editor.root(), editor.leafCount(), space, codec, rest);
+      state =
+          new TreeState(editor.root(), editor.leafCount(), editor.space(), editor.codec(), rest);
       backlog = Math.max(0, backlog - drained) + waiting.length;
       treeBytes = editor.memoryBytes();
     } finally {
@@ -288,64 +292,31 @@ public final class RpiIndex implements VectorIndex {
   }
 
   /**
-   * Makes the tree anew over what it holds and the first {@code drained} fresh vectors.
-   *
-   * @param whole whether it comes into use with all of them; otherwise those that it lacks are
-   *     fresh again
+   * Makes the tree anew over what it holds and what is fresh. Of many vectors it takes a part, and
+   * the others are fresh again.
    */
-  private void build(int drained, boolean whole) {
-    TreeState current = state;
-    int[] slots = slotsOf(current, drained);
-    float largest = largestSquaredNorm;
-    float bound =
-        largest > current.space().squaredNormBound() || builtSize == 0
-            ? largest * (builtSize == 0 ? 1f : 1.5f)
-            : current.space().squaredNormBound();
-    IndexSpace space = new IndexSpace(distance, store.dimension(), bound);
-    int parts = slots.length <= BUILT_AT_ONCE ? 1 : PART;
-    int[] first = select(slots, place -> place % parts == 0);
-    int[] others = select(slots, place -> place % parts != 0);
-    TreeShape shape = method.shape(slots.length);
-    BulkBuild.Built built = BulkBuild.build(store, space, method, shape.forPart(parts), first);
-    for (int slot : others) {
-      store.tag(slot, 0);
-    }
-    editor = new TreeEditor(store, space, built.codec(), shape, built.root());
-    for (int from = 0; whole && from < others.length; from += BUILT_AT_ONCE) {
-      editor.insert(others, from, Math.min(others.length, from + BUILT_AT_ONCE));
-    }
-    if (whole && parts > 1) {
-      editor = editor.refined();
-    }
-    int[] waiting = whole ? NO_SLOTS : others;
+  private void build(FreshSlots fresh) {
+    int[] live = fresh.liveAmongFirst(fresh.count(), store);
+    int[] slots =
+        IntStream.concat(Arrays.stream(editor.slots()), Arrays.stream(live)).sorted().toArray();
+    BuildSteps steps = new BuildSteps(store, nextSpace(), method, slots);
+    int[] waiting = steps.others();
+    editor = steps.first();
     builtSize = slots.length;
     insertedSinceBuild = -waiting.length;
     filling = waiting.length > 0;
     remembered = 0;
-    publish(space, built.codec(), drained, waiting);
+    publish(fresh.count(), waiting);
     searching.clear();
     upkeep.rebuilt(slots.length - waiting.length);
   }
 
-  private static int[] select(int[] slots, IntPredicate places) {
-    return IntStream.range(0, slots.length).filter(places).map(place -> slots[place]).toArray();
-  }
-
-  /** What the tree holds and the first fresh vectors, in order of their slots. */
-  private int[] slotsOf(TreeState current, int drained) {
-    int end = store.end();
-    int[] slots = new int[end];
-    int count = 0;
-    for (int slot = 0; slot < end; slot++) {
-      if (store.rowId(slot) != VectorStore.EMPTY && store.tag(slot) > 0) {
-        slots[count++] = slot;
-      }
-    }
-    int[] fresh = current.fresh().liveAmongFirst(drained, store);
-    slots = Arrays.copyOf(slots, count + fresh.length);
-    System.arraycopy(fresh, 0, slots, count, fresh.length);
-    Arrays.sort(slots);
-    return slots;
+  /** The space for a new tree: all vectors fit, and longer ones too where such have come before. */
+  private IndexSpace nextSpace() {
+    float largest = largestSquaredNorm;
+    float before = state.space().squaredNormBound();
+    float bound = builtSize == 0 ? largest : largest > before ? largest * 1.5f : before;
+    return new IndexSpace(distance, store.dimension(), bound);
   }
 
   /** What to measure now. */
@@ -357,22 +328,25 @@ public final class RpiIndex implements VectorIndex {
     return new Calibrator(store, state, distance, recent);
   }
 
-  /** While the tree is being rebuilt the removal is noted and made up for by {@link #maintain}. */
+  /** While the tree is busy the removal is noted, and made up for when its lock is taken. */
   @Override
   public void remove(long rowId) {
     upkeep.remove(rowId);
   }
 
   private void removeNow(long rowId, int slot) {
-    boolean inTree = store.tag(slot) > 0;
+    boolean inTree = editor.holds(slot);
     if (inTree) {
       editor.remove(slot);
       upkeep.changed(1);
-      publish(state.space(), state.codec(), 0, NO_SLOTS);
+      publish(0, NO_SLOTS);
     }
     writeLock.lock();
     try {
-      if (inTree) {
+      if (inTree && successor != null) {
+        successor.remove(slot);
+        store.retire(rowId, slot);
+      } else if (inTree) {
         store.remove(rowId, slot);
       } else {
         state = state.with(state.fresh().retire(rowId, slot, store));
@@ -384,37 +358,117 @@ public final class RpiIndex implements VectorIndex {
 
   @Override
   public void maintain() {
-    @Nullable Calibrator due = null;
-    upkeep.lock();
-    try {
-      if (store.size() <= EXACT_UP_TO) {
-        return;
-      }
-      drainFresh();
-      boolean complete = state.fresh().count() <= MAX_FRESH_LIMIT;
-      if (complete && editor.hasUnderfull()) {
-        editor.mergeUnderfull();
-        publish(state.space(), state.codec(), 0, NO_SLOTS);
-      }
-      if (complete && filling) {
-        filling = false;
-        insertedSinceBuild = Math.max(0, insertedSinceBuild); // Some may have gone before.
-        editor = editor.refined();
-        publish(state.space(), state.codec(), 0, NO_SLOTS);
-      }
-      if (insertedSinceBuild >= builtSize) {
-        build(state.fresh().count(), true);
-      }
-      if (complete && upkeep.takeMeasurementDue(store.size())) {
-        due = calibrator();
-      }
-    } finally {
-      upkeep.unlock();
+    Runnable aside = locked(this::arrangeNext);
+    if (aside != null) {
+      aside.run();
     }
+    Calibrator due = locked(this::dueCalibrator);
     if (due != null) {
       // It searches a version of the tree, as others do: nobody waits for it.
       calibration = due.measure();
     }
+  }
+
+  private <T> @Nullable T locked(Supplier<@Nullable T> step) {
+    upkeep.lock();
+    try {
+      return step.get();
+    } finally {
+      upkeep.unlock();
+    }
+  }
+
+  /** Does a bounded part of what is due; returns what takes long and is done without the lock. */
+  private @Nullable Runnable arrangeNext() {
+    if (store.size() <= EXACT_UP_TO || successor != null) {
+      return null;
+    }
+    drainFresh();
+    if (isComplete() && editor.hasUnderfull()) {
+      editor.mergeUnderfull();
+      publish(0, NO_SLOTS);
+    }
+    if (state.fresh().live() == store.size()) {
+      return null; // There is nothing to make a tree of.
+    }
+    if (isComplete() && filling) {
+      return refining();
+    }
+    return insertedSinceBuild >= builtSize || isOutgrown() ? rebuilding() : null;
+  }
+
+  private boolean isComplete() {
+    return state.fresh().count() <= MAX_FRESH_LIMIT;
+  }
+
+  private Runnable refining() {
+    TreeEditor filled = editor;
+    Node version = filled.root();
+    return succeeding(
+        () -> filled.refined(version),
+        () -> {
+          filling = false;
+          insertedSinceBuild = Math.max(0, insertedSinceBuild); // Some may have gone before.
+        });
+  }
+
+  private Runnable rebuilding() {
+    int[] slots = editor.slots();
+    long insertedBefore = insertedSinceBuild;
+    return succeeding(
+        new BuildSteps(store, nextSpace(), method, slots)::all,
+        () -> {
+          builtSize = slots.length;
+          insertedSinceBuild -= insertedBefore;
+          remembered = 0;
+          filling = false;
+          searching.clear();
+          upkeep.rebuilt(slots.length);
+        });
+  }
+
+  /**
+   * Begins a successor of the tree as it is now, and returns the rest of the work.
+   *
+   * @param done runs under the lock when it has taken over
+   */
+  private Runnable succeeding(Supplier<TreeEditor> making, Runnable done) {
+    TreeEditor replaced = editor;
+    Successor next = new Successor(making);
+    Consumer<TreeEditor> takeOver =
+        made -> {
+          editor = made;
+          publish(0, NO_SLOTS);
+          done.run();
+        };
+    Runnable rest =
+        () -> {
+          try {
+            next.make(upkeep, () -> editor.equals(replaced), takeOver);
+          } finally {
+            end(next);
+          }
+        };
+    successor = next;
+    return rest;
+  }
+
+  /** Frees the slots that were kept for a successor. */
+  private void end(Successor ended) {
+    upkeep.lock();
+    writeLock.lock();
+    try {
+      successor = null;
+      ended.removed().forEach(store::free);
+    } finally {
+      writeLock.unlock();
+      upkeep.unlock();
+    }
+  }
+
+  private @Nullable Calibrator dueCalibrator() {
+    boolean settled = store.size() > EXACT_UP_TO && isComplete() && !filling;
+    return settled && upkeep.takeMeasurementDue(store.size()) ? calibrator() : null;
   }
 
   @Override
@@ -520,7 +574,7 @@ public final class RpiIndex implements VectorIndex {
     calibration = saved.calibration();
     int[] unplaced =
         IntStream.range(0, store.end())
-            .filter(slot -> store.tag(slot) == 0 && store.rowId(slot) != VectorStore.EMPTY)
+            .filter(slot -> !editor.holds(slot) && store.rowId(slot) != VectorStore.EMPTY)
             .toArray();
     treeBytes = editor.memoryBytes();
     filling = unplaced.length > MAX_FRESH_LIMIT;
@@ -531,6 +585,11 @@ public final class RpiIndex implements VectorIndex {
   /** The version that a search would see now; for checks. */
   TreeState state() {
     return state;
+  }
+
+  /** What knows the leaf of each vector; for checks. */
+  TreeEditor editor() {
+    return editor;
   }
 
   /** The vectors; for checks. */

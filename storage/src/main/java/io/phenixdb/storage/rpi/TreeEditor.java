@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The writer's side of the tree: inserts, splits, removals and merges by copying the path to the
- * root, so that every root it has handed out stays as it was. Confined to whoever holds the index's
- * structure lock.
+ * root, so that every root it has handed out stays as it was. Confined to one thread at a time;
+ * editors of several trees over one store do not disturb each other.
  *
- * <p>A leaf splits in two and is dissolved into its neighbours as {@link TreeShape} says. Slots of
- * vectors in the tree are tagged with their leaf's number plus one.
+ * <p>A leaf splits in two and is dissolved into its neighbours as {@link TreeShape} says.
  */
 final class TreeEditor {
   private final VectorStore store;
@@ -22,6 +22,10 @@ final class TreeEditor {
   private final Clustering clustering;
   private final List<@Nullable Node> nodes = new ArrayList<>();
   private int[] parents = new int[64];
+
+  /** By slot: the number of its leaf plus one, 0 for a vector that is not in the tree. */
+  private int[] tags = {};
+
   private final ArrayList<Integer> freeIds = new ArrayList<>();
   private final TreeSet<Integer> underfull = new TreeSet<>();
   private int rootId;
@@ -45,14 +49,45 @@ final class TreeEditor {
     this.shape = shape;
     this.encoding = new LeafEncoding(store, space, codec);
     this.clustering = new Clustering(space.dimension());
+    reserveTags();
     this.rootId = adopt(root, -1).id();
     splitOversized();
   }
 
-  /** An editor of this tree, refined after many vectors have come. */
-  TreeEditor refined() {
-    Node refined = BulkBuild.refined(root(), encoding, shape);
-    return new TreeEditor(store, encoding.space(), encoding.codec(), shape, refined);
+  /** An editor of a version of this tree, refined after many vectors have come. Thread-safe. */
+  TreeEditor refined(Node version) {
+    return new TreeEditor(
+        store, space(), codec(), shape, BulkBuild.refined(version, encoding, shape));
+  }
+
+  IndexSpace space() {
+    return encoding.space();
+  }
+
+  VectorCodec codec() {
+    return encoding.codec();
+  }
+
+  /** Whether a slot's vector is in the tree. */
+  boolean holds(int slot) {
+    return leafOf(slot) >= 0;
+  }
+
+  /** The number of the leaf that holds a slot's vector, or -1. */
+  int leafOf(int slot) {
+    return slot < tags.length ? tags[slot] - 1 : -1;
+  }
+
+  /** The slots of the vectors in the tree, ascending. */
+  int[] slots() {
+    return IntStream.range(0, tags.length).filter(this::holds).toArray();
+  }
+
+  private void reserveTags() {
+    int end = store.end();
+    if (tags.length < end) {
+      tags = Arrays.copyOf(tags, Math.max(end, tags.length + tags.length / 4));
+    }
   }
 
   /** The tree as it is now. */
@@ -65,9 +100,9 @@ final class TreeEditor {
     return leafCount;
   }
 
-  /** Bytes of all nodes. */
+  /** Bytes of memory. */
   long memoryBytes() {
-    return nodeBytes;
+    return nodeBytes + 4L * tags.length;
   }
 
   /** Whether {@link #mergeUnderfull} has something to do. */
@@ -77,6 +112,7 @@ final class TreeEditor {
 
   /** Moves vectors, given by their slots, into the tree: many at a time on the common pool. */
   void insert(int[] slots, int from, int to) {
+    reserveTags();
     long[] routed = route(slots, from, to);
     int[] starts = groups(routed);
     Leaf[] grown = new Leaf[starts.length - 1];
@@ -122,16 +158,17 @@ final class TreeEditor {
     int[] added = new int[end - start];
     for (int i = 0; i < added.length; i++) {
       added[i] = slots[from + (int) routed[start + i]];
-      store.tag(added[i], leafId + 1);
+      tags[added[i]] = leafId + 1;
     }
     Leaf leaf = (Leaf) node(leafId);
     Leaf base = leaf.count() > 0 ? leaf : Leaf.empty(leafId, own.mean(added, 0, added.length));
     return base.with(added, 0, added.length, own);
   }
 
-  /** Takes a tagged slot's vector out of its leaf. */
+  /** Takes a slot's vector out of its leaf. */
   void remove(int slot) {
-    Leaf leaf = (Leaf) node(store.tag(slot) - 1);
+    Leaf leaf = (Leaf) node(leafOf(slot));
+    tags[slot] = 0;
     Leaf smaller = leaf.without(slot);
     replace(smaller);
     if (smaller.count() < shape.minLeaf()) {
@@ -204,7 +241,7 @@ final class TreeEditor {
     Leaf other =
         Leaf.empty(newId(), encoding.mean(right, 0, rights)).with(right, 0, rights, encoding);
     for (int i = 0; i < rights; i++) {
-      store.tag(right[i], other.id() + 1);
+      tags[right[i]] = other.id() + 1;
     }
     leafCount++;
     addSibling(first, other);
@@ -297,7 +334,7 @@ final class TreeEditor {
         put(numbered, parentId);
         leafCount++;
         for (int i = 0; i < leaf.count(); i++) {
-          store.tag(leaf.slots()[i], id + 1);
+          tags[leaf.slots()[i]] = id + 1;
         }
         return numbered;
       }

@@ -85,7 +85,7 @@ public final class VectorStore {
   public long memoryBytes() {
     long bytes = slots.memoryBytes();
     for (Chunk chunk : chunks) {
-      bytes += (mask + 1) * (16L + (chunk.values == null ? 0 : 4L * dimension));
+      bytes += (mask + 1) * (12L + (chunk.values == null ? 0 : 4L * dimension));
     }
     return bytes;
   }
@@ -98,7 +98,6 @@ public final class VectorStore {
     MemorySegment vectors = Objects.requireNonNull(chunk.vectors);
     MemorySegment.copy(values, offset, vectors, FLOAT, start(row), dimension);
     chunk.squaredNorms[row] = Distances.squaredNorm(values, offset, dimension);
-    chunk.tags[row] = 0;
     ROW_ID.setRelease(chunk.rowIds, row, rowId);
     slots.put(rowId, slot);
     if (slot >= end) {
@@ -146,7 +145,6 @@ public final class VectorStore {
     int slot = freeWithoutVectors.pop();
     Chunk chunk = chunks[slot >> shift];
     chunk.squaredNorms[slot & mask] = Float.NaN; // not known before the vector is read
-    chunk.tags[slot & mask] = 0;
     ROW_ID.setRelease(chunk.rowIds, slot & mask, rowId);
     slots.put(rowId, slot);
     size++;
@@ -311,16 +309,6 @@ public final class VectorStore {
     return known;
   }
 
-  /** The number that an index keeps with a slot, 0 at first. */
-  public int tag(int slot) {
-    return chunks[slot >> shift].tags[slot & mask];
-  }
-
-  /** Keeps a number with a slot. Writer only. */
-  public void tag(int slot, int value) {
-    chunks[slot >> shift].tags[slot & mask] = value;
-  }
-
   /** The rank of a slot's vector. */
   public double rank(Ranking ranking, int slot) {
     Chunk chunk = chunks[slot >> shift];
@@ -465,14 +453,12 @@ public final class VectorStore {
 
     final long[] rowIds;
     final float[] squaredNorms;
-    final int[] tags;
 
     Chunk(int rows, @Nullable MemorySegment vectors) {
       this.vectors = vectors;
       this.values = arrayOf(vectors);
       this.rowIds = new long[rows];
       this.squaredNorms = new float[rows];
-      this.tags = new int[rows];
       Arrays.fill(rowIds, EMPTY);
     }
 
@@ -482,7 +468,6 @@ public final class VectorStore {
       this.values = arrayOf(vectors);
       this.rowIds = rows.rowIds;
       this.squaredNorms = rows.squaredNorms;
-      this.tags = rows.tags;
     }
   }
 

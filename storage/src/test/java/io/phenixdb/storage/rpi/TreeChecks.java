@@ -17,11 +17,11 @@ final class TreeChecks {
     TreeState state = index.state();
     VectorStore store = index.store();
     Set<Long> seen = new HashSet<>();
-    int leaves = check(state.root(), store, seen, new HashSet<>());
+    int leaves = check(state.root(), index, seen, new HashSet<>());
     assertEquals(state.leafCount(), leaves);
     FreshSlots fresh = state.fresh();
     for (int slot : fresh.liveAmongFirst(fresh.count(), store)) {
-      assertEquals(0, store.tag(slot), "fresh vectors are in no leaf");
+      assertEquals(-1, index.editor().leafOf(slot), "fresh vectors are in no leaf");
       assertTrue(seen.add(store.rowId(slot)), "twice: row " + store.rowId(slot));
     }
     assertEquals(index.size(), seen.size());
@@ -30,7 +30,8 @@ final class TreeChecks {
     }
   }
 
-  private static int check(Node node, VectorStore store, Set<Long> seen, Set<Integer> ids) {
+  private static int check(Node node, RpiIndex index, Set<Long> seen, Set<Integer> ids) {
+    VectorStore store = index.store();
     assertTrue(ids.add(node.id()), "two nodes have number " + node.id());
     switch (node) {
       case Leaf leaf -> {
@@ -38,7 +39,7 @@ final class TreeChecks {
         for (int i = 0; i < leaf.count(); i++) {
           assertTrue(seen.add(leaf.rowIds()[i]), "twice: row " + leaf.rowIds()[i]);
           assertEquals(leaf.rowIds()[i], store.rowId(leaf.slots()[i]));
-          assertEquals(leaf.id() + 1, store.tag(leaf.slots()[i]));
+          assertEquals(leaf.id(), index.editor().leafOf(leaf.slots()[i]));
           assertTrue(leaf.offsets()[i] < Float.POSITIVE_INFINITY);
         }
         for (int i = leaf.count(); i < leaf.offsets().length; i++) {
@@ -59,7 +60,7 @@ final class TreeChecks {
             float[] group = inner.transposed()[child / VectorKernels.CENTROIDS];
             assertEquals(centroid[i], group[i * VectorKernels.CENTROIDS + lane], 0f);
           }
-          leaves += check(inner.children()[child], store, seen, ids);
+          leaves += check(inner.children()[child], index, seen, ids);
         }
         return leaves;
       }
