@@ -40,6 +40,7 @@ import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
 import io.phenixdb.benchmarks.vector.ChangingVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
+import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
 import io.phenixdb.benchmarks.vector.MappedVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
 import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
@@ -109,6 +110,7 @@ public final class BenchmarkSuites {
                 new RecallSpeedBenchmark(),
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
+                new GrowingIndexBenchmark(),
                 new MappedVectorsBenchmark())),
         new BenchmarkSuite(
             "ycsb",

@@ -11,7 +11,6 @@ import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -93,10 +92,10 @@ public final class ChangingVectorsBenchmark implements Benchmark {
         Connection searching = engine.connect()) {
       Future<Double> rate = other.submit(() -> replace(connection, added));
       LongStream.Builder nanos = LongStream.builder();
-      try (PreparedStatement select = select(searching)) {
+      try (PreparedStatement select = VectorTable.select(searching, NEIGHBOURS)) {
         for (int i = 0; !rate.isDone(); i++) {
           long start = System.nanoTime();
-          ids(select, queries[i % queries.length]);
+          VectorTable.ids(select, queries[i % queries.length], NEIGHBOURS);
           nanos.add(System.nanoTime() - start);
         }
       }
@@ -133,26 +132,6 @@ public final class ChangingVectorsBenchmark implements Benchmark {
     return added.length / ((System.nanoTime() - start) / 1e9);
   }
 
-  private static PreparedStatement select(Connection connection) throws SQLException {
-    return connection.prepareStatement(
-        "SELECT id FROM sample ORDER BY embedding <-> ? LIMIT " + NEIGHBOURS);
-  }
-
-  private static int[] ids(PreparedStatement select, float[] query) throws SQLException {
-    select.setObject(1, query);
-    int[] ids = new int[NEIGHBOURS];
-    int count = 0;
-    try (ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        ids[count++] = rows.getInt(1);
-      }
-    }
-    if (count != NEIGHBOURS) {
-      throw new IllegalStateException("a search found " + count + " rows");
-    }
-    return ids;
-  }
-
   private static void search(
       Connection connection,
       String when,
@@ -163,11 +142,11 @@ public final class ChangingVectorsBenchmark implements Benchmark {
     NearestNeighbours truth = NearestNeighbours.of(vectors, queries, NEIGHBOURS);
     LongStream.Builder nanos = LongStream.builder();
     double recall = 0;
-    try (PreparedStatement select = select(connection)) {
+    try (PreparedStatement select = VectorTable.select(connection, NEIGHBOURS)) {
       for (int round = 0; round < 4; round++) {
         for (int i = 0; i < queries.length; i++) {
           long start = System.nanoTime();
-          int[] found = ids(select, queries[i]);
+          int[] found = VectorTable.ids(select, queries[i], NEIGHBOURS);
           if (round > 0) {
             nanos.add(System.nanoTime() - start);
           } else {

@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.vector;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
@@ -34,6 +35,28 @@ public final class VectorTable {
     } finally {
       connection.setAutoCommit(true);
     }
+  }
+
+  /** The search for the nearest vectors. */
+  static PreparedStatement select(Connection connection, int neighbours) throws SQLException {
+    return connection.prepareStatement(
+        "SELECT id FROM sample ORDER BY embedding <-> ? LIMIT " + neighbours);
+  }
+
+  /** The numbers of the vectors that a search finds, which must be as many as it asks for. */
+  static int[] ids(PreparedStatement select, float[] query, int neighbours) throws SQLException {
+    select.setObject(1, query);
+    int[] ids = new int[neighbours];
+    int count = 0;
+    try (ResultSet rows = select.executeQuery()) {
+      while (rows.next()) {
+        ids[count++] = rows.getInt(1);
+      }
+    }
+    if (count != neighbours) {
+      throw new IllegalStateException("a search found " + count + " rows");
+    }
+    return ids;
   }
 
   /** Creates the index for Euclidean distance. */
