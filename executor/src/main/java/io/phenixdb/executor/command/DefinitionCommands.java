@@ -4,6 +4,7 @@ import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.time.AggregateRefresh;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -49,8 +50,26 @@ final class DefinitionCommands {
     }
     apply(change.changes().stream().map(this::asked).toList(), context);
     change.restarts().forEach(restart -> restart(restart, context));
+    for (CatalogChange each : change.changes()) {
+      if (each instanceof CatalogChange.CreateVectorIndex create) {
+        context.afterOwnCommit(() -> awaitArranged(create.index().id(), context));
+      }
+    }
     String notice = change.notice();
     return notice == null ? Outcome.DONE : Outcome.warning(notice);
+  }
+
+  /** The index is committed: a time-out or a cancellation ends the wait and nothing else. */
+  private static void awaitArranged(long indexId, CommandContext context) {
+    StatementActivity activity = context.activity();
+    context
+        .engine()
+        .awaitArranged(
+            indexId,
+            (arranged, total) -> {
+              activity.tell(arranged, total);
+              return !activity.cancellation().requested();
+            });
   }
 
   /** Notes of a mirror whether whoever asks for it knows that the database is encrypted. */

@@ -107,6 +107,13 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
+  public void afterOwnCommit(Runnable step) {
+    if (transactions.eachCommits()) {
+      transactions.afterCommit(step);
+    }
+  }
+
+  @Override
   public SessionChannels channels() {
     return session.channels();
   }

@@ -421,6 +421,17 @@ final class TransactionScope {
     return existed;
   }
 
+  /** Has a step taken when the transaction has committed. */
+  void afterCommit(Runnable step) {
+    effects.add(
+        new TransactionEffects.Effect() {
+          @Override
+          public void commit() {
+            step.run();
+          }
+        });
+  }
+
   /** What the end of the transaction does so far, for {@link #undoEffects}. */
   int effects() {
     return effects.count();

@@ -60,6 +60,12 @@ public interface CommandContext {
   void setTransaction(
       @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean session);
 
+  /**
+   * Has a step taken after the commit, before the statement ends. Within a longer transaction it is
+   * left out.
+   */
+  void afterOwnCommit(Runnable step);
+
   /** The channels as the session uses them. */
   SessionChannels channels();
 

@@ -72,6 +72,16 @@ final class BackgroundWork implements AutoCloseable {
             }));
   }
 
+  /** Whether threads were started and are not told to end. */
+  boolean isRunning() {
+    lock.lock();
+    try {
+      return !closed && !threads.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** How often tasks have failed. */
   long failures() {
     return failures.sum();

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.crypt.PlainFileWork;
+import io.phenixdb.storage.engine.ArrangingWait;
 import io.phenixdb.storage.engine.BackupProgress;
 import io.phenixdb.storage.engine.BackupReport;
 import io.phenixdb.storage.engine.CheckReport;
@@ -232,7 +233,7 @@ final class StorageDatabase implements StorageEngine {
         background.finish("encryption", this::encryptNext);
       }
       background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, this::maintain);
-      background.repeat("indexes", INDEX_PAUSE_MILLIS, this::maintainIndexes);
+      background.repeat(IndexArranging.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
       JournalFeeder journal = parts.journal();
       if (journal != null) {
         background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
@@ -553,6 +554,11 @@ final class StorageDatabase implements StorageEngine {
           "there is no vector index or property graph with id " + objectId);
     }
     return index.info();
+  }
+
+  @Override
+  public void awaitArranged(long indexId, ArrangingWait wait) {
+    new IndexArranging(state.followers(), background).await(indexId, wait);
   }
 
   @Override

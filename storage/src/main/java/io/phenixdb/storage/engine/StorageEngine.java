@@ -243,6 +243,14 @@ public interface StorageEngine extends AutoCloseable {
   DerivedIndexInfo derivedIndex(long objectId);
 
   /**
+   * Hurries the background until a vector index has arranged as many vectors as it holds now, so
+   * that searches no longer rank them one by one. Commits go on meanwhile. Returns earlier when
+   * nobody will do it: the index is dropped, the database closes, or background work fails or is
+   * turned off.
+   */
+  void awaitArranged(long indexId, ArrangingWait wait);
+
+  /**
    * Tells how many bytes of the heap statements hold, so that the cache of blocks gives way to
    * them.
    */

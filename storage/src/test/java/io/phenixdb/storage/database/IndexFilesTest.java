@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.backup.BackupRestore;
@@ -179,6 +180,33 @@ class IndexFilesTest {
       settle(engine, index);
       assertEquals(rows * 9 / 10, arranged(engine, index));
       assertSearches(engine, index, rows * 9 / 10);
+    }
+  }
+
+  @Test
+  void aWaitForANewIndexEndsWhenItIsArrangedOrNobodyArrangesIt() {
+    VectorIndexDefinition index = Tables.vectorIndex(2, Method.HNSW);
+    try (StorageEngine engine = open()) {
+      Tables.create(engine, PAPER);
+      insert(engine, 0, ROWS);
+      change(engine, new CatalogChange.CreateVectorIndex(index));
+      engine.awaitArranged(index.id(), (arranged, total) -> true);
+      assertEquals(0, arranged(engine, index), "there is no background");
+    }
+    try (StorageEngine engine =
+        DatabaseFiles.open(
+            new StorageOptions(
+                folder.resolve("db"),
+                true,
+                Durability.OFF,
+                10,
+                1024,
+                null,
+                true,
+                Clock.systemUTC()))) {
+      engine.awaitArranged(index.id(), (arranged, total) -> true);
+      assertNotEquals("building", engine.derivedIndex(index.id()).state());
+      assertSearches(engine, index, ROWS * 9 / 10);
     }
   }
 
