@@ -14,6 +14,7 @@ final class DoubleExtremeAccumulator implements Accumulator {
   private final DataType type;
   private double[] values = new double[16];
   private long[] seen = new long[16];
+  private boolean onlyGroup;
 
   DoubleExtremeAccumulator(boolean max, int argument, DataType type) {
     this.max = max;
@@ -25,15 +26,33 @@ final class DoubleExtremeAccumulator implements Accumulator {
   public void ensure(int groups) {
     values = Growth.to(values, groups);
     seen = Growth.to(seen, groups);
+    onlyGroup = groups == 1;
   }
 
   @Override
   public void add(Batch input, int[] groups) {
     DoubleColumn column = (DoubleColumn) input.column(argument);
+    if (onlyGroup && !column.mayHaveNulls() && input.size() > 0) {
+      addToOnlyGroup(column.values(), input.size());
+      return;
+    }
     for (int i = 0; i < input.size(); i++) {
       if (!column.isNull(i)) {
         int group = groups[i];
         offer(group, column.get(i));
+      }
+    }
+  }
+
+  /** Most values are plainly no better than the best so far, which one comparison tells. */
+  private void addToOnlyGroup(double[] numbers, int size) {
+    offer(0, numbers[0]);
+    double sign = max ? 1 : -1;
+    double best = sign * values[0];
+    for (int i = 1; i < size; i++) {
+      if (!(sign * numbers[i] < best)) {
+        offer(0, numbers[i]);
+        best = sign * values[0];
       }
     }
   }

@@ -13,6 +13,7 @@ final class DoubleSumAccumulator implements Accumulator {
   private final boolean average;
   private double[] sums = new double[16];
   private long[] counts = new long[16];
+  private boolean onlyGroup;
 
   DoubleSumAccumulator(int argument, DataType type, boolean average) {
     this.argument = argument;
@@ -24,6 +25,7 @@ final class DoubleSumAccumulator implements Accumulator {
   public void ensure(int groups) {
     sums = Growth.to(sums, groups);
     counts = Growth.to(counts, groups);
+    onlyGroup = groups == 1;
   }
 
   @Override
@@ -31,6 +33,15 @@ final class DoubleSumAccumulator implements Accumulator {
     DoubleColumn column = (DoubleColumn) input.column(argument);
     double[] values = column.values();
     boolean nullable = column.mayHaveNulls();
+    if (onlyGroup && !nullable) {
+      double sum = sums[0];
+      for (int i = 0, size = input.size(); i < size; i++) {
+        sum += values[i];
+      }
+      sums[0] = sum;
+      counts[0] += input.size();
+      return;
+    }
     for (int i = 0; i < input.size(); i++) {
       if (!nullable || !column.isNull(i)) {
         sums[groups[i]] += values[i];

@@ -14,13 +14,16 @@ final class CodedKeys {
   /** More combinations than that are not worth a table. */
   private static final int MAX_COMBINATIONS = 4096;
 
-  private final ColumnVector[] keys;
+  /** Fewer rows are not worth to look for a dictionary. */
+  private static final int LEAST_ROWS = 256;
+
+  private final BytesColumn[] keys;
   private final int rows;
 
   /** For each combination of codes the number of its first row among the first ones, + 1. */
   private final int[] firsts;
 
-  private CodedKeys(ColumnVector[] keys, int rows, int combinations) {
+  private CodedKeys(BytesColumn[] keys, int rows, int combinations) {
     this.keys = keys;
     this.rows = rows;
     this.firsts = new int[combinations];
@@ -28,18 +31,29 @@ final class CodedKeys {
 
   /** The keys of some rows, or null when they have to be looked up one by one. */
   static @Nullable CodedKeys of(ColumnVector[] keys, int rows) {
-    long combinations = 1;
     for (ColumnVector key : keys) {
-      BytesColumn dictionary = key instanceof BytesColumn text ? text.dictionary() : null;
-      if (dictionary == null) {
+      if (!(key instanceof BytesColumn)) {
         return null;
       }
+    }
+    BytesColumn[] coded = new BytesColumn[keys.length];
+    long combinations = 1;
+    for (int i = 0; i < keys.length; i++) {
+      BytesColumn key = (BytesColumn) keys[i];
+      // One text is looked up as quickly as it is coded.
+      boolean worth = key.dictionary() == null && keys.length > 1 && rows >= LEAST_ROWS;
+      BytesColumn texts = worth ? FewTexts.coded(key) : key;
+      BytesColumn dictionary = texts == null ? null : texts.dictionary();
+      if (texts == null || dictionary == null) {
+        return null;
+      }
+      coded[i] = texts;
       combinations *= dictionary.size() + 1L; // and NULL
       if (combinations > Math.min(MAX_COMBINATIONS, rows)) {
         return null;
       }
     }
-    return keys.length == 0 ? null : new CodedKeys(keys, rows, (int) combinations);
+    return keys.length == 0 ? null : new CodedKeys(coded, rows, (int) combinations);
   }
 
   /** As {@link KeyIndex#assign}. */
@@ -69,8 +83,7 @@ final class CodedKeys {
   /** Writes the codes of each row as one number, 0 standing for NULL. */
   private void combine(int[] out) {
     Arrays.fill(out, 0, rows, 0);
-    for (ColumnVector key : keys) {
-      BytesColumn column = (BytesColumn) key;
+    for (BytesColumn column : keys) {
       int[] codes = column.codes();
       int factor = Objects.requireNonNull(column.dictionary()).size() + 1;
       boolean nullable = column.mayHaveNulls();

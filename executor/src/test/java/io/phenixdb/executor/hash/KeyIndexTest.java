@@ -134,6 +134,28 @@ class KeyIndexTest {
   }
 
   @Test
+  void shortTextsDifferByTheirLengthAndFromNull() {
+    String[] texts = {null, "", "\0", "\0\0", "\1", "a", "a ", "é", "1234567", "12345678"};
+    List<DataType> types = List.of(DataType.VARCHAR, DataType.VARCHAR);
+    KeyIndex index = KeyIndex.grouping(types);
+    Map<List<Object>, Integer> numbers = new HashMap<>();
+    for (int variety = 1; variety <= texts.length; variety++) {
+      Object[][] rows = new Object[400][];
+      for (int row = 0; row < rows.length; row++) {
+        rows[row] = new Object[] {texts[random.nextInt(variety)], texts[random.nextInt(variety)]};
+      }
+      Batch batch = Values.batch(types, rows);
+      int[] ids = new int[rows.length];
+      index.assign(new ColumnVector[] {batch.column(0), batch.column(1)}, ids.length, ids, true);
+      for (int row = 0; row < rows.length; row++) {
+        List<Object> key = Arrays.asList(rows[row]);
+        numbers.putIfAbsent(key, numbers.size());
+        assertEquals(numbers.get(key), ids[row], key::toString);
+      }
+    }
+  }
+
+  @Test
   void numbersStayWhileKeysDrawTogetherAndApart() {
     for (int round = 0; round < 60; round++) {
       KeyIndex index = KeyIndex.grouping(List.of(DataType.BIGINT));

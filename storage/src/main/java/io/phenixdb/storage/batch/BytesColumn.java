@@ -21,7 +21,31 @@ public final class BytesColumn implements ColumnVector {
   private @Nullable Flat flat;
 
   /** The values one after the other and {@code size + 1} ascending offsets. */
-  private record Flat(byte[] bytes, int[] offsets) {}
+  private record Flat(byte[] bytes, int[] offsets) {
+
+    /** The values at some positions, none for a negative one; neighbours are copied together. */
+    Flat gather(int[] positions, int count) {
+      int[] ends = new int[count + 1];
+      long total = 0;
+      for (int i = 0; i < count; i++) {
+        int position = positions[i];
+        total += position < 0 ? 0 : offsets[position + 1] - offsets[position];
+        ends[i + 1] = (int) total;
+      }
+      byte[] out = new byte[Math.toIntExact(total)];
+      int next = 0;
+      while (next < count) {
+        int first = next++;
+        if (positions[first] >= 0) {
+          while (next < count && positions[next] == positions[next - 1] + 1) {
+            next++;
+          }
+          copy(bytes, offsets[positions[first]], out, ends[first], ends[next] - ends[first]);
+        }
+      }
+      return new Flat(out, ends);
+    }
+  }
 
   /** Row {@code i} has the value of row {@code codes[i]} of the dictionary. */
   private record Coded(BytesColumn dictionary, int[] codes) {}
@@ -221,32 +245,15 @@ public final class BytesColumn implements ColumnVector {
       }
       return coded(type, coded.dictionary, codes, taken, count);
     }
-    int[] ends = new int[count + 1];
-    long total = 0;
+    if (flat != null || coded == null) {
+      return new BytesColumn(type, flat().gather(positions, count), null, taken, count);
+    }
+    int[] entries = new int[count];
     for (int i = 0; i < count; i++) {
       int position = positions[i];
-      total += position < 0 ? 0 : length(position);
-      ends[i + 1] = Math.toIntExact(total);
+      entries[i] = position < 0 ? position : coded.codes[position];
     }
-    byte[] out = new byte[(int) total];
-    if (flat == null && coded != null) {
-      byte[] values = coded.dictionary.bytes();
-      for (int i = 0; i < count; i++) {
-        int position = positions[i];
-        if (position >= 0) {
-          int start = coded.dictionary.start(coded.codes[position]);
-          copy(values, start, out, ends[i], ends[i + 1] - ends[i]);
-        }
-      }
-    } else {
-      Flat from = flat();
-      for (int i = 0; i < count; i++) {
-        int position = positions[i];
-        if (position >= 0) {
-          copy(from.bytes, from.offsets[position], out, ends[i], ends[i + 1] - ends[i]);
-        }
-      }
-    }
-    return new BytesColumn(type, out, ends, taken, count);
+    return new BytesColumn(
+        type, coded.dictionary.flat().gather(entries, count), null, taken, count);
   }
 }

@@ -8,13 +8,13 @@ package io.phenixdb.storage.kernel;
  * module out and exports {@code jdk.internal.module} instead, by which it is loaded when it is
  * needed.
  */
-final class VectorModule {
+public final class VectorModule {
   private static final String NAME = "jdk.incubator.vector";
 
   private VectorModule() {}
 
   /** Whether its classes can be used from now on. */
-  static boolean load() {
+  public static boolean load() {
     if (ModuleLayer.boot().findModule(NAME).isPresent()) {
       return true;
     }

@@ -15,6 +15,7 @@ import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.planner.file.FileRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.kernel.VectorModule;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -115,6 +116,7 @@ public final class ParquetFormat implements FileFormat {
 
   /** Opens a file whose pages fit together; 22P04 for one whose pages do not. */
   public static ParquetFileReader open(SourceFile file) throws IOException {
+    boolean unusedSimd = VectorModule.load(); // the library uses it if it is there by now
     try (FileChannel unused = file.channel()) {
       InputFile input = InputFile.of(file.path());
       ParquetFileReader reader = ParquetFileReader.open(input);

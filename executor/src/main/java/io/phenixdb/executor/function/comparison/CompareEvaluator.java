@@ -6,6 +6,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
@@ -101,6 +102,12 @@ public final class CompareEvaluator implements Evaluator {
     if (column instanceof LongColumn longs && constant instanceof LongColumn bound) {
       return filterLongs(longs.values(), bound.get(0), positions, candidates);
     }
+    if ((operator == Operator.EQUAL || operator == Operator.NOT_EQUAL)
+        && column.type().kind() == TypeKind.VARCHAR
+        && constant.type().kind() == TypeKind.VARCHAR) {
+      return filterTexts(
+          (BytesColumn) column, ((BytesColumn) constant).get(0), positions, candidates);
+    }
     int kept = 0;
     for (int i = 0; i < candidates; i++) {
       int row = positions[i];
@@ -171,6 +178,25 @@ public final class CompareEvaluator implements Evaluator {
       int row = positions[i];
       positions[kept] = row;
       kept += column.isNull(row) ? 0 : 1;
+    }
+    return kept;
+  }
+
+  /** Most texts that are not equal differ in their length or their first byte. */
+  private int filterTexts(BytesColumn column, byte[] text, int[] positions, int count) {
+    byte[] bytes = column.bytes();
+    int[] starts = column.offsets();
+    boolean wanted = operator == Operator.EQUAL;
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      int row = positions[i];
+      int start = starts[row];
+      boolean equal = starts[row + 1] - start == text.length;
+      for (int at = 0; equal && at < text.length; at++) {
+        equal = bytes[start + at] == text[at];
+      }
+      positions[kept] = row;
+      kept += equal == wanted ? 1 : 0;
     }
     return kept;
   }
