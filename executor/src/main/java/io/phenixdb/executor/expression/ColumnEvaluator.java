@@ -7,6 +7,11 @@ import io.phenixdb.storage.type.DataType;
 /** An input column as it is. */
 public record ColumnEvaluator(int index, DataType type) implements Evaluator {
   @Override
+  public boolean neverFails() {
+    return true;
+  }
+
+  @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     return input.column(index);
   }

@@ -50,6 +50,11 @@ public final class ConstantEvaluator implements Evaluator {
   }
 
   @Override
+  public boolean neverFails() {
+    return true;
+  }
+
+  @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
     if (size == 1) {

@@ -74,6 +74,11 @@ public interface Evaluator {
     throw new IllegalStateException("not a condition that narrows a mask: " + this);
   }
 
+  /** Whether it is sure never to raise an error, so that no other condition can be its guard. */
+  default boolean neverFails() {
+    return false;
+  }
+
   /**
    * Whether the value is the same for all rows of an execution and reads no input column; such an
    * evaluator may be evaluated over {@link #ONE_ROW}.

@@ -5,6 +5,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
 import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -49,12 +50,17 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
     return keep(positions, count, passed, true);
   }
 
-  /** Where all rows are still in, what narrows a mask goes first: it is the cheapest. */
+  /** Where all rows are still in, what narrows a mask goes first, unless it may need a guard. */
   private int filterByAll(Batch input, int[] positions, int count, EvaluationContext context) {
     int kept = count;
     long[] mask = null;
+    List<Evaluator> later = new ArrayList<>();
     for (Evaluator operand : operands) {
-      if (count == input.size() && kept > 0 && operand.narrows()) {
+      if (count < input.size()
+          || !operand.narrows()
+          || !(later.isEmpty() || operand.neverFails())) {
+        later.add(operand);
+      } else if (kept > 0) {
         mask = mask == null ? NullBits.all(count) : mask;
         kept = operand.narrow(input, mask, context);
       }
@@ -62,10 +68,8 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
     if (mask != null) {
       NullBits.positions(mask, kept, positions);
     }
-    for (Evaluator operand : operands) {
-      if (kept > 0 && (mask == null || !operand.narrows())) {
-        kept = operand.filter(input, positions, kept, context);
-      }
+    for (Evaluator operand : later) {
+      kept = operand.filter(input, positions, kept, context);
     }
     return kept;
   }

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** A statement parameter. */
 public record ParameterEvaluator(int index, DataType type) implements Evaluator {
   @Override
+  public boolean neverFails() {
+    return true;
+  }
+
+  @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
     Object value = context.parameter(index);

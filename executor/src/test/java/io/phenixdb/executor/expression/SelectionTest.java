@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.fixture.Values;
+import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.expression.Expression;
@@ -111,6 +112,20 @@ class SelectionTest {
         assertEquals(expected, passed.size(), function + " " + bound);
       }
     }
+  }
+
+  @Test
+  void aConditionThatMayFailWaitsForThoseThatGuardIt() {
+    Batch batch = Values.batch(List.of(DataType.BIGINT), new Object[][] {{1L}, {2L}});
+    Expression value = column(0, DataType.BIGINT);
+    Expression zero = constant(0L, DataType.BIGINT);
+    Expression guard = condition(LogicOperator.NOT_EQUAL, zero, zero);
+    Expression share =
+        ExpressionTester.call(
+            ArithmeticOperator.DIVIDE, DataType.BIGINT, constant(9L, DataType.BIGINT), zero);
+    Expression both =
+        condition(LogicOperator.AND, guard, condition(LogicOperator.LESS, value, share));
+    assertEquals(0, Selection.of(batch, ExpressionTester.compile(both), context()).size());
   }
 
   private Expression random(int depth) {

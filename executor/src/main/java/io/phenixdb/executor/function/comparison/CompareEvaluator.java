@@ -128,6 +128,11 @@ public final class CompareEvaluator implements Evaluator {
   }
 
   @Override
+  public boolean neverFails() {
+    return narrows() && right.neverFails();
+  }
+
+  @Override
   public int narrow(Batch input, long[] mask, EvaluationContext context) {
     LongColumn column = (LongColumn) left.evaluate(input, context);
     NullBits.clear(mask, column.nulls());
