@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,13 @@ public record JavaLaunch(List<String> flags, String classPath) {
   JavaLaunch quick() {
     return new JavaLaunch(
         flags.stream()
-            .map(flag ->
+            .flatMap(flag ->
                 flag.equals("--add-modules=jdk.incubator.vector")
-                    ? "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED"
-                    : flag)
+                    ? Stream.of(
+                        "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTAdapterCaching")
+                    : Stream.of(flag))
             .toList(),
         classPath);
   }

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.kernel;
 
+import java.lang.management.ManagementFactory;
+import java.util.List;
+
 /**
  * Finds the module of the Vector API. Stateless.
  *
@@ -18,6 +21,9 @@ public final class VectorModule {
     if (ModuleLayer.boot().findModule(NAME).isPresent()) {
       return true;
     }
+    if (records(ManagementFactory.getRuntimeMXBean().getInputArguments())) {
+      return false;
+    }
     try {
       Class.forName("jdk.internal.module.Modules")
           .getMethod("loadModule", String.class)
@@ -26,5 +32,12 @@ public final class VectorModule {
     } catch (ReflectiveOperationException e) {
       return false; // not exported to us, or a runtime without the module
     }
+  }
+
+  /** Whether a JVM records its classes: with those of a module that came later no cache is made. */
+  static boolean records(List<String> flags) {
+    return flags.stream()
+        .anyMatch(
+            flag -> flag.startsWith("-XX:AOTCacheOutput=") || flag.equals("-XX:AOTMode=record"));
   }
 }

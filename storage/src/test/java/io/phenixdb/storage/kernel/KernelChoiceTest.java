@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a process gets that was not started with the module of the Vector API. */
@@ -33,6 +34,15 @@ class KernelChoiceTest {
     assertEquals(
         VectorKernels.best().description() + " 14.0",
         probe("--add-exports=java.base/jdk.internal.module=ALL-UNNAMED"));
+  }
+
+  @Test
+  void aJvmThatRecordsItsClassesIsToldFromOneThatUsesThem() {
+    assertEquals(
+        List.of(true, true, false),
+        Stream.of("-XX:AOTCacheOutput=a.aot", "-XX:AOTMode=record", "-XX:AOTCache=a.aot")
+            .map(flag -> VectorModule.records(List.of("-ea", flag)))
+            .toList());
   }
 
   private static String probe(String flag) throws IOException, InterruptedException {
