@@ -2,6 +2,7 @@ package io.phenixdb.executor.expression;
 
 import static io.phenixdb.executor.expression.ExpressionTester.context;
 import static io.phenixdb.executor.expression.ExpressionTester.evaluate;
+import static io.phenixdb.executor.fixture.Plans.call;
 import static io.phenixdb.executor.fixture.Plans.column;
 import static io.phenixdb.executor.fixture.Plans.condition;
 import static io.phenixdb.executor.fixture.Plans.constant;
@@ -121,8 +122,7 @@ class SelectionTest {
     Expression zero = constant(0L, DataType.BIGINT);
     Expression guard = condition(LogicOperator.NOT_EQUAL, zero, zero);
     Expression share =
-        ExpressionTester.call(
-            ArithmeticOperator.DIVIDE, DataType.BIGINT, constant(9L, DataType.BIGINT), zero);
+        call(ArithmeticOperator.DIVIDE, DataType.BIGINT, constant(9L, DataType.BIGINT), zero);
     Expression both =
         condition(LogicOperator.AND, guard, condition(LogicOperator.LESS, value, share));
     assertEquals(0, Selection.of(batch, ExpressionTester.compile(both), context()).size());
