@@ -1,7 +1,7 @@
 /**
  * The first rows in the order of a unique key, found without a look at all others. The indexes of
  * keys are hashes; the order of a key that is often asked for is sorted once and remembered
- * (decision 0292). Uses {@code operator}, {@code scan}, {@code sort} and {@code value}.
+ * (decision 0296). Uses {@code operator}, {@code scan}, {@code sort} and {@code value}.
  */
 @NullMarked
 package io.phenixdb.executor.order;
