@@ -136,7 +136,8 @@ final class IndexRows {
             info.state(),
             info.entries() == 0 ? 100.0 : 100.0 * status.inStructure() / info.entries(),
             Double.isNaN(status.measuredRecall()) ? null : 100 * status.measuredRecall(),
-            status.effort());
+            status.effort(),
+            info.gpu());
       }
     }
   }

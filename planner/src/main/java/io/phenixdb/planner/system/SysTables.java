@@ -184,7 +184,8 @@ final class SysTables {
             text("state"),
             real("build_percent"),
             real("measured_accuracy"),
-            integer("search_effort")));
+            integer("search_effort"),
+            text("gpu")));
   }
 
   private static List<SystemTable> engine() {

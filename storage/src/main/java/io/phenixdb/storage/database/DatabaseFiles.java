@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.DerivedIndexFactory;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.NodeRecovery;
+import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -20,6 +21,8 @@ import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.file.LocalDisk;
 import io.phenixdb.storage.file.ReadOnlyDisk;
 import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.gpu.Gpu;
+import io.phenixdb.storage.gpu.GpuLimits;
 import io.phenixdb.storage.journal.JournalFolders;
 import io.phenixdb.storage.learning.EdgeLearner;
 import io.phenixdb.storage.log.CommitLog;
@@ -47,6 +50,7 @@ import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionIds;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import io.phenixdb.storage.vector.MappedVectors;
+import io.phenixdb.storage.vector.VectorMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +86,8 @@ public final class DatabaseFiles {
   public static StorageEngine open(StorageOptions options) {
     Path directory = options.directory();
     if (directory == null) {
-      return open(options, new DerivedIndexes());
+      VectorMemory vectors = withGpu(VectorMemory.HEAP, options.operations());
+      return open(options, new DerivedIndexes(vectors, GraphMemory.HEAP));
     }
     SharedLog shared = options.shared();
     return shared == null || shared.recovery() == null
@@ -93,11 +98,18 @@ public final class DatabaseFiles {
   private static StorageDatabase openIn(Path directory, StorageOptions options) {
     Encryption encryption = encryption(options, directory, disk(options));
     ScratchFiles files = scratchFiles(encryption, directory, !options.readOnly());
+    OperationOptions set =
+        SettingsFile.read(disk(options), directory, options.operations()).current();
+    VectorMemory vectors = withGpu(new MappedVectors(files), set);
     return open(
         options,
-        new DerivedIndexes(new MappedVectors(files), GraphMemory.in(files, GRAPH_FILE_BYTES)),
+        new DerivedIndexes(vectors, GraphMemory.in(files, GRAPH_FILE_BYTES)),
         directory,
         encryption);
+  }
+
+  private static VectorMemory withGpu(VectorMemory memory, OperationOptions options) {
+    return options.gpu() ? Gpu.ofThisMachine(GpuLimits.defaults()).beside(memory) : memory;
   }
 
   private static Disk disk(StorageOptions options) {

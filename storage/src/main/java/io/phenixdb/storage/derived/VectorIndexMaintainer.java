@@ -213,7 +213,11 @@ final class VectorIndexMaintainer implements DerivedIndex {
   public DerivedIndexInfo info() {
     VectorIndexStatus status = index.status(targetAccuracyPercent);
     return new DerivedIndexInfo(
-        index.size(), index.memoryBytes(), status.state().name().toLowerCase(Locale.ROOT), status);
+        index.size(),
+        index.memoryBytes(),
+        status.state().name().toLowerCase(Locale.ROOT),
+        status,
+        index.accelerator().status());
   }
 
   @Override

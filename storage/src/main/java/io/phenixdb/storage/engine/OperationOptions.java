@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param remote how object stores in the network are used
  * @param encryptionKey where the master keys are that the database is encrypted with, a file or the
  *     address of a key store; empty for where they were when it was open last
+ * @param gpu whether an NVIDIA card may take large work on vectors
  */
 public record OperationOptions(
     @Nullable Path logArchive,
@@ -33,7 +34,8 @@ public record OperationOptions(
     boolean adaptivePlacement,
     long blockCacheBytes,
     RemoteOptions remote,
-    String encryptionKey) {
+    String encryptionKey,
+    boolean gpu) {
   public OperationOptions {
     if (checkpointLogBytes < 1L << 20 || checkpointLogBytes > 64L << 30) {
       throw new DatabaseException(
@@ -58,7 +60,7 @@ public record OperationOptions(
 
   /**
    * No archive, a checkpoint each 256 MiB, compaction at 64 MiB a second, no journal; graphs learn,
-   * rows are placed by use, and blocks take the memory that others leave.
+   * rows are placed by use, blocks take the memory that others leave, and a GPU may help.
    */
   public static OperationOptions defaults() {
     return new OperationOptions(
@@ -70,7 +72,8 @@ public record OperationOptions(
         true,
         0,
         RemoteOptions.defaults(),
-        "");
+        "",
+        true);
   }
 
   /** The same with an archive of the log, or without one. */
@@ -84,7 +87,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with another bound of the log between checkpoints. */
@@ -98,7 +102,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with another limit of compaction. */
@@ -112,7 +117,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with another journal. */
@@ -126,7 +132,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with graphs that learn, or do not. */
@@ -140,7 +147,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with rows that are placed by use, or stay where they are. */
@@ -154,7 +162,8 @@ public record OperationOptions(
         on,
         blockCacheBytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with another limit of decoded blocks. */
@@ -168,7 +177,8 @@ public record OperationOptions(
         adaptivePlacement,
         bytes,
         remote,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with another use of object stores. */
@@ -182,7 +192,8 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         other,
-        encryptionKey);
+        encryptionKey,
+        gpu);
   }
 
   /** The same with master keys from elsewhere. */
@@ -196,6 +207,22 @@ public record OperationOptions(
         adaptivePlacement,
         blockCacheBytes,
         remote,
-        location);
+        location,
+        gpu);
+  }
+
+  /** The same with the help of a GPU, or without. */
+  public OperationOptions withGpu(boolean on) {
+    return new OperationOptions(
+        logArchive,
+        checkpointLogBytes,
+        compactionBytesPerSecond,
+        journal,
+        learning,
+        adaptivePlacement,
+        blockCacheBytes,
+        remote,
+        encryptionKey,
+        on);
   }
 }

@@ -50,6 +50,11 @@ public enum OperationSetting {
       "Where the master keys are that the database is encrypted with.",
       OperationOptions::encryptionKey,
       (options, value) -> options.withEncryptionKey(value.keyStore())),
+  GPU(
+      When.AT_OPENING,
+      "Whether an NVIDIA card, if there is one, takes large exact searches and builds of indexes.",
+      options -> word(options.gpu()),
+      (options, value) -> options.withGpu(value.flag())),
   JOURNAL_KEEP_DAYS(
       When.AT_ONCE,
       "Days after which the change feed and the accesses are forgotten.",

@@ -428,16 +428,22 @@ public final class VectorStore {
       if ((slot & 0xffff) == 0) {
         SearchCancellation.check();
       }
-      long rowId = rowId(slot);
-      if (rowId == EMPTY) {
-        continue;
-      }
-      double rank = rank(ranking, slot);
-      if (ranking.distance(rank) <= radius && holds(slot, rowId) && filter.accepts(rowId)) {
-        nearest.offer(rank, rowId);
-      }
+      offerWithin(slot, ranking, radius, filter, nearest);
     }
     return nearest.drain(ranking, limit, limit);
+  }
+
+  /** Offers a slot's row if it is held, at a distance of at most {@code radius} and accepted. */
+  public void offerWithin(
+      int slot, Ranking ranking, double radius, RowFilter filter, NearestRows found) {
+    long rowId = rowId(slot);
+    if (rowId == EMPTY) {
+      return;
+    }
+    double rank = rank(ranking, slot);
+    if (ranking.distance(rank) <= radius && holds(slot, rowId) && filter.accepts(rowId)) {
+      found.offer(rank, rowId);
+    }
   }
 
   private int clampCount(int k) {

@@ -29,6 +29,7 @@ class LayeringTest {
           "batch",
           "polynomial",
           "vector",
+          "gpu",
           "catalog",
           "pgm",
           "pgm.path",
