@@ -40,6 +40,7 @@ import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
 import io.phenixdb.benchmarks.vector.ChangingVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
+import io.phenixdb.benchmarks.vector.GpuBenchmark;
 import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
 import io.phenixdb.benchmarks.vector.MappedVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
@@ -110,6 +111,7 @@ public final class BenchmarkSuites {
                 new RecallSpeedBenchmark(),
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
+                new GpuBenchmark(),
                 new GrowingIndexBenchmark(),
                 new MappedVectorsBenchmark())),
         new BenchmarkSuite(
