@@ -92,7 +92,8 @@ public final class CsvBatches implements RecordBatchSource {
 
   private void readAhead() {
     TextRecord text = reader.record();
-    int most = Math.min(MOST_PIECES, 4 * context.parallelism());
+    long room = Math.min(context.workMemoryBytes() / MOST_PIECE_BYTES, 4L * context.parallelism());
+    int most = Math.clamp(room, 2, MOST_PIECES);
     text.readAhead(most * PIECE_CHARACTERS);
     int[] cuts = cuts(text.chars(), text.position, text.filled());
     @Nullable Piece[] pieces = new Piece[cuts.length - 1];
