@@ -68,7 +68,8 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "of the systems that recall-speed compares, measure these, such as \"PhenixDB RPI\"")
+          "of the systems that recall-speed or tpch compares, measure these, such as DuckDB or"
+              + " \"PhenixDB RPI\"")
   private List<String> systems = List.of();
 
   @Option(names = "--json", paramLabel = "FILE", description = "where the JSON goes")

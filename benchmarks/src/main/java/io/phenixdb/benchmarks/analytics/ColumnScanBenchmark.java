@@ -58,7 +58,7 @@ public final class ColumnScanBenchmark implements Benchmark {
                       engine.name(),
                       speed.median() / bandwidth.median(),
                       "x")
-                  .withGoal(Goal.atLeast(0.6)));
+                  .withGoal(Goal.atLeast(0.7)));
         }
       }
       engine.engine().end();

@@ -75,6 +75,7 @@ public final class TpchBenchmark implements Benchmark {
     if (bench.peers() && !warm) {
       engines.addAll(AnalyticEngines.rowStores("tpch", bench.newDirectory("tpch-peers")));
     }
+    engines.removeIf(engine -> !bench.wants(engine.name()));
     return engines;
   }
 
@@ -188,7 +189,7 @@ public final class TpchBenchmark implements Benchmark {
     measurements.add(
         Measurement.single(
                 label("times the time of DuckDB"), SqlEngines.PHENIX, own.over(duck), "x")
-            .withGoal(Goal.atMost(1.5)));
+            .withGoal(Goal.atMost(0.5)));
     Map<String, QueryTimes> rowStores = new LinkedHashMap<>(times);
     rowStores.remove(SqlEngines.PHENIX);
     rowStores.remove(StorageEngines.DUCKDB);

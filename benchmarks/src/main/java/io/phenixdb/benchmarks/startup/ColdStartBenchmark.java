@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * -XX:AOTCache}) that a first run made. Files are in the page cache.
  */
 public final class ColdStartBenchmark implements Benchmark {
-  private static final Goal GOAL = Goal.atMost(2.5);
+  private static final Goal GOAL = Goal.atMost(0.7);
   private static final int MAX_ROWS = 10_000;
 
   @Override
