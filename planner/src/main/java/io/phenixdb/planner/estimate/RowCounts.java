@@ -27,6 +27,11 @@ public final class RowCounts extends RelMetadataQuery {
 
   private final Map<RelNode, Double> rows = new IdentityHashMap<>();
 
+  /** Knows nothing yet. */
+  public RowCounts() {
+    super(MetadataHandlers.INSTANCE);
+  }
+
   @Override
   public Double getRowCount(RelNode rel) {
     RelNode node = ColumnOrigins.current(rel);
@@ -55,7 +60,6 @@ public final class RowCounts extends RelMetadataQuery {
     try {
       return super.getPulledUpPredicates(rel);
     } catch (AssertionError e) {
-      clearCache(ColumnOrigins.current(rel)); // It still says that the answer is being looked for.
       return RelOptPredicateList.EMPTY;
     }
   }
