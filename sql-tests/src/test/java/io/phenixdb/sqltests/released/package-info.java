@@ -1,4 +1,4 @@
-/** Databases and backups that earlier releases have written: they open, whole, and can be used. */
+/** What earlier releases have stored opens, whole, and programs written for them still run. */
 @NullMarked
 package io.phenixdb.sqltests.released;
 

@@ -58,22 +58,32 @@ public record OperationOptions(
     }
   }
 
-  /**
-   * No archive, a checkpoint each 256 MiB, compaction at 64 MiB a second, no journal; graphs learn,
-   * rows are placed by use, blocks take the memory that others leave, and a GPU may help.
-   */
-  public static OperationOptions defaults() {
-    return new OperationOptions(
-        null,
-        256L << 20,
-        64L << 20,
-        JournalOptions.off(),
-        true,
+  /** With the {@link #defaults} for placement, the cache, object stores, keys and a GPU. */
+  public OperationOptions(
+      @Nullable Path logArchive,
+      long checkpointLogBytes,
+      long compactionBytesPerSecond,
+      JournalOptions journal,
+      boolean learning) {
+    this(
+        logArchive,
+        checkpointLogBytes,
+        compactionBytesPerSecond,
+        journal,
+        learning,
         true,
         0,
         RemoteOptions.defaults(),
         "",
         true);
+  }
+
+  /**
+   * No archive, a checkpoint each 256 MiB, compaction at 64 MiB a second, no journal; graphs learn,
+   * rows are placed by use, blocks take the memory that others leave, and a GPU may help.
+   */
+  public static OperationOptions defaults() {
+    return new OperationOptions(null, 256L << 20, 64L << 20, JournalOptions.off(), true);
   }
 
   /** The same with an archive of the log, or without one. */
