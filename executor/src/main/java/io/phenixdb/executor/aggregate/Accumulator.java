@@ -20,12 +20,8 @@ interface Accumulator {
    */
   void add(Batch input, int[] groups);
 
-  /**
-   * Adds rows of a few groups, which are counted once for all aggregates.
-   *
-   * @param sizes for each group how many of the rows it has
-   */
-  default void add(Batch input, int[] groups, int[] sizes) {
+  /** Adds rows of a few groups, which are counted once for all aggregates. */
+  default void add(Batch input, int[] groups, RowsByGroup byGroup) {
     add(input, groups);
   }
 

@@ -144,14 +144,14 @@ public final class AggregateRun {
     }
   }
 
-  /** The same for rows of a few groups, with the number of rows of each. */
-  void add(Batch input, int[] groups, int[] sizes) {
+  /** The same for rows of a few groups, which have been counted. */
+  void add(Batch input, int[] groups, RowsByGroup byGroup) {
     if (call.filter() >= 0 || distinct != null) {
-      add(input, groups, sizes.length);
+      add(input, groups, byGroup.sizes().length);
       return;
     }
-    accumulator.ensure(sizes.length);
-    accumulator.add(input, groups, sizes);
+    accumulator.ensure(byGroup.sizes().length);
+    accumulator.add(input, groups, byGroup);
   }
 
   /** The group of each row beside the columns that a DISTINCT call needs. */

@@ -49,13 +49,13 @@ final class CountAccumulator implements Accumulator {
   }
 
   @Override
-  public void add(Batch input, int[] groups, int[] sizes) {
+  public void add(Batch input, int[] groups, RowsByGroup byGroup) {
     if (mayHaveNulls(input)) {
       add(input, groups);
       return;
     }
-    for (int group = 0; group < sizes.length; group++) {
-      counts[group] += sizes[group];
+    for (int group = 0; group < byGroup.sizes().length; group++) {
+      counts[group] += byGroup.sizes()[group];
     }
   }
 

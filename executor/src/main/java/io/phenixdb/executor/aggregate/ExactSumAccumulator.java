@@ -75,22 +75,17 @@ final class ExactSumAccumulator implements Accumulator {
   }
 
   @Override
-  public void add(Batch input, int[] groups, int[] sizes) {
-    int size = input.size();
-    if (!(input.column(argument) instanceof LongColumn column)
+  public void add(Batch input, int[] groups, RowsByGroup byGroup) {
+    if (!(byGroup.column(input, argument) instanceof LongColumn column)
         || column.mayHaveNulls()
-        || !makeRoom(column.values(), size)) {
+        || !makeRoom(column)) {
       add(input, groups);
       return;
     }
-    long[] values = column.values();
-    long[] sums = new long[sizes.length];
-    for (int i = 0; i < size; i++) {
-      sums[groups[i]] += values[i];
-    }
-    for (int group = 0; group < sizes.length; group++) {
+    long[] sums = byGroup.sums(column.values());
+    for (int group = 0; group < sums.length; group++) {
       cells[2 * group] += sums[group];
-      cells[2 * group + 1] += sizes[group];
+      cells[2 * group + 1] += byGroup.sizes()[group];
     }
   }
 
@@ -112,7 +107,7 @@ final class ExactSumAccumulator implements Accumulator {
 
   private void addLongs(LongColumn column, int[] groups, int size) {
     long[] values = column.values();
-    boolean small = makeRoom(values, size);
+    boolean small = makeRoom(column);
     long[] sums = cells;
     if (small && !column.mayHaveNulls()) {
       for (int i = 0; i < size; i++) {
@@ -149,12 +144,9 @@ final class ExactSumAccumulator implements Accumulator {
    * Makes sure that the small sums can take some values; false when these have so many bits that
    * taking the sums over would cost more than they save.
    */
-  private boolean makeRoom(long[] values, int size) {
-    long all = 0;
-    for (int i = 0; i < size; i++) {
-      all |= values[i] ^ values[i] >> 63;
-    }
-    int bits = Long.SIZE - Long.numberOfLeadingZeros(all);
+  private boolean makeRoom(LongColumn column) {
+    int size = column.size();
+    int bits = column.magnitudeBits();
     if (bits > SMALL_BITS || Math.max(size, 4L * groupCount) > MAX_SMALL_SUM >> bits) {
       return false;
     }

@@ -42,6 +42,7 @@ final class GroupingSet {
   /** How many of the calls count their rows. */
   private final long counting;
 
+  private final RowsByGroup byGroup = new RowsByGroup();
   private long keyBytes;
 
   /** The group of each row of a batch; zeros when there is the one group. */
@@ -163,26 +164,17 @@ final class GroupingSet {
         keepNewKeys(columns, groups, size, known);
       }
     }
-    int[] sizes = sizes(groups, size);
+    boolean few = counting > 1 && groupCount() > 1 && groupCount() <= size / LEAST_ROWS_PER_GROUP;
+    if (few) {
+      byGroup.take(input, groups, groupCount());
+    }
     for (AggregateRun run : runs) {
-      if (run != null && sizes != null) {
-        run.add(input, groups, sizes);
+      if (run != null && few) {
+        run.add(input, groups, byGroup);
       } else if (run != null) {
         run.add(input, groups, groupCount());
       }
     }
-  }
-
-  /** How many of some rows each group has; null unless several aggregates gain by knowing it. */
-  private int @Nullable [] sizes(int[] groups, int size) {
-    if (counting < 2 || groupCount() == 1 || groupCount() > size / LEAST_ROWS_PER_GROUP) {
-      return null;
-    }
-    int[] sizes = new int[groupCount()];
-    for (int i = 0; i < size; i++) {
-      sizes[groups[i]]++;
-    }
-    return sizes;
   }
 
   /** Whether {@link #merge} can be called. */

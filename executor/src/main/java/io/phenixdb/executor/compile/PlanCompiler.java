@@ -24,6 +24,7 @@ import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.FilterOperator;
 import io.phenixdb.executor.operator.LimitOperator;
+import io.phenixdb.executor.operator.MaskedProjectOperator;
 import io.phenixdb.executor.operator.OnceOperator;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -283,7 +284,11 @@ public final class PlanCompiler implements PlanRunner {
       }
     }
     Operator input = operator(project.input(), ReadColumns.all(project).below(project));
-    return measured(project, new ProjectOperator(input, evaluators));
+    return measured(
+        project,
+        evaluators.stream().allMatch(Evaluator::cheap)
+            ? new MaskedProjectOperator(input, evaluators)
+            : new ProjectOperator(input, evaluators));
   }
 
   /** A sort; one that wants the first rows by a table's key may do without most of its input. */

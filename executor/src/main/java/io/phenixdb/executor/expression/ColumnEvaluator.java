@@ -7,6 +7,11 @@ import io.phenixdb.storage.type.DataType;
 /** An input column as it is. */
 public record ColumnEvaluator(int index, DataType type) implements Evaluator {
   @Override
+  public boolean cheap() {
+    return true;
+  }
+
+  @Override
   public boolean neverFails() {
     return true;
   }

@@ -50,6 +50,11 @@ public final class ConstantEvaluator implements Evaluator {
   }
 
   @Override
+  public boolean cheap() {
+    return true;
+  }
+
+  @Override
   public boolean neverFails() {
     return true;
   }
@@ -70,7 +75,7 @@ public final class ConstantEvaluator implements Evaluator {
         repeated = all;
       }
       if (all instanceof long[] values) {
-        return new LongColumn(type, values, null, size);
+        return LongColumn.bounded(type, values, null, size, LongColumn.magnitudeBits(values[0]));
       }
       if (all instanceof double[] values) {
         return new DoubleColumn(type, values, null, size);

@@ -80,6 +80,14 @@ public interface Evaluator {
   }
 
   /**
+   * Whether a row costs about as much as copying it, and has no effect but its value or an error:
+   * then rows that nobody wants may be evaluated too.
+   */
+  default boolean cheap() {
+    return false;
+  }
+
+  /**
    * Whether the value is the same for all rows of an execution and reads no input column; such an
    * evaluator may be evaluated over {@link #ONE_ROW}.
    */

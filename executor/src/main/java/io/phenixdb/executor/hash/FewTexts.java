@@ -1,6 +1,10 @@
 package io.phenixdb.executor.hash;
 
 import io.phenixdb.storage.batch.BytesColumn;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +15,11 @@ final class FewTexts {
   private static final int MOST_VALUES = 32;
   private static final int SLOT_BITS = 8;
 
-  /** Behind a leading 1, which tells its length, a value is one long. */
+  /** Below a leading 1, which tells its length, a value is one long. */
   private static final int MOST_BYTES = Long.BYTES - 1;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private FewTexts() {}
 
@@ -26,13 +33,12 @@ final class FewTexts {
     int[] firstRows = new int[MOST_VALUES];
     int count = 0;
     for (int row = 0; row < codes.length; row++) {
-      if (starts[row + 1] - starts[row] > MOST_BYTES) {
+      int length = starts[row + 1] - starts[row];
+      if (length > MOST_BYTES) {
         return null;
       }
-      long value = 1; // never 0, which marks a free slot
-      for (int at = starts[row]; at < starts[row + 1]; at++) {
-        value = value << Byte.SIZE | bytes[at] & 0xFF;
-      }
+      long end = 1L << length * Byte.SIZE;
+      long value = word(bytes, starts[row]) & end - 1 | end; // never 0, which marks a free slot
       int slot = (int) (value * 0x9E3779B97F4A7C15L >>> Long.SIZE - SLOT_BITS);
       while (values[slot] != value) {
         if (values[slot] != 0) {
@@ -49,5 +55,12 @@ final class FewTexts {
     }
     BytesColumn dictionary = column.withNulls(null).gather(firstRows, count);
     return BytesColumn.coded(column.type(), dictionary, codes, column.nulls(), codes.length);
+  }
+
+  /** The eight bytes from a position on, the first lowest; zeros behind the end. */
+  private static long word(byte[] bytes, int at) {
+    return at <= bytes.length - Long.BYTES
+        ? (long) WORDS.get(bytes, at)
+        : (long) WORDS.get(Arrays.copyOfRange(bytes, at, at + Long.BYTES), 0);
   }
 }

@@ -52,12 +52,10 @@ class ExactSumAccumulatorTest {
   private void add(Accumulator sums, int bits, BigInteger[] expected) {
     Object[][] rows = new Object[1 + random.nextInt(100)][1];
     int[] groups = new int[rows.length];
-    int[] sizes = new int[expected.length];
     boolean nulls = random.nextInt(3) == 0;
     for (int row = 0; row < rows.length; row++) {
       int group = random.nextInt(expected.length);
       groups[row] = group;
-      sizes[group]++;
       if (group != 7 && !(nulls && random.nextBoolean())) {
         long magnitude = random.nextLong() >>> Long.SIZE - bits;
         long value = group % 2 == 0 || random.nextInt(9) == 0 ? magnitude : ~magnitude;
@@ -71,7 +69,9 @@ class ExactSumAccumulatorTest {
     if (random.nextBoolean()) {
       sums.add(batch, groups);
     } else {
-      sums.add(batch, groups, sizes);
+      RowsByGroup byGroup = new RowsByGroup();
+      byGroup.take(batch, groups, expected.length);
+      sums.add(batch, groups, byGroup);
     }
   }
 }

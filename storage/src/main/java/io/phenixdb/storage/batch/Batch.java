@@ -117,6 +117,17 @@ public final class Batch {
     return right != null ? null : isWhole() ? NullBits.all(size) : mask;
   }
 
+  /** The {@link #selectedRows} where they are three quarters of all and not all; else null. */
+  public long @Nullable [] denseMask() {
+    boolean masked = mask != null && right == null && sources.length > 0;
+    return masked && 4L * size >= 3L * sources[0].size() ? mask : null;
+  }
+
+  /** Of a batch with a {@link #denseMask}: all rows, those that do not count too. */
+  public Batch unselected() {
+    return of(sources[0].size(), sources);
+  }
+
   /** A column with rows that may not count; {@link #selectedRows} says which do. */
   public ColumnVector source(int index) {
     return right == null ? sources[index] : column(index);

@@ -2,6 +2,7 @@ package io.phenixdb.storage.batch;
 
 import io.phenixdb.storage.kernel.LongKernels;
 import io.phenixdb.storage.type.DataType;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public final class LongColumn implements ColumnVector {
 
   private final long @Nullable [] nulls;
   private final int size;
+
+  /** {@link #magnitudeBits} + 1; 0 until it is known. Threads that race find the same. */
+  private int knownBits;
 
   /**
    * Wraps arrays without copying them.
@@ -42,6 +46,15 @@ public final class LongColumn implements ColumnVector {
     this.first = first;
     this.nulls = null;
     this.size = size;
+  }
+
+  /** As the constructor, for values whose {@link #magnitudeBits} are known without a look. */
+  public static LongColumn bounded(
+      DataType type, long[] values, long @Nullable [] nulls, int size, int magnitudeBits) {
+    LongColumn column = new LongColumn(type, values, nulls, size);
+    assert column.isWithin(magnitudeBits) : "a value has more than " + magnitudeBits + " bits";
+    column.knownBits = magnitudeBits + 1;
+    return column;
   }
 
   /** The values {@code first}, {@code first + 1} and so on, which take no memory. */
@@ -68,6 +81,34 @@ public final class LongColumn implements ColumnVector {
   public long[] values() {
     long[] own = values;
     return own == null ? written() : own;
+  }
+
+  /**
+   * No value, not even one that stands for NULL, has a magnitude above two to this power: what
+   * tells that sums and products cannot overflow. The values are read at most once for it.
+   */
+  public int magnitudeBits() {
+    int known = knownBits;
+    if (known == 0) {
+      long[] own = values();
+      long all = 0;
+      for (int row = 0; row < size; row++) {
+        all |= own[row] ^ own[row] >> 63;
+      }
+      known = magnitudeBits(all) + 1;
+      knownBits = known;
+    }
+    return known - 1;
+  }
+
+  /** The same of one value. */
+  public static int magnitudeBits(long value) {
+    return Long.SIZE - Long.numberOfLeadingZeros(value ^ value >> 63);
+  }
+
+  private boolean isWithin(int bits) {
+    return bits >= Long.SIZE - 1
+        || Arrays.stream(values(), 0, size).allMatch(v -> v >= -(1L << bits) && v <= 1L << bits);
   }
 
   private long[] written() {

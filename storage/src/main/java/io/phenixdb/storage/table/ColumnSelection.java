@@ -115,13 +115,8 @@ public record ColumnSelection(
 
   private static ColumnVector tierColumn(String tier, int rows) {
     byte[] name = tier.getBytes(StandardCharsets.UTF_8);
-    byte[] bytes = new byte[name.length * rows];
-    int[] offsets = new int[rows + 1];
-    for (int i = 0; i < rows; i++) {
-      System.arraycopy(name, 0, bytes, i * name.length, name.length);
-      offsets[i + 1] = (i + 1) * name.length;
-    }
-    return new BytesColumn(DataType.VARCHAR, bytes, offsets, null, rows);
+    BytesColumn one = new BytesColumn(DataType.VARCHAR, name, new int[] {0, name.length}, null, 1);
+    return BytesColumn.coded(DataType.VARCHAR, one, new int[rows], null, rows);
   }
 
   /**

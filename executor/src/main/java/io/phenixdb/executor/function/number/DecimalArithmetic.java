@@ -106,6 +106,14 @@ public final class DecimalArithmetic implements Evaluator {
   }
 
   @Override
+  public boolean cheap() {
+    return unchecked != null
+        && operation != ArithmeticOperation.MODULO
+        && left.cheap()
+        && right.cheap();
+  }
+
+  @Override
   public boolean constant() {
     return left.constant() && right.constant();
   }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.number;
 
+import static io.phenixdb.storage.batch.LongColumn.magnitudeBits;
+
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
@@ -32,7 +34,7 @@ final class NarrowDecimalLoop {
     this.type = wide ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, type.scale()) : type;
     this.leftFactor = Decimals.power(leftShift);
     this.rightFactor = Decimals.power(rightShift);
-    this.mostBits = wide ? Long.SIZE - 2 : bits(Decimals.power(type.precision()) - 1) - 1;
+    this.mostBits = wide ? Long.SIZE - 2 : magnitudeBits(Decimals.power(type.precision()) - 1) - 1;
   }
 
   /**
@@ -46,15 +48,15 @@ final class NarrowDecimalLoop {
     int size = left.size();
     long[] a = left.values();
     long[] b = right.values();
-    int leftBits = bits(a, size) + bits(leftFactor - 1);
-    int rightBits = bits(b, size) + bits(rightFactor - 1);
-    boolean fits =
+    int leftBits = left.magnitudeBits() + magnitudeBits(leftFactor - 1);
+    int rightBits = right.magnitudeBits() + magnitudeBits(rightFactor - 1);
+    int bits =
         switch (operation) {
-          case MULTIPLY -> leftBits + rightBits <= mostBits;
-          case ADD, SUBTRACT -> Math.max(leftBits, rightBits) < mostBits;
-          case DIVIDE, MODULO -> false;
+          case MULTIPLY -> leftBits + rightBits;
+          case ADD, SUBTRACT -> Math.max(leftBits, rightBits) + 1;
+          case DIVIDE, MODULO -> Long.SIZE;
         };
-    if (!fits) {
+    if (bits > mostBits) {
       return null;
     }
     long[] out = spare == null ? new long[size] : spare.values();
@@ -63,7 +65,7 @@ final class NarrowDecimalLoop {
     } else {
       add(a, b, out, size);
     }
-    return new LongColumn(type, out, nulls, size);
+    return LongColumn.bounded(type, out, nulls, size, bits);
   }
 
   private static void multiply(long[] a, long[] b, long[] out, int size) {
@@ -78,18 +80,5 @@ final class NarrowDecimalLoop {
     for (int i = 0; i < size; i++) {
       out[i] = a[i] * aFactor + b[i] * bFactor;
     }
-  }
-
-  /** No value has a magnitude above two to this power. */
-  private static int bits(long[] values, int size) {
-    long all = 0;
-    for (int i = 0; i < size; i++) {
-      all |= values[i] ^ values[i] >> 63;
-    }
-    return bits(all);
-  }
-
-  private static int bits(long value) {
-    return Long.SIZE - Long.numberOfLeadingZeros(value);
   }
 }
