@@ -42,7 +42,7 @@ public final class Rehearsal {
 
   private Rehearsal() {}
 
-  /** Runs the rehearsal; 0 unless no database could be opened. */
+  /** Runs the rehearsal; 0 when all of its statements have run. */
   public static int run() {
     PaperData data = excerpt(PaperData.bundled());
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:")) {
@@ -57,6 +57,7 @@ public final class Rehearsal {
       }
       return inFiles();
     } catch (SQLException | IOException e) {
+      System.err.println("phenix: the rehearsal has ended early, starts will be slower: " + e);
       return 1;
     }
   }
