@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.measure;
 
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,9 @@ public record Throughput(Summary perSecond, Summary cpuMicros) {
   /** How many operations a thread does between two looks at the clock. */
   private static final int CLOCK_STRIDE = 8;
 
+  private static final int MOST_WARM_UPS = 5;
+  private static final double IDLE_COMPILER_SHARE = 0.25;
+
   private record Sample(long operations, double seconds, double cpuSeconds) {}
 
   /**
@@ -32,7 +36,7 @@ public record Throughput(Summary perSecond, Summary cpuMicros) {
   public static Throughput measure(List<? extends Operation> operations, Sampling sampling)
       throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(operations.size())) {
-      sample(threads, operations, sampling.warmupMillis());
+      warmUp(threads, operations, sampling.warmupMillis());
       double[] perSecond = new double[sampling.samples()];
       double[] cpuMicros = new double[sampling.samples()];
       for (int i = 0; i < sampling.samples(); i++) {
@@ -41,6 +45,19 @@ public record Throughput(Summary perSecond, Summary cpuMicros) {
         cpuMicros[i] = sample.cpuSeconds * 1e6 / sample.operations;
       }
       return new Throughput(Summary.of(perSecond), Summary.of(cpuMicros));
+    }
+  }
+
+  /** Goes on while this JVM still compiles, which takes several times as long on a slow machine. */
+  private static void warmUp(
+      ExecutorService threads, List<? extends Operation> operations, long millis) throws Exception {
+    CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+    for (int i = 0; i < MOST_WARM_UPS; i++) {
+      long before = compilers.getTotalCompilationTime();
+      sample(threads, operations, millis);
+      if (compilers.getTotalCompilationTime() - before < millis * IDLE_COMPILER_SHARE) {
+        return;
+      }
     }
   }
 

@@ -4,6 +4,8 @@ import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
+import io.phenixdb.benchmarks.measure.Operation;
+import io.phenixdb.benchmarks.measure.Rounds;
 import io.phenixdb.benchmarks.measure.Summary;
 import io.phenixdb.benchmarks.sql.ItemTable;
 import io.phenixdb.benchmarks.suite.Benchmark;
@@ -56,7 +58,29 @@ public final class ColdStartBenchmark implements Benchmark {
           measure(
               "cold start to the first row, AOT cache", launch.quick(), flags, arguments, bench));
     }
+    if (root != null && !bench.scale().isQuick()) {
+      bench.say("the console");
+      measurements.add(console(Path.of(root), arguments, bench.scale().starts()));
+    }
     return measurements;
+  }
+
+  /** All of {@code ./phenix sql URL -e QUERY}; a first run may have to record classes. */
+  private static Measurement console(Path root, String[] arguments, int starts) throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(
+                root.resolve("phenix").toString(), "sql", arguments[0], "-e", arguments[1])
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    Operation start =
+        () -> {
+          int code = JavaLaunch.exitCode(command.start());
+          if (code != 0) {
+            throw new IOException("exit code " + code + " of " + command.command());
+          }
+        };
+    Summary seconds = Rounds.measure(start, 2, starts).seconds();
+    return Measurement.of("./phenix sql, from start to end", SqlEngines.PHENIX, seconds, "s");
   }
 
   /** What a start took until the first row. */

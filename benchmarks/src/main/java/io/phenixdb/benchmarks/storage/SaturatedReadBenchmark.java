@@ -7,6 +7,7 @@ import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.OpenLoop;
+import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.Connection;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.LongStream;
 
 /**
  * Point reads while writers keep the database as busy as it can be: 1,000 sessions on virtual
@@ -99,16 +101,16 @@ public final class SaturatedReadBenchmark implements Benchmark {
     LongAdder written = new LongAdder();
     int readers = connections.size() / 2;
     long intervalNanos = TimeUnit.SECONDS.toNanos(1) * readers / READS_PER_SECOND;
-    List<long[]> times = new ArrayList<>();
+    List<ReadTimes> times = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Void>> writing = new ArrayList<>();
-      List<Future<long[]>> reading = new ArrayList<>();
+      List<Future<ReadTimes>> reading = new ArrayList<>();
       for (int i = 0; i < connections.size(); i++) {
         Connection connection = connections.get(i);
         int number = i;
         if (i < readers) {
           long offsetNanos = intervalNanos * i / readers;
-          Callable<long[]> reader =
+          Callable<ReadTimes> reader =
               () -> read(connection, rows, phases, offsetNanos, intervalNanos);
           reading.add(threads.submit(reader));
         } else {
@@ -120,14 +122,15 @@ public final class SaturatedReadBenchmark implements Benchmark {
           writing.add(threads.submit(writer));
         }
       }
-      for (Future<long[]> reader : reading) {
+      for (Future<ReadTimes> reader : reading) {
         times.add(reader.get());
       }
       for (Future<Void> writer : writing) {
         writer.get();
       }
     }
-    Latencies latencies = Latencies.of(times);
+    Latencies latencies = Latencies.of(times.stream().map(ReadTimes::sinceDue).toList());
+    Latencies calls = Latencies.of(times.stream().map(ReadTimes::ofCalls).toList());
     double writes = written.sum() / (measuredNanos / 1e9);
     String who = "read under write saturation";
     Measurement p99 =
@@ -137,6 +140,8 @@ public final class SaturatedReadBenchmark implements Benchmark {
         Measurement.single(who + ", median", engine.name(), latencies.micros(0.5), "us"),
         own ? p99.withGoal(Goal.atMost(1_000)) : p99,
         Measurement.single(who + ", p99.9", engine.name(), latencies.micros(0.999), "us"),
+        Measurement.single(
+            who + ", p99 of the call alone", engine.name(), calls.micros(0.99), "us"),
         Measurement.single(who + ", writes meanwhile", engine.name(), writes, "1/s"));
   }
 
@@ -152,17 +157,26 @@ public final class SaturatedReadBenchmark implements Benchmark {
     }
   }
 
-  private static long[] read(
+  /** Nanoseconds of reads, with and without the time until their thread was run. */
+  private record ReadTimes(long[] sinceDue, long[] ofCalls) {}
+
+  private static ReadTimes read(
       Connection connection, int rows, Phases phases, long offsetNanos, long intervalNanos)
       throws Exception {
     SplittableRandom random = new SplittableRandom(offsetNanos);
     try (PreparedStatement select = connection.prepareStatement(AccountTable.SELECT + "?")) {
-      return OpenLoop.run(
-          () -> AccountTable.select(select, random.nextInt(rows)),
-          System.nanoTime() + offsetNanos,
-          intervalNanos,
-          phases.begin(),
-          phases.end());
+      LongStream.Builder ofCalls = LongStream.builder();
+      Operation read =
+          () -> {
+            long start = System.nanoTime();
+            AccountTable.select(select, random.nextInt(rows));
+            if (phases.measuring(start)) {
+              ofCalls.add(System.nanoTime() - start);
+            }
+          };
+      long first = System.nanoTime() + offsetNanos;
+      long[] sinceDue = OpenLoop.run(read, first, intervalNanos, phases.begin(), phases.end());
+      return new ReadTimes(sinceDue, ofCalls.build().toArray());
     }
   }
 
