@@ -60,7 +60,24 @@ public final class NearestNeighbourBenchmark implements Benchmark {
       }
       search(connection, "10-NN, exact", exact(), queries, truth, bench, measurements, 1);
     }
+    measurements.add(sqlAlone(Arrays.copyOf(vectors, NEIGHBOURS), queries, bench));
     return measurements;
+  }
+
+  /** Where an index holds just the vectors that are asked for, nearly all of the time is SQL's. */
+  private static Measurement sqlAlone(float[][] vectors, float[][] queries, Workbench bench)
+      throws Exception {
+    NearestNeighbours truth = NearestNeighbours.of(vectors, queries, NEIGHBOURS);
+    try (Connection connection = SqlEngines.inMemory("few_vectors", false).getFirst().connect()) {
+      VectorTable.create(connection, vectors);
+      VectorTable.createIndex(connection);
+      try (Search search = new Search(connection, approximate(95), queries, truth)) {
+        Throughput throughput = Throughput.measure(List.of(search::next), bench.scale().sampling());
+        return Measurement.of(
+                "10-NN of ten vectors, CPU", SqlEngines.PHENIX, throughput.cpuMicros(), "us/query")
+            .withGoal(Goal.atMost(5));
+      }
+    }
   }
 
   private static Measurement rate(String name, int rows, long startNanos) {

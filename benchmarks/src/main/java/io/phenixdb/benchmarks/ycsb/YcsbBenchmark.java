@@ -31,7 +31,8 @@ public final class YcsbBenchmark implements Benchmark {
   private static final int CLIENTS = 8;
   private static final String POSTGRES = "PostgreSQL";
 
-  private static final Duration WARMUP = Duration.ofSeconds(30);
+  private static final Duration WARMUP = Duration.ofSeconds(20);
+  private static final Sampling REHEARSAL = new Sampling(100, 1_000, 1);
   private static final Sampling SAMPLING = new Sampling(1_500, 1_000, 3);
 
   @Override
@@ -83,7 +84,9 @@ public final class YcsbBenchmark implements Benchmark {
       clients.getFirst().load();
       boolean quick = bench.scale().isQuick();
       bench.say(server.name() + ": warming up");
-      warmUp(clients.getFirst(), quick ? Duration.ZERO : WARMUP);
+      if (!quick) {
+        warmUp(clients);
+      }
       for (Workload workload : Workload.values()) {
         bench.say(server.name() + ": " + workload.title());
         measurements.addAll(
@@ -98,14 +101,23 @@ public final class YcsbBenchmark implements Benchmark {
     return measurements;
   }
 
+  /** Clients that meet take ways that one alone does not, which are compiled anew afterwards. */
+  private static void warmUp(List<Client> clients) throws Exception {
+    warmUp(clients.getFirst());
+    for (Workload workload : Workload.values()) {
+      measure("", workload, clients, REHEARSAL);
+    }
+    warmUp(clients.getFirst());
+  }
+
   /** One client alone: eight would leave the compilers of two JVMs no processor. */
-  private static void warmUp(Client client, Duration time) throws SQLException {
+  private static void warmUp(Client client) throws SQLException {
     long start = System.nanoTime();
     do {
       for (Workload workload : Workload.values()) {
         client.request(workload);
       }
-    } while (System.nanoTime() - start < time.toNanos());
+    } while (System.nanoTime() - start < WARMUP.toNanos());
   }
 
   private static List<Measurement> measure(
