@@ -18,7 +18,7 @@ import java.util.Map;
  * join with a table of a tenth of the rows, a sort of which the last rows are read.
  */
 public final class OperatorBenchmark implements Benchmark {
-  private static final int WARM_UPS = 2;
+  private static final int WARM_UPS = 10;
 
   @Override
   public String name() {

@@ -12,6 +12,7 @@ import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.sqltests.tpch.TpchQueries;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,11 +25,13 @@ import java.util.TreeMap;
  *
  * <p>A pass runs all queries in turn; passes to warm up come before the measured ones. A query that
  * takes more than a second in its second pass is not run again, one that takes longer than the
- * limit is given up and counts as the limit.
+ * limit is given up and counts as the limit. PhenixDB and DuckDB are measured twice: early, while a
+ * JVM still compiles, and after 20 s of further passes, which is what the lines of queries show.
  */
 public final class TpchBenchmark implements Benchmark {
   private static final int WARM_UPS = 5;
   private static final double LONG_SECONDS = 1;
+  private static final Duration SETTLING = Duration.ofSeconds(20);
 
   private final boolean warm;
 
@@ -46,6 +49,7 @@ public final class TpchBenchmark implements Benchmark {
   public List<Measurement> run(Workbench bench) throws Exception {
     List<Measurement> measurements = new ArrayList<>();
     Map<String, QueryTimes> times = new LinkedHashMap<>();
+    Map<String, QueryTimes> early = new LinkedHashMap<>();
     Map<Integer, Answer> answers = new TreeMap<>();
     TpchData data = new TpchData(bench.analytic().scaleFactor(), bench.newDirectory("tpch"));
     for (AnalyticEngine engine : engines(bench)) {
@@ -53,6 +57,10 @@ public final class TpchBenchmark implements Benchmark {
       try (Connection connection = engine.engine().connect()) {
         double seconds = data.load(connection, engine, warm);
         measurements.add(Measurement.single(label("load"), engine.name(), seconds, "s"));
+        if (!engine.rowStore() && !bench.scale().isQuick()) {
+          early.put(engine.name(), measure(connection, engine, answers, bench, new ArrayList<>()));
+          settle(connection, engine, bench);
+        }
         QueryTimes taken = measure(connection, engine, answers, bench, measurements);
         times.put(engine.name(), taken);
         bench.say(engine.name() + ": geometric mean " + taken.geometricMean() * 1e3 + " ms");
@@ -60,7 +68,24 @@ public final class TpchBenchmark implements Benchmark {
       engine.engine().end();
     }
     compare(times, measurements);
+    QueryTimes own = early.get(SqlEngines.PHENIX);
+    QueryTimes duck = early.get(StorageEngines.DUCKDB);
+    if (own != null && duck != null) {
+      String name = label("times the time of DuckDB, early");
+      measurements.add(Measurement.single(name, SqlEngines.PHENIX, own.over(duck), "x"));
+    }
     return measurements;
+  }
+
+  private static void settle(Connection connection, AnalyticEngine engine, Workbench bench)
+      throws Exception {
+    long start = System.nanoTime();
+    try (TimedQuery timed = new TimedQuery(bench.analytic().limitSeconds())) {
+      for (int i = 0; System.nanoTime() - start < SETTLING.toNanos(); i++) {
+        String sql = TpchQueries.text(1 + i % TpchQueries.COUNT);
+        timed.run(connection, engine.dialect().rewrite().apply(sql));
+      }
+    }
   }
 
   private List<AnalyticEngine> engines(Workbench bench) throws Exception {
