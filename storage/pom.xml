@@ -8,6 +8,10 @@
   </parent>
   <artifactId>phenix-storage</artifactId>
   <name>PhenixDB storage</name>
+  <properties>
+    <!-- Its tests keep one core busy and share no ports or folders: two JVMs run them. -->
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
