@@ -8,10 +8,6 @@
   </parent>
   <artifactId>phenix-executor</artifactId>
   <name>PhenixDB executor</name>
-  <properties>
-    <!-- Its tests keep one core busy and share no ports or folders: two JVMs run them. -->
-    <forkCount>2</forkCount>
-  </properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
