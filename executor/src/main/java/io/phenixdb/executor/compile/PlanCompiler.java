@@ -24,7 +24,6 @@ import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.FilterOperator;
 import io.phenixdb.executor.operator.LimitOperator;
-import io.phenixdb.executor.operator.MaskedProjectOperator;
 import io.phenixdb.executor.operator.OnceOperator;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -284,11 +283,8 @@ public final class PlanCompiler implements PlanRunner {
       }
     }
     Operator input = operator(project.input(), ReadColumns.all(project).below(project));
-    return measured(
-        project,
-        evaluators.stream().allMatch(Evaluator::cheap)
-            ? new MaskedProjectOperator(input, evaluators)
-            : new ProjectOperator(input, evaluators));
+    boolean cheap = evaluators.stream().allMatch(Evaluator::cheap);
+    return measured(project, new ProjectOperator(input, evaluators, cheap));
   }
 
   /** A sort; one that wants the first rows by a table's key may do without most of its input. */

@@ -4,13 +4,26 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Expressions over the input. */
-public record ProjectOperator(Operator input, List<Evaluator> expressions) implements Operator {
+/**
+ * Expressions over the input.
+ *
+ * @param keepsMask for a consumer that reads under a mask, where all expressions are {@link
+ *     Evaluator#cheap}: a few rows that a filter has left out are computed too, which costs less
+ *     than a copy of every operand
+ */
+public record ProjectOperator(Operator input, List<Evaluator> expressions, boolean keepsMask)
+    implements Operator {
   public ProjectOperator {
     expressions = List.copyOf(expressions);
+  }
+
+  /** Computes no row but those that count. */
+  public ProjectOperator(Operator input, List<Evaluator> expressions) {
+    this(input, expressions, false);
   }
 
   @Override
@@ -34,7 +47,7 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions) imple
       @Override
       public @Nullable Batch next() {
         Batch batch = cursor.next();
-        return batch == null ? null : project(batch, expressions, context);
+        return batch == null ? null : project(batch, context);
       }
 
       @Override
@@ -42,6 +55,19 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions) imple
         cursor.close();
       }
     };
+  }
+
+  private Batch project(Batch batch, ExecutionContext context) {
+    long[] mask = keepsMask ? batch.denseMask() : null;
+    if (mask == null) {
+      return project(batch, expressions, context);
+    }
+    try {
+      return project(batch.unselected(), expressions, context).select(mask, batch.size());
+    } catch (DatabaseException e) {
+      // It counts only if it comes again without the rows that are left out.
+      return project(batch, expressions, context);
+    }
   }
 
   /** The values of expressions over a batch. */
