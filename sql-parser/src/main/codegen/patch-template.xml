@@ -408,7 +408,7 @@
         LOOKAHEAD(4)
         e = LiteralOrIntervalExpression()
     |
-        e = DynamicParam()
+        e = ExpressionParameter()
     |
         LOOKAHEAD(2)
         e = BuiltinFunctionCall()]]></replacevalue>

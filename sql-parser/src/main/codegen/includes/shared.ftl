@@ -146,3 +146,12 @@ long SignedLong() :
         }
     }
 }
+
+/** A parameter in an expression, or what the caller wants in its place. */
+SqlNode ExpressionParameter() :
+{
+    final SqlDynamicParam written;
+}
+{
+    written = DynamicParam() { return parameter(written); }
+}

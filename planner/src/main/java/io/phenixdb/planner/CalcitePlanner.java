@@ -13,6 +13,9 @@ import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.ddl.CommandPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
 import io.phenixdb.planner.file.FileTables;
+import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.planner.parameter.ParameterUse;
+import io.phenixdb.planner.parameter.ParameterUses;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.resolve.NameSuggestions;
@@ -23,6 +26,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -46,6 +50,8 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   private final Cache<Key, Cached> cache = Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+  private final Cache<String, Map<Integer, ParameterUse>> uses =
+      Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
   private final CommandPlanner commands = new CommandPlanner();
   private final GraphSupport graphs;
 
@@ -61,6 +67,7 @@ public final class CalcitePlanner implements StatementPlanner {
 
   private record Key(
       String sql,
+      ParameterCasts casts,
       String user,
       List<String> searchPath,
       long catalogVersion,
@@ -72,7 +79,14 @@ public final class CalcitePlanner implements StatementPlanner {
   private record Cached(PlannedStatement statement, Map<Long, Integer> magnitudes) {}
 
   @Override
-  public PlannedStatement plan(String sql, PlanningContext context) {
+  public Map<Integer, ParameterUse> parameterUses(String sql) {
+    Function<String, Map<Integer, ParameterUse>> find =
+        text -> ParameterUses.of(PhenixParser.parseStatement(text));
+    return sql.length() <= CACHED_TEXT_CHARACTERS ? uses.get(sql, find) : find.apply(sql);
+  }
+
+  @Override
+  public PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts) {
     boolean cacheable =
         !context.internal()
             && context.catalog().version() >= 0
@@ -80,6 +94,7 @@ public final class CalcitePlanner implements StatementPlanner {
     Key key =
         new Key(
             sql,
+            casts,
             context.user(),
             context.searchPath(),
             context.catalog().version(),
@@ -92,7 +107,7 @@ public final class CalcitePlanner implements StatementPlanner {
         return cached.statement();
       }
     }
-    PlannedStatement planned = planAnew(sql, context);
+    PlannedStatement planned = planAnew(sql, context, casts);
     PhysicalPlan plan =
         switch (planned) {
           case PlannedStatement.Query query -> query.plan();
@@ -107,9 +122,9 @@ public final class CalcitePlanner implements StatementPlanner {
     return planned;
   }
 
-  private PlannedStatement planAnew(String sql, PlanningContext context) {
+  private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
     try {
-      return plan(PhenixParser.parseStatement(sql), context);
+      return plan(PhenixParser.parseStatement(sql, casts::apply), context);
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError e) {

@@ -1,6 +1,9 @@
 package io.phenixdb.planner;
 
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.planner.parameter.ParameterUse;
+import java.util.Map;
 
 /** Plans SQL statements; keeps a cache of plans. Thread-safe. */
 public interface StatementPlanner {
@@ -12,5 +15,13 @@ public interface StatementPlanner {
    * @throws io.phenixdb.storage.error.DatabaseException with the SQLSTATE and position of whatever
    *     is wrong with it
    */
-  PlannedStatement plan(String sql, PlanningContext context);
+  default PlannedStatement plan(String sql, PlanningContext context) {
+    return plan(sql, context, ParameterCasts.NONE);
+  }
+
+  /** Plans one statement, some of whose parameters have given types. */
+  PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts);
+
+  /** What a statement that can be planned does with its parameters, by their indexes. */
+  Map<Integer, ParameterUse> parameterUses(String sql);
 }

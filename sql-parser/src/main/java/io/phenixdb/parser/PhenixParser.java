@@ -6,6 +6,8 @@ import io.phenixdb.parser.grammar.ParserFactory.Goal;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -20,18 +22,29 @@ public final class PhenixParser {
   /** The longest text, in bytes of UTF-8. */
   public static final int MAX_LENGTH_BYTES = 16 << 20;
 
+  private static final Function<SqlDynamicParam, SqlNode> AS_WRITTEN = parameter -> parameter;
+
   private PhenixParser() {}
 
   /** Parses one statement; a semicolon may follow it, and the rows of a COPY FROM STDIN. */
   public static SqlNode parseStatement(String sql) {
+    return parseStatement(sql, AS_WRITTEN);
+  }
+
+  /**
+   * Parses one statement and replaces the parameters in its expressions.
+   *
+   * @param parameters gives the node that stands for a parameter
+   */
+  public static SqlNode parseStatement(String sql, Function<SqlDynamicParam, SqlNode> parameters) {
     checkLength(sql);
     CopyText copy = CopyText.of(sql);
     return copy == null
-        ? parseOne(sql)
-        : ((CopyStatement) parseOne(copy.statement())).withData(copy.data());
+        ? parseOne(sql, parameters)
+        : ((CopyStatement) parseOne(copy.statement(), parameters)).withData(copy.data());
   }
 
-  private static SqlNode parseOne(String text) {
+  private static SqlNode parseOne(String text, Function<SqlDynamicParam, SqlNode> parameters) {
     Statement foreign = PostgresObjects.find(text);
     if (foreign != null) {
       return foreign;
@@ -55,7 +68,8 @@ public final class PhenixParser {
     }
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
-    return parse(sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT);
+    return parse(
+        sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, parameters);
   }
 
   /**
@@ -66,7 +80,7 @@ public final class PhenixParser {
     List<ParsedStatement> statements = new ArrayList<>();
     for (StatementScanner.Piece piece : StatementScanner.split(PostgresSpellings.normalized(sql))) {
       try {
-        SqlNode node = parseOne(piece.text());
+        SqlNode node = parseOne(piece.text(), AS_WRITTEN);
         statements.add(
             new ParsedStatement(piece.text(), node, piece.firstLine(), piece.firstColumn()));
       } catch (ParseError e) {
@@ -81,7 +95,7 @@ public final class PhenixParser {
     checkLength(sql);
     StatementScanner.check(sql);
     requireText(sql, "an expression");
-    return parse(sql, Goal.EXPRESSION);
+    return parse(sql, Goal.EXPRESSION, AS_WRITTEN);
   }
 
   /** Parses a query, for example the text of a view. */
@@ -89,12 +103,13 @@ public final class PhenixParser {
     checkLength(sql);
     StatementScanner.check(sql);
     requireText(sql, "a query");
-    return parse(sql, Goal.QUERY);
+    return parse(sql, Goal.QUERY, AS_WRITTEN);
   }
 
-  private static SqlNode parse(String sql, Goal goal) {
+  private static SqlNode parse(
+      String sql, Goal goal, Function<SqlDynamicParam, SqlNode> parameters) {
     try {
-      return TreeDepth.check(ParserFactory.parse(sql, goal));
+      return TreeDepth.check(ParserFactory.parse(sql, goal, parameters));
     } catch (StackOverflowError e) {
       throw ParseError.of(
           ParseError.TOO_COMPLEX,

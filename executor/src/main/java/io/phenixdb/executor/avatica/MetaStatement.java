@@ -1,6 +1,7 @@
 package io.phenixdb.executor.avatica;
 
 import io.phenixdb.executor.session.PointQuery;
+import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.jdbc.error.SqlErrors;
@@ -56,7 +57,7 @@ final class MetaStatement {
       parameters = List.of();
       preparedColumns = ResultColumns.NONE;
     } else {
-      PreparedStatement statement = prepare(connection, text.sql(), text.keys());
+      PreparedStatement statement = prepare(text.sql(), text.keys(), 0);
       prepared = statement;
       keysWanted = text.keys().wanted();
       parameters = ColumnTypes.of(statement.parameters());
@@ -64,10 +65,12 @@ final class MetaStatement {
     }
   }
 
-  private static PreparedStatement prepare(MetaConnection connection, String sql, KeyRequest keys) {
-    return keys.wanted()
-        ? connection.session().prepare(sql, new GeneratedKeys(true, keys.columns()))
-        : connection.session().prepare(sql);
+  private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
+    GeneratedKeys generated =
+        keys.wanted() ? new GeneratedKeys(true, keys.columns()) : GeneratedKeys.NONE;
+    return connection
+        .session()
+        .prepare(sql, Preparation.repeated(generated, timeoutMillis(timeoutMillis)));
   }
 
   int id() {
@@ -131,7 +134,11 @@ final class MetaStatement {
     try {
       closeOpen();
       PreparedStatement statement =
-          keys.wanted() ? prepare(connection, sql, keys) : connection.session().prepareOnce(sql);
+          keys.wanted()
+              ? prepare(sql, keys, options.timeoutMillis())
+              : connection
+                  .session()
+                  .prepare(sql, Preparation.once(timeoutMillis(options.timeoutMillis())));
       try {
         Outcome outcome = run(statement, List.of(), options, keys.wanted(), statement);
         if (outcome.open() == null) {

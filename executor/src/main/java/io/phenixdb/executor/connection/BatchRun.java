@@ -11,7 +11,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +27,14 @@ final class BatchRun {
   /** Fewer sets are not worth it. */
   private static final int MIN_GROUP_SETS = 4;
 
+  private final PreparedPlan plan;
+  private final ParameterBinder binder;
   private final CompiledModification modification;
   private final RunningStatement statement;
   private final ValueConversion values;
   private final List<DataType> types;
-  private final Function<List<? extends @Nullable Object>, @Nullable Object[]> parameters;
+  private final BiFunction<PreparedPlan, List<? extends @Nullable Object>, @Nullable Object[]>
+      parameters;
   private final List<? extends List<? extends @Nullable Object>> sets;
   private final long[] counts;
   private int done;
@@ -39,23 +42,29 @@ final class BatchRun {
   /**
    * A run.
    *
-   * @param types of the parameters
-   * @param parameters turns one set into the layouts of the types
+   * @param plan of a modification
+   * @param parameters turns one set into the layouts of a plan's parameters
    */
   BatchRun(
-      CompiledModification modification,
+      PreparedPlan plan,
+      ParameterBinder binder,
       RunningStatement statement,
       ValueConversion values,
-      List<DataType> types,
-      Function<List<? extends @Nullable Object>, @Nullable Object[]> parameters,
+      BiFunction<PreparedPlan, List<? extends @Nullable Object>, @Nullable Object[]> parameters,
       List<? extends List<? extends @Nullable Object>> sets) {
-    this.modification = modification;
+    this.plan = plan;
+    this.binder = binder;
+    this.modification = modification(plan);
     this.statement = statement;
     this.values = values;
-    this.types = types;
+    this.types = plan.planned().parameters();
     this.parameters = parameters;
     this.sets = sets;
     this.counts = new long[sets.size()];
+  }
+
+  private static CompiledModification modification(PreparedPlan plan) {
+    return ((PreparedPlan.ModificationBody) plan.body()).modification();
   }
 
   /** Runs all sets; when one fails, {@link #counts} tells of those before it. */
@@ -78,13 +87,15 @@ final class BatchRun {
     return done == counts.length ? counts : Arrays.copyOf(counts, done);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean runGroup(int end) {
-    for (int i = done; i < end; i++) {
-      if (sets.get(i).size() != types.size()) {
-        return false;
-      }
-    }
+    boolean assigned = binder.assignsAll(plan);
     try {
+      for (List<? extends @Nullable Object> set : sets.subList(done, end)) {
+        if (set.size() != types.size() || (!assigned && binder.bind(plan, set).plan() != plan)) {
+          return false;
+        }
+      }
       ColumnVector[] columns = new ColumnVector[types.size()];
       for (int i = 0; i < columns.length; i++) {
         columns[i] = values.toColumn(sets, done, end, i, types.get(i));
@@ -104,8 +115,9 @@ final class BatchRun {
       statement.activity().cancellation().check();
       int position = transaction.position();
       try {
-        @Nullable Object[] set = parameters.apply(sets.get(done));
-        counts[done] = modification.run(statement.context(set, null)).updateCount();
+        ParameterBinder.Bound bound = binder.bind(plan, sets.get(done));
+        @Nullable Object[] set = parameters.apply(bound.plan(), bound.values());
+        counts[done] = modification(bound.plan()).run(statement.context(set, null)).updateCount();
         done++;
       } catch (RuntimeException | Error failure) {
         transaction.rollbackTo(position);

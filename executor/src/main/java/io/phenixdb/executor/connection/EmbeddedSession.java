@@ -1,18 +1,22 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFiles;
 import io.phenixdb.planner.GeneratedKeys;
+import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
@@ -20,6 +24,7 @@ import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -48,12 +53,14 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final OwnChannels channels;
   private final TransactionScope transactions;
   private final TemporaryTables temporaryTables;
+  private final PlanningWatch planning;
   private final StatementPreparer preparer;
   private final StatementExecutor executor;
   private final Runnable onClose;
   private final Set<StatementActivity> running = ConcurrentHashMap.newKeySet();
   private final ReentrantLock lock = new ReentrantLock();
   private SessionView view;
+  private ValueConversion values;
   private volatile String schema = Catalog.DEFAULT_SCHEMA;
   private volatile String searchPath = Catalog.DEFAULT_SCHEMA;
   private volatile String applicationName = "";
@@ -88,7 +95,9 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
         new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
-    this.preparer = new StatementPreparer(services, user, temporaryTables.schema());
+    this.planning = new PlanningWatch(this, services.clock());
+    this.values = services.values().in(settings.zone());
+    this.preparer = new StatementPreparer(services, planning, user, temporaryTables.schema());
     this.options = new SessionOptions(this, services, settings, transactions, preparer);
     this.view = newView();
     this.recorder = new StatementRecorder(this, services.registry().history());
@@ -130,8 +139,28 @@ public final class EmbeddedSession implements Session, SessionInfo {
         settings.parallelism(services.workers().threads()));
   }
 
-  RequestCancel requestCancel() {
-    return requestCancel;
+  /**
+   * What stops the next piece of a statement's work; 57014 when the request is cancelled already.
+   *
+   * @param timeoutMillis 0 for the session's statement_timeout
+   */
+  Cancellation newCancellation(long timeoutMillis) {
+    long limit = timeoutMillis > 0 ? timeoutMillis : settings.statementTimeoutMillis();
+    return requestCancel.of(Cancellation.after(limit));
+  }
+
+  PlanningWatch planning() {
+    return planning;
+  }
+
+  /** Conversions of values in the session's time zone. */
+  ValueConversion values() {
+    return values;
+  }
+
+  /** The plan of a statement whose parameters have other types; see {@link ParameterBinder}. */
+  PreparedPlan planWithCasts(PreparedPlan plan, ParameterCasts casts, @Nullable PreparedPlan own) {
+    return preparer.withCasts(plan, casts, catalog(), schema, transactions.open(), own);
   }
 
   StatementRecorder recorder() {
@@ -146,10 +175,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
   /** How long a statement waits for a locked row; 0 for no limit. */
   long lockTimeoutMillis() {
     return settings.lockTimeoutMillis();
-  }
-
-  long statementTimeoutMillis() {
-    return settings.statementTimeoutMillis();
   }
 
   /** Whether it is of use only on the machine that leads. */
@@ -251,20 +276,28 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public PreparedStatement prepareOnce(String sql) {
-    return prepared(sql, () -> preparer.prepareOnce(sql, catalog(), schema, transactions.open()));
+    return prepare(sql, Preparation.once(0));
   }
 
   @Override
   public PreparedStatement prepare(String sql, GeneratedKeys generatedKeys) {
-    return prepared(
-        sql, () -> preparer.prepare(sql, generatedKeys, catalog(), schema, transactions.open()));
+    return prepare(sql, Preparation.repeated(generatedKeys, 0));
   }
 
-  private PreparedStatement prepared(String sql, Supplier<PreparedPlan> plan) {
+  @Override
+  public PreparedStatement prepare(String sql, Preparation how) {
     return locked(() -> {
       try {
         transactions.catchUp(); // For the catalog.
-        EmbeddedStatement statement = new EmbeddedStatement(this, services, executor, plan.get());
+        planning.limit(how.timeoutMillis());
+        ParameterBinder binder = new ParameterBinder(this, preparer, how.declaredTypes());
+        PreparedPlan plan =
+            how.once()
+                ? preparer.prepareOnce(sql, catalog(), schema, transactions.open())
+                : binder.plan(casts ->
+                    preparer.prepare(
+                        sql, how.generatedKeys(), casts, catalog(), schema, transactions.open()));
+        EmbeddedStatement statement = new EmbeddedStatement(this, services, executor, binder, plan);
         requestCancel.check();
         return statement;
       } catch (RuntimeException | Error failure) {
@@ -454,6 +487,16 @@ public final class EmbeddedSession implements Session, SessionInfo {
     options.set(name, value);
   }
 
+  @Override
+  public ZoneId zone() {
+    return settings.zone();
+  }
+
+  @Override
+  public void usePosixOffsets() {
+    options.usePosixOffsets();
+  }
+
   void resetOption(String name) {
     options.reset(name);
   }
@@ -474,6 +517,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     }
     applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
     view = newView();
+    values = values.in(settings.zone());
   }
 
   @Override

@@ -17,6 +17,7 @@ final class EmbeddedStatement implements PreparedStatement {
   private final EmbeddedSession session;
   private final SessionServices services;
   private final StatementExecutor executor;
+  private final ParameterBinder binder;
   private PreparedPlan plan;
   private boolean planAgain;
   private boolean closed;
@@ -25,7 +26,9 @@ final class EmbeddedStatement implements PreparedStatement {
       EmbeddedSession session,
       SessionServices services,
       StatementExecutor executor,
+      ParameterBinder binder,
       PreparedPlan plan) {
+    this.binder = binder;
     this.session = session;
     this.services = services;
     this.executor = executor;
@@ -59,7 +62,7 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public @Nullable PointQuery pointQuery() {
-    return KeyedRow.of(plan) == null ? null : new KeyedRowQuery(session, services, this);
+    return KeyedRow.of(plan) == null ? null : new KeyedRowQuery(session, services, this, binder);
   }
 
   /** The plan of the next execution, or null when the statement is closed. */
@@ -76,24 +79,35 @@ final class EmbeddedStatement implements PreparedStatement {
           "limits must not be negative: " + maxRows + " rows, " + timeoutMillis + " ms");
     }
     return session.locked(() -> {
-      renew();
-      return executor.execute(plan, parameters, new Limits(maxRows, timeoutMillis));
+      renew(timeoutMillis);
+      ParameterBinder.Bound bound = binder.bind(plan, parameters);
+      return executor.execute(bound.plan(), bound.values(), new Limits(maxRows, timeoutMillis));
     });
   }
 
   @Override
   public long[] executeBatch(List<? extends List<? extends @Nullable Object>> parameterLists) {
     return session.locked(() -> {
-      renew();
+      renew(0);
       if (!plan.literals().isEmpty()) {
         // The plan of a template has parameters of its own; a batch takes the statement's.
         plan = executor.current(plan, true);
       }
-      return executor.executeBatch(plan, parameterLists);
+      return executor.executeBatch(plan, binder, parameterLists);
     });
   }
 
-  private void renew() {
+  @Override
+  public void refresh() {
+    session.locked(() -> {
+      if (!closed && plan.reusable()) {
+        plan = executor.current(plan, false);
+      }
+    });
+  }
+
+  private void renew(long timeoutMillis) {
+    session.planning().limit(timeoutMillis);
     if (closed) {
       throw new DatabaseException(
           SqlState.INVALID_CURSOR_STATE, "the prepared statement is closed; prepare it again");

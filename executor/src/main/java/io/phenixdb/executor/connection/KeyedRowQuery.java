@@ -27,12 +27,18 @@ final class KeyedRowQuery implements PointQuery {
   private final EmbeddedSession session;
   private final SessionServices services;
   private final EmbeddedStatement statement;
+  private final ParameterBinder binder;
   private @Nullable PreparedPlan plan;
   private @Nullable KeyedRow row;
   private @Nullable PointReader reader;
   private boolean singleLong;
 
-  KeyedRowQuery(EmbeddedSession session, SessionServices services, EmbeddedStatement statement) {
+  KeyedRowQuery(
+      EmbeddedSession session,
+      SessionServices services,
+      EmbeddedStatement statement,
+      ParameterBinder binder) {
+    this.binder = binder;
     this.session = session;
     this.services = services;
     this.statement = statement;
@@ -140,8 +146,11 @@ final class KeyedRowQuery implements PointQuery {
           SqlState.UNDEFINED_PARAMETER, "parameter " + (parameter.index() + 1) + " has no value");
     }
     Object value = values[parameter.index()];
-    return value instanceof Long && parameter.type().kind() == TypeKind.BIGINT
-        ? value
-        : services.values().toLayout(value, parameter.type());
+    if (value == null || (value instanceof Long && parameter.type().kind() == TypeKind.BIGINT)) {
+      return value;
+    }
+    return session
+        .values()
+        .toLayout(binder.asKey(value, parameter.index(), parameter.type()), parameter.type());
   }
 }

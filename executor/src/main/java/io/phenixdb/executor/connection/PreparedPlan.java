@@ -8,6 +8,7 @@ import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.storage.catalog.Catalog;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A statement that was planned and compiled against one version of the catalog. Immutable but for
  * its confirmation.
  *
+ * @param casts the types of parameters that do not have the inferred ones
  * @param catalog the catalog that it was planned against
  * @param user in whose name it was planned
  * @param schema the schema that unqualified names were looked up in
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 record PreparedPlan(
     String sql,
     GeneratedKeys generatedKeys,
+    ParameterCasts casts,
     Catalog catalog,
     String user,
     String schema,
@@ -204,7 +207,17 @@ record PreparedPlan(
   /** The plan of a template for a text that has these literals. */
   PreparedPlan withLiterals(String text, List<Object> values) {
     return new PreparedPlan(
-        text, generatedKeys, catalog, user, schema, planned, body, columns, values, confirmation);
+        text,
+        generatedKeys,
+        casts,
+        catalog,
+        user,
+        schema,
+        planned,
+        body,
+        columns,
+        values,
+        confirmation);
   }
 
   /** The parameters' values of a run, none yet. */

@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Durability;
@@ -23,6 +24,7 @@ final class SessionOptions {
   private final TransactionScope transactions;
   private final StatementPreparer preparer;
   private boolean ownDurability;
+  private boolean posixOffsets;
 
   SessionOptions(
       EmbeddedSession session,
@@ -85,13 +87,21 @@ final class SessionOptions {
           onOff(session.readOnly() || !services.engine().mayWrite());
       case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> onOff(transactions.defaultReadOnly());
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
+      case SettingDefinition.TIME_ZONE ->
+          posixOffsets ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
       default -> settings.get(setting);
     };
   }
 
   void set(String name, String value) {
     SettingDefinition setting = own(name);
-    apply(setting, setting.canonical().apply(value));
+    boolean posix = posixOffsets && setting.name().equals(SettingDefinition.TIME_ZONE);
+    apply(setting, setting.canonical().apply(posix ? TimeZones.fromPostgres(value) : value));
+  }
+
+  /** Reads and shows offsets in the setting timezone as PostgreSQL does. */
+  void usePosixOffsets() {
+    posixOffsets = true;
   }
 
   void reset(String name) {

@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -61,7 +62,7 @@ final class StatementExecutor {
       PreparedPlan plan, Catalog catalog, @Nullable Transaction transaction, boolean planAgain) {
     String schema = session.schema();
     if (planAgain) {
-      return preparer.prepare(plan.sql(), plan.generatedKeys(), catalog, schema, transaction);
+      return preparer.withCasts(plan, plan.casts(), catalog, schema, transaction, null);
     }
     return plan.fits(catalog, session.role(), schema)
         ? plan
@@ -70,17 +71,9 @@ final class StatementExecutor {
 
   /** Runs a plan once. A modification that loses a race for a row is run again where it may be. */
   Result execute(PreparedPlan prepared, List<? extends @Nullable Object> values, Limits limits) {
-    Cancellation cancellation = cancellation(limits.timeoutMillis());
+    Cancellation cancellation = session.newCancellation(limits.timeoutMillis());
     return racing(
         prepared, cancellation, () -> executeOnce(prepared, values, limits, cancellation));
-  }
-
-  private Cancellation cancellation(long timeoutMillis) {
-    return session
-        .requestCancel()
-        .of(
-            Cancellation.after(
-                timeoutMillis > 0 ? timeoutMillis : session.statementTimeoutMillis()));
   }
 
   private <T> T racing(PreparedPlan plan, Cancellation cancellation, Supplier<T> statement) {
@@ -230,7 +223,10 @@ final class StatementExecutor {
         case CommandBody command ->
             stored(
                 plan,
-                services.commands().run(command.command(), parameters, context(statement)),
+                CancelPoint.during(
+                    cancellation::check,
+                    () ->
+                        services.commands().run(command.command(), parameters, context(statement))),
                 statement,
                 limits);
       };
@@ -318,10 +314,9 @@ final class StatementExecutor {
     @Nullable Object[] out = plan.newParameters();
     for (int i = 0; i < out.length; i++) {
       try {
-        out[i] = services.values().toLayout(given.get(i), types.get(i));
+        out[i] = session.values().toLayout(given.get(i), types.get(i));
       } catch (DatabaseException failure) {
-        throw new DatabaseException(
-            failure.state(), "parameter " + (i + 1) + ": " + failure.getMessage(), failure);
+        throw ParameterBinder.failed(i, failure);
       }
     }
     return out;
@@ -329,18 +324,20 @@ final class StatementExecutor {
 
   /** Runs a plan once for each list of values, all in one transaction. */
   long[] executeBatch(
-      PreparedPlan prepared, List<? extends List<? extends @Nullable Object>> valueLists) {
+      PreparedPlan prepared,
+      ParameterBinder binder,
+      List<? extends List<? extends @Nullable Object>> valueLists) {
     if (!(prepared.body() instanceof ModificationBody)) {
-      return executeEach(prepared, valueLists);
+      return executeEach(prepared, binder, valueLists);
     }
-    Cancellation cancellation = cancellation(0);
+    Cancellation cancellation = session.newCancellation(0);
     try {
       return racing(
           prepared,
           cancellation,
           () -> {
             try {
-              return executeBatchOnce(prepared, valueLists, cancellation);
+              return executeBatchOnce(prepared, binder, valueLists, cancellation);
             } catch (BatchFailure failure) {
               // Who runs all of it again need not know how far it came.
               boolean lost = failure.failure().state() == SqlState.SERIALIZATION_FAILURE;
@@ -354,6 +351,7 @@ final class StatementExecutor {
 
   private long[] executeBatchOnce(
       PreparedPlan prepared,
+      ParameterBinder binder,
       List<? extends List<? extends @Nullable Object>> valueLists,
       Cancellation cancellation) {
     // A batch takes no turn: nobody waits for it.
@@ -362,14 +360,7 @@ final class StatementExecutor {
     BatchRun run = null;
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
-      run =
-          new BatchRun(
-              ((ModificationBody) plan.body()).modification(),
-              statement,
-              services.values(),
-              plan.planned().parameters(),
-              values -> parameters(plan, values),
-              valueLists);
+      run = new BatchRun(plan, binder, statement, session.values(), this::parameters, valueLists);
       run.run();
       statement.succeeded();
       return run.counts();
@@ -381,7 +372,9 @@ final class StatementExecutor {
   }
 
   private long[] executeEach(
-      PreparedPlan plan, List<? extends List<? extends @Nullable Object>> valueLists) {
+      PreparedPlan plan,
+      ParameterBinder binder,
+      List<? extends List<? extends @Nullable Object>> valueLists) {
     if (!plan.columns().isEmpty()) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
@@ -389,8 +382,11 @@ final class StatementExecutor {
     }
     long[] counts = new long[valueLists.size()];
     for (int i = 0; i < counts.length; i++) {
-      try (Result result = execute(current(plan, i > 0), valueLists.get(i), new Limits(0, 0))) {
-        counts[i] = result.updateCount();
+      try {
+        ParameterBinder.Bound bound = binder.bind(current(plan, i > 0), valueLists.get(i));
+        try (Result result = execute(bound.plan(), bound.values(), new Limits(0, 0))) {
+          counts[i] = result.updateCount();
+        }
       } catch (DatabaseException failure) {
         throw new BatchFailure(Arrays.copyOf(counts, i), failure);
       }

@@ -6,6 +6,8 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -28,6 +30,7 @@ final class StatementPreparer {
   private static final int MAX_KEPT_CHARACTERS = 20_000;
 
   private final SessionServices services;
+  private final PlanningWatch watch;
   private String user;
   private final Map<Key, PreparedPlan> plans =
       new LinkedHashMap<>(CAPACITY * 2, 0.75f, true) {
@@ -46,14 +49,16 @@ final class StatementPreparer {
   private boolean postgresNames;
   private boolean externalAccess = true;
 
-  private record Key(String sql, GeneratedKeys generatedKeys) {}
+  private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {}
 
   /**
    * No plans yet.
    *
    * @param temporarySchema where the session's temporary tables stand
    */
-  StatementPreparer(SessionServices services, String user, String temporarySchema) {
+  StatementPreparer(
+      SessionServices services, PlanningWatch watch, String user, String temporarySchema) {
+    this.watch = watch;
     this.services = services;
     this.user = user;
     this.temporarySchema = temporarySchema;
@@ -70,29 +75,32 @@ final class StatementPreparer {
    */
   PreparedPlan prepareOnce(
       String sql, Catalog catalog, String schema, @Nullable Transaction transaction) {
-    PreparedPlan cached = plans.get(new Key(sql, GeneratedKeys.NONE));
+    PreparedPlan cached = plans.get(new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE));
     if (cached == null) {
       PreparedPlan shared =
           templates.find(
               sql,
               catalog,
               schema,
-              text -> prepare(text, GeneratedKeys.NONE, catalog, schema, transaction));
+              text ->
+                  prepare(
+                      text, GeneratedKeys.NONE, ParameterCasts.NONE, catalog, schema, transaction));
       if (shared != null) {
         return shared;
       }
     }
-    return prepare(sql, GeneratedKeys.NONE, catalog, schema, transaction);
+    return prepare(sql, GeneratedKeys.NONE, ParameterCasts.NONE, catalog, schema, transaction);
   }
 
   /** A plan that fits the catalog, from the cache or made now. */
   PreparedPlan prepare(
       String sql,
       GeneratedKeys generatedKeys,
+      ParameterCasts casts,
       Catalog catalog,
       String schema,
       @Nullable Transaction transaction) {
-    return prepare(sql, generatedKeys, catalog, schema, transaction, null);
+    return prepare(new Key(sql, generatedKeys, casts), catalog, schema, transaction, null);
   }
 
   /**
@@ -101,23 +109,45 @@ final class StatementPreparer {
    */
   PreparedPlan renewed(
       PreparedPlan plan, Catalog catalog, String schema, @Nullable Transaction transaction) {
-    return prepare(plan.sql(), plan.generatedKeys(), catalog, schema, transaction, plan);
+    return withCasts(plan, plan.casts(), catalog, schema, transaction, plan);
   }
 
-  private PreparedPlan prepare(
-      String sql,
-      GeneratedKeys generatedKeys,
+  /**
+   * A plan of the same statement whose parameters have other types.
+   *
+   * @param own such a plan that the caller has kept, or null
+   */
+  PreparedPlan withCasts(
+      PreparedPlan plan,
+      ParameterCasts casts,
       Catalog catalog,
       String schema,
       @Nullable Transaction transaction,
       @Nullable PreparedPlan own) {
-    PreparedPlan cached = plans.getOrDefault(new Key(sql, generatedKeys), own);
+    return prepare(
+        new Key(plan.sql(), plan.generatedKeys(), casts), catalog, schema, transaction, own);
+  }
+
+  /** What a statement does with its parameters, by their indexes. */
+  Map<Integer, ParameterUse> parameterUses(PreparedPlan plan) {
+    return services.planner().parameterUses(plan.sql());
+  }
+
+  private PreparedPlan prepare(
+      Key key,
+      Catalog catalog,
+      String schema,
+      @Nullable Transaction transaction,
+      @Nullable PreparedPlan own) {
+    PreparedPlan cached = plans.getOrDefault(key, own);
     if (cached != null && cached.fits(catalog, user, schema)) {
       return cached;
     }
-    PlannedStatement planned = plan(sql, generatedKeys, catalog, schema, transaction);
+    String sql = key.sql();
+    GeneratedKeys generatedKeys = key.generatedKeys();
+    PlannedStatement planned = plan(key, catalog, schema, transaction);
     if (planned instanceof Command.ExecuteNamed execute) {
-      return prepare(named.text(execute), generatedKeys, catalog, schema, transaction);
+      return prepare(named.text(execute), generatedKeys, key.casts(), catalog, schema, transaction);
     }
     if (cached != null && isPlanOf(cached, planned, catalog, schema)) {
       cached.confirmation().renew();
@@ -127,6 +157,7 @@ final class StatementPreparer {
         new PreparedPlan(
             sql,
             generatedKeys,
+            key.casts(),
             catalog,
             user,
             schema,
@@ -136,7 +167,7 @@ final class StatementPreparer {
             List.of(),
             new PreparedPlan.Confirmation());
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
-      plans.put(new Key(sql, generatedKeys), plan);
+      plans.put(key, plan);
     }
     return plan;
   }
@@ -165,13 +196,10 @@ final class StatementPreparer {
   }
 
   private PlannedStatement plan(
-      String sql,
-      GeneratedKeys generatedKeys,
-      Catalog catalog,
-      String schema,
-      @Nullable Transaction transaction) {
+      Key key, Catalog catalog, String schema, @Nullable Transaction transaction) {
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
-    return services.planner().plan(sql, context(generatedKeys, catalog, schema, newId, false));
+    PlanningContext context = context(key.generatedKeys(), catalog, schema, newId, false);
+    return watch.watch(key.sql(), () -> services.planner().plan(key.sql(), context, key.casts()));
   }
 
   private PlanningContext context(

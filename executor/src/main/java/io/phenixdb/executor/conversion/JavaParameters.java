@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * raises 42846, one that does not fit 22003, 22001 or 22000.
  */
 final class JavaParameters {
+  private static final int MAX_DIGITS = 1_000;
+
   private final ZoneId zone;
 
   JavaParameters(ZoneId zone) {
@@ -125,8 +127,8 @@ final class JavaParameters {
 
   private static BigDecimal exact(Object value, DataType type) {
     return switch (value) {
-      case BigDecimal decimal -> decimal;
-      case BigInteger integer -> new BigDecimal(integer);
+      case BigDecimal decimal -> bounded(decimal, type);
+      case BigInteger integer -> bounded(new BigDecimal(integer), type);
       case Byte small -> BigDecimal.valueOf(small);
       case Short small -> BigDecimal.valueOf(small);
       case Integer number -> BigDecimal.valueOf(number);
@@ -142,9 +144,20 @@ final class JavaParameters {
     };
   }
 
+  /** Refuses a number such as 1E+999999999, which would take hours to rescale or to print. */
+  private static BigDecimal bounded(BigDecimal value, DataType type) {
+    if (Math.abs((long) value.scale()) > MAX_DIGITS
+        || value.unscaledValue().bitLength() > 4 * MAX_DIGITS) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "a number of more than " + MAX_DIGITS + " digits is out of range for " + type);
+    }
+    return value;
+  }
+
   private String text(Object value, DataType type) {
     return switch (value) {
-      case BigDecimal decimal -> decimal.toPlainString();
+      case BigDecimal decimal -> bounded(decimal, type).toPlainString();
       case Boolean bool -> bool ? "true" : "false";
       case Character character -> character.toString();
       case Number number -> number.toString();

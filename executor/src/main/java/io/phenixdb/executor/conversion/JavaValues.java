@@ -1,6 +1,7 @@
 package io.phenixdb.executor.conversion;
 
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.executor.value.ArrayText;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
@@ -11,6 +12,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -133,5 +135,23 @@ public final class JavaValues implements ValueConversion {
       throw Errors.invalidArgument("a column of the NULL type holds a value");
     }
     return CastText.text(column, row, zone);
+  }
+
+  @Override
+  public Object fromText(String text, DataType type) {
+    DataType component = type.component();
+    if (component != null) {
+      return ArrayText.split(text, type).stream()
+          .map(element -> element == null ? null : fromText(element, component))
+          .toArray();
+    }
+    return type.kind() == TypeKind.DECIMAL
+        ? CastText.parseDecimal(text, type)
+        : ofBoxed(CastText.parse(text, type, zone), type);
+  }
+
+  @Override
+  public ValueConversion in(ZoneId other) {
+    return other.equals(zone) ? this : new JavaValues(other);
   }
 }

@@ -26,6 +26,9 @@ public interface PreparedStatement extends AutoCloseable {
    */
   boolean returnsRows();
 
+  /** Plans it again if the catalog has changed, so that {@link #columns} are the next result's. */
+  default void refresh() {}
+
   /** The short way to run it, or null when the statement is no lookup by a key. */
   default @org.jspecify.annotations.Nullable PointQuery pointQuery() {
     return null;
@@ -36,8 +39,8 @@ public interface PreparedStatement extends AutoCloseable {
    *
    * @param parameters one value a parameter: null; or a Boolean, Number, BigDecimal, String,
    *     byte[], float[], double[], UUID, Object[] or java.time value (java.sql values too),
-   *     converted to the parameter's type, 22P02 or 22003 when it does not fit; 42P02 when their
-   *     number is wrong
+   *     converted to the parameter's type where it is assigned (22P02 or 22003 when it does not
+   *     fit), else it keeps its value; 42P02 when their number is wrong
    * @param maxRows most rows wanted, 0 for all
    * @param timeoutMillis longest run time, 0 for the session's statement_timeout; 57014 when it is
    *     over

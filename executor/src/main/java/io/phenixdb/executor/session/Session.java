@@ -1,7 +1,9 @@
 package io.phenixdb.executor.session;
 
 import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
+import java.time.ZoneId;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,19 @@ public interface Session extends AutoCloseable {
 
   /** Prepares a statement whose generated keys are wanted. */
   PreparedStatement prepare(String sql, io.phenixdb.planner.GeneratedKeys generatedKeys);
+
+  /** Prepares a statement with all options. */
+  default PreparedStatement prepare(String sql, Preparation how) {
+    return how.once() ? prepareOnce(sql) : prepare(sql, how.generatedKeys());
+  }
+
+  /** The zone in which moments are read and shown. */
+  default ZoneId zone() {
+    return ZoneId.of(option(SettingDefinition.TIME_ZONE));
+  }
+
+  /** Gives offsets in the setting timezone PostgreSQL's sign: {@code UTC+3} lies west. */
+  default void usePosixOffsets() {}
 
   /** Whether each statement commits by itself; true at first. */
   boolean autoCommit();

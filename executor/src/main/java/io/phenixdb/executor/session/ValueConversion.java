@@ -3,6 +3,7 @@ package io.phenixdb.executor.session;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,16 @@ public interface ValueConversion {
       int to,
       int index,
       DataType type);
+
+  /**
+   * The Java value that a text of a type stands for; decimals keep the digits that are written.
+   *
+   * @throws DatabaseException as {@link #toLayout}
+   */
+  Object fromText(String text, DataType type);
+
+  /** The conversions of a session in a time zone. */
+  ValueConversion in(ZoneId zone);
 
   /** The text of a value as a cast to VARCHAR gives it, or null. */
   @Nullable String toText(ColumnVector column, int row);

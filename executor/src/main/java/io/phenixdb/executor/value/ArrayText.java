@@ -2,11 +2,12 @@ package io.phenixdb.executor.value;
 
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The brackets, commas and quotes of the text of an array. */
-final class ArrayText {
+public final class ArrayText {
   private ArrayText() {}
 
   static boolean needsQuotes(String text) {
@@ -32,7 +33,7 @@ final class ArrayText {
    * The elements of {@code {a,"b"}}, as PostgreSQL writes arrays, and of {@code ["a",'b']}, as JSON
    * and Python write lists; null for NULL and None. An element that is an array stays a text.
    */
-  static List<@Nullable String> split(String text, DataType type) {
+  public static List<@Nullable String> split(String text, DataType type) {
     String trimmed = text.strip();
     boolean list = trimmed.startsWith("[") && trimmed.endsWith("]");
     boolean braces = trimmed.startsWith("{") && trimmed.endsWith("}");
@@ -57,12 +58,14 @@ final class ArrayText {
   private static int endOfElement(String body, int start, boolean list) {
     int depth = 0;
     int i = start;
+    boolean blank = true;
     while (i < body.length()) {
       char c = body.charAt(i);
       if (c == ',' && depth == 0) {
         return i;
       }
-      boolean first = body.substring(start, i).isBlank() || depth > 0;
+      boolean first = blank || depth > 0;
+      blank &= Character.isWhitespace(c);
       if (c == '"' || (c == '\'' && list && first)) {
         int close = closingQuote(body, i);
         if (close < 0 && c == '"') {
@@ -86,8 +89,11 @@ final class ArrayText {
       if (body.charAt(i) == '\\') {
         i++;
       } else if (body.charAt(i) == quote) {
-        String rest = quote == '"' ? "" : body.substring(i + 1).stripLeading();
-        if (rest.isEmpty() || ",]}".indexOf(rest.charAt(0)) >= 0) {
+        int next = i + 1;
+        while (next < body.length() && Character.isWhitespace(body.charAt(next))) {
+          next++;
+        }
+        if (quote == '"' || next == body.length() || ",]}".indexOf(body.charAt(next)) >= 0) {
           return i;
         }
       }
@@ -122,7 +128,10 @@ final class ArrayText {
       int letter = list ? "nrtbf".indexOf(c) : -1;
       if (letter >= 0) {
         out.append("\n\r\t\b\f".charAt(letter));
-      } else if (list && c == 'u' && text.substring(i + 1).matches("(?s)[0-9a-fA-F]{4}.*")) {
+      } else if (list
+          && c == 'u'
+          && i + 5 <= text.length()
+          && text.substring(i + 1, i + 5).chars().allMatch(HexFormat::isHexDigit)) {
         out.append((char) Integer.parseInt(text.substring(i + 1, i + 5), 16));
         i += 4;
       } else {

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * with strings in double quotes where they need it; intervals {@code 1-2} and {@code 1 02:03:04}.
  */
 public final class CastText {
+  /** The longest text of a decimal. Reading one takes time that is quadratic in its length. */
+  private static final int MAX_NUMBER_CHARACTERS = 1_000;
+
   private CastText() {}
 
   /** The text of a row, or null. */
@@ -208,8 +211,17 @@ public final class CastText {
     return Decimals.box(parseDecimal(text, type), type);
   }
 
-  private static BigDecimal parseDecimal(String text, DataType type) {
+  /** A number with the digits that are written; 22P02 for no number, 22003 for a huge one. */
+  public static BigDecimal parseDecimal(String text, DataType type) {
     String trimmed = text.strip();
+    if (trimmed.length() > MAX_NUMBER_CHARACTERS) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "a number of "
+              + trimmed.length()
+              + " characters is longer than the limit of "
+              + MAX_NUMBER_CHARACTERS);
+    }
     try {
       BigDecimal value = new BigDecimal(trimmed);
       if (Math.abs((long) value.precision() - value.scale()) > 400 && value.signum() != 0) {

@@ -22,7 +22,8 @@ final class DatetimeText {
       Pattern.compile(
           "(\\d{1,2}):(\\d{1,2})(?::(\\d{1,2})(?:\\.(\\d{1,9}))?)?(?:\\s*([AaPp])\\.?[Mm]\\.?)?");
   private static final Pattern ZONE =
-      Pattern.compile("(?i)\\s*([+-]\\d{1,2}(?::?\\d{2}(?::?\\d{2})?)?|[A-Z][\\w/+-]*)$");
+      Pattern.compile(
+          "(?i)\\s*([+-]\\d{1,2}(?::?\\d{2}(?::?\\d{2})?)?|[A-Z][\\w/+-]*(?::\\d\\d)?)$");
   private static final Pattern YEAR_MONTH = Pattern.compile("([+-]?)(\\d+)-(\\d{1,2})");
   private static final Pattern DAY_TIME =
       Pattern.compile(

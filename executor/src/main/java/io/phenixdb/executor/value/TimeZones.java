@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class TimeZones {
   private static final Pattern OFFSET =
       Pattern.compile("([+-]?)(\\d{1,2})(?::?(\\d{2})(?::?(\\d{2}))?)?");
+
+  /** An offset as POSIX writes it, where {@code UTC+5} and {@code +05:30} lie west of Greenwich. */
+  private static final Pattern POSIX =
+      Pattern.compile("([A-Za-z]{3,}|<[^>]+>)?([+-]?)(\\d{1,2})(?::?(\\d{2}))?(?::?(\\d{2}))?");
+
+  private static final Pattern HOURS_EAST = Pattern.compile("[+-]?\\d{1,2}(?:\\.\\d{1,6})?");
+  private static final Set<String> PREFIXES = Set.of("UTC", "GMT");
 
   /** Abbreviations that mean an offset, summer or winter, as in PostgreSQL. */
   private static final Map<String, Integer> HOURS =
@@ -55,10 +63,64 @@ public final class TimeZones {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  /** The zone of a moment's text or of AT TIME ZONE, or null: an abbreviation is an offset. */
+  /**
+   * The zone in a moment's text, or null. An abbreviation is an offset. A bare offset is one of ISO
+   * 8601, and one behind a name is one of POSIX.
+   */
   public static @Nullable ZoneId ofMoment(String name) {
     Integer hours = HOURS.get(folded(name.strip()));
-    return hours == null ? ofSession(name) : ZoneOffset.ofHours(hours);
+    if (hours != null) {
+      return ZoneOffset.ofHours(hours);
+    }
+    Matcher posix = POSIX.matcher(name.strip());
+    return posix.matches() && posix.group(1) != null ? west(posix) : ofSession(name);
+  }
+
+  /** The zone of AT TIME ZONE and of functions, where every offset is one of POSIX; else 22023. */
+  public static ZoneId require(String name) {
+    Matcher posix = POSIX.matcher(name.strip());
+    ZoneId zone = posix.matches() && !posix.group(2).isEmpty() ? west(posix) : ofMoment(name);
+    if (zone == null) {
+      throw Errors.invalidArgument("'" + name + "' is no time zone");
+    }
+    return zone;
+  }
+
+  /**
+   * The name that {@link #ofSession} has for a value of PostgreSQL's setting TimeZone, where a
+   * number counts hours east and every other offset is one of POSIX.
+   */
+  public static String fromPostgres(String value) {
+    String name = value.strip();
+    if (HOURS_EAST.matcher(name).matches()) {
+      long seconds = Math.round(Double.parseDouble(name) * 3600);
+      return Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()
+          ? value
+          : ZoneOffset.ofTotalSeconds((int) seconds).getId();
+    }
+    Matcher posix = POSIX.matcher(name);
+    ZoneId zone = posix.matches() ? west(posix) : null;
+    return zone == null ? value : zone.getId();
+  }
+
+  /** The value of PostgreSQL's setting TimeZone for a zone. */
+  public static String toPostgres(ZoneId zone) {
+    String id = zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+    if (!POSIX.matcher(id).matches()) {
+      return id;
+    }
+    return id.contains("+") ? id.replace('+', '-') : id.replace('-', '+');
+  }
+
+  private static @Nullable ZoneId west(Matcher posix) {
+    int seconds = part(posix, 3) * 3600 + part(posix, 4) * 60 + part(posix, 5);
+    if (seconds > ZoneOffset.MAX.getTotalSeconds()) {
+      return null;
+    }
+    String prefix = posix.group(1) == null ? "" : posix.group(1).toUpperCase(Locale.ROOT);
+    return ZoneId.ofOffset(
+        PREFIXES.contains(prefix) ? prefix : "",
+        ZoneOffset.ofTotalSeconds(posix.group(2).equals("-") ? seconds : -seconds));
   }
 
   /** The zone of a session, or null: {@code CET} has a summer time. */
@@ -66,6 +128,10 @@ public final class TimeZones {
     String folded = folded(name.strip());
     if (folded.equals("z") || folded.equals("utc")) {
       return ZoneOffset.UTC;
+    }
+    Matcher posix = POSIX.matcher(folded);
+    if (folded.startsWith("<") && posix.matches()) {
+      return west(posix);
     }
     Matcher offset = OFFSET.matcher(folded);
     try {

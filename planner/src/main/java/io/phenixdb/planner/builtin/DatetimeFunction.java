@@ -74,6 +74,16 @@ public enum DatetimeFunction implements ScalarFunction {
           .hidden()),
   /** Arguments: interval, timestamp [, zone] [, origin]. */
   TIME_BUCKET(standard()),
+  /**
+   * Arguments: first moment, last moment, interval [, zone]; the starts of their buckets and of
+   * those between.
+   */
+  TIME_BUCKETS(
+      takes(ANY, ANY, ANY, VARCHAR)
+          .requiring(3)
+          .gives(ResultType.Derived.VALUES_BETWEEN)
+          .nullable()
+          .hidden()),
   CURRENT_DATE(standard().varying(Stability.STATEMENT)),
   CURRENT_TIME(standard("LOCALTIME").varying(Stability.STATEMENT)),
   LOCALTIMESTAMP(standard().varying(Stability.STATEMENT)),

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.function.ConversionCall;
+import io.phenixdb.planner.rewrite.call.PreciseLiterals;
 import io.phenixdb.planner.type.EnumSqlType;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
@@ -12,6 +14,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 
 /**
  * Makes expressions in forms that Calcite's rules treat well: casts of strings to enumerations, of
@@ -27,6 +31,7 @@ final class PhenixRexBuilder extends RexBuilder {
   @Override
   public RexNode makeCall(
       SqlParserPos position, SqlOperator operator, List<? extends RexNode> operands) {
+    CancelPoint.check();
     return operator.getKind() == SqlKind.IS_NOT_FALSE
         ? isNotFalse(position, operator, operands.getFirst())
         : super.makeCall(position, operator, operands);
@@ -35,6 +40,7 @@ final class PhenixRexBuilder extends RexBuilder {
   @Override
   public RexNode makeCall(
       SqlParserPos position, RelDataType type, SqlOperator operator, List<RexNode> operands) {
+    CancelPoint.check();
     return operator.getKind() == SqlKind.IS_NOT_FALSE
         ? isNotFalse(position, operator, operands.getFirst())
         : super.makeCall(position, type, operator, operands);
@@ -67,6 +73,23 @@ final class PhenixRexBuilder extends RexBuilder {
           ConversionCall.assignment(enumeration.dataType()),
           List.of(value));
     }
+    if (!safe && value instanceof RexLiteral literal && losesDigits(literal, type)) {
+      return makeCall(type, ConversionCall.to(type), List.of(value));
+    }
     return super.makeCast(position, type, value, matchNullability, safe, format);
+  }
+
+  /** Whether Calcite, which counts milliseconds and cuts digits off, would fold a cast wrongly. */
+  private static boolean losesDigits(RexLiteral literal, RelDataType type) {
+    boolean text = SqlTypeUtil.isCharacter(literal.getType());
+    if (literal.isNull() || !(text || SqlTypeUtil.isDatetime(literal.getType()))) {
+      return false;
+    }
+    return SqlTypeUtil.isInterval(type)
+        ? text
+        : SqlTypeUtil.isDatetime(type)
+            && type.getSqlTypeName() != SqlTypeName.DATE
+            && PreciseLiterals.fractionDigits(literal.toString())
+                > Math.min(PreciseLiterals.MILLISECOND_DIGITS, type.getPrecision());
   }
 }

@@ -88,7 +88,6 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.util.SqlOperatorTables;
 import org.apache.calcite.sql2rel.SqlToRelConverter;
-import org.apache.calcite.sql2rel.StandardConvertletTable;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the queries and expressions of one statement. Confined to one thread. */
@@ -336,7 +335,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
             query.validator(),
             reader(query.searchPath()),
             cluster,
-            StandardConvertletTable.INSTANCE,
+            new WindowStatistics(),
             CONVERSION);
     return converter.convertQuery(query.node(), false, true);
   }
@@ -551,8 +550,9 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   @Override
   public DataType type(SqlDataTypeSpec type) {
-    if (ConversionCall.isAnyDecimal(type)) {
-      return ConversionCall.ANY_DECIMAL;
+    DataType anyDecimal = ConversionCall.anyDecimal(type.getTypeNameSpec());
+    if (anyDecimal != null) {
+      return anyDecimal;
     }
     if (type.getTypeNameSpec() instanceof JsonTypeNameSpec json) {
       return json.isOrdered() ? DataType.JSONB : DataType.JSON;

@@ -18,6 +18,7 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
@@ -25,6 +26,7 @@ import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperatorBinding;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -52,7 +54,10 @@ public final class ConversionCall extends SqlFunction {
   private final boolean safe;
   private final boolean assignment;
 
-  /** Whether the target is DECIMAL without digits, which holds the value as it is. */
+  /**
+   * Whether the target is DECIMAL without digits, or an array of it, which holds the value as it
+   * is.
+   */
   private final boolean anyDecimal;
 
   /** Whether the target is VECTOR without a dimension. */
@@ -63,7 +68,7 @@ public final class ConversionCall extends SqlFunction {
 
   /** A cast to a type as written. */
   public ConversionCall(SqlDataTypeSpec target, boolean safe) {
-    this(target::deriveType, safe, false, isAnyDecimal(target), isOpenVector(target));
+    this(target::deriveType, safe, false, hasAnyDecimal(target), isOpenVector(target));
   }
 
   /** The conversion of a value that is assigned to a column of a type. */
@@ -78,7 +83,9 @@ public final class ConversionCall extends SqlFunction {
 
   /** A cast to a type that is known already. */
   public static ConversionCall to(RelDataType type) {
-    return new ConversionCall(validator -> type, false, false, false, false);
+    ConversionCall call = new ConversionCall(validator -> type, false, false, false, false);
+    call.result = type;
+    return call;
   }
 
   private ConversionCall(
@@ -123,11 +130,17 @@ public final class ConversionCall extends SqlFunction {
       throw unknownDimension(call);
     }
     if (operand instanceof SqlDynamicParam || SqlUtil.isNullLiteral(operand, false)) {
+      if (anyDecimal && operand instanceof SqlDynamicParam) {
+        type = withScale(types, type, DOUBLE_DIGITS);
+      }
       validator.setValidatedNodeType(operand, types.createTypeWithNullability(type, true));
       nullable = true;
     } else {
       RelDataType source = validator.deriveType(scope, operand);
-      type = anyDecimal ? decimalFor(types, source, operand) : completed(types, type, source, call);
+      type =
+          anyDecimal
+              ? withScale(types, type, scaleFor(source, operand))
+              : completed(types, type, source, call);
       if (assignment) {
         Assignability.check(source, type, call);
       } else if (!safe || handles(type) || !SqlTypeUtil.canCastFrom(type, source, true)) {
@@ -151,22 +164,39 @@ public final class ConversionCall extends SqlFunction {
             safe || binding.getOperandType(0).isNullable());
   }
 
-  /** Enough digits for a value: those that its type or text has, and as many as a double has. */
-  private static RelDataType decimalFor(
-      RelDataTypeFactory types, RelDataType source, SqlNode operand) {
-    int scale = DOUBLE_DIGITS;
-    if (SqlTypeUtil.isExactNumeric(source)) {
-      scale = source.getScale();
-    } else if (operand instanceof SqlCharStringLiteral text) {
-      String digits = text.getValueAs(String.class).strip();
-      int point = digits.indexOf('.');
-      boolean plain = digits.chars().noneMatch(c -> c == 'e' || c == 'E');
-      scale = !plain ? scale : point < 0 ? 0 : digits.length() - point - 1;
+  /**
+   * The scale that a value needs: that of its type or text, else as many digits as a double has.
+   */
+  private static int scaleFor(RelDataType source, SqlNode operand) {
+    RelDataType element = source.getComponentType();
+    if (element != null) {
+      return scaleFor(element, operand);
     }
-    return types.createSqlType(
-        SqlTypeName.DECIMAL,
-        DataType.MAX_DECIMAL_PRECISION,
-        Math.min(scale, DataType.MAX_DECIMAL_PRECISION));
+    if (SqlTypeUtil.isExactNumeric(source)) {
+      return source.getScale();
+    }
+    if (!(operand instanceof SqlCharStringLiteral literal)) {
+      return DOUBLE_DIGITS;
+    }
+    int scale = 0;
+    int digits = -1;
+    for (char c : literal.getValueAs(String.class).toCharArray()) {
+      if (c == 'e' || c == 'E') {
+        scale = Math.max(scale, DOUBLE_DIGITS);
+      }
+      digits = c == '.' ? 0 : digits >= 0 && c >= '0' && c <= '9' ? digits + 1 : -1;
+      scale = Math.max(scale, digits);
+    }
+    return Math.min(scale, DataType.MAX_DECIMAL_PRECISION);
+  }
+
+  /** A DECIMAL, or an array of it, with the most digits and a scale. */
+  private static RelDataType withScale(RelDataTypeFactory types, RelDataType type, int scale) {
+    RelDataType element = type.getComponentType();
+    return element == null
+        ? types.createSqlType(SqlTypeName.DECIMAL, DataType.MAX_DECIMAL_PRECISION, scale)
+        : types.createArrayType(
+            types.createTypeWithNullability(withScale(types, element, scale), true), -1);
   }
 
   /** A vector target of open dimension takes the dimension of a vector source. */
@@ -230,10 +260,22 @@ public final class ConversionCall extends SqlFunction {
         && vector.dimension() == VectorTypeNameSpec.UNSPECIFIED_DIMENSION;
   }
 
-  public static boolean isAnyDecimal(SqlDataTypeSpec target) {
-    return target.getTypeNameSpec() instanceof SqlBasicTypeNameSpec basic
-        && basic.getTypeName().getSimple().equals(SqlTypeName.DECIMAL.name())
-        && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
+  /** Whether a type is DECIMAL without digits, or an array of it. */
+  public static boolean hasAnyDecimal(SqlDataTypeSpec target) {
+    return anyDecimal(target.getTypeNameSpec()) != null;
+  }
+
+  /** The type of a column that is DECIMAL without digits, or an array of it; else null. */
+  public static @Nullable DataType anyDecimal(SqlTypeNameSpec name) {
+    if (name instanceof SqlCollectionTypeNameSpec array) {
+      DataType element = anyDecimal(array.getElementTypeName());
+      return element == null ? null : DataType.array(element);
+    }
+    boolean any =
+        name instanceof SqlBasicTypeNameSpec basic
+            && basic.getTypeName().getSimple().equals(SqlTypeName.DECIMAL.name())
+            && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
+    return any ? ANY_DECIMAL : null;
   }
 
   /** Whether casts to this type are made by this operator. */

@@ -42,10 +42,9 @@ final class Conversions {
     return switch (function.function()) {
       case ArrayFunction.ARRAY_CONTAINS,
           ArrayFunction.ARRAY_POSITION,
-          ArrayFunction.ARRAY_POSITIONS,
-          ArrayFunction.ARRAY_APPEND,
-          ArrayFunction.ARRAY_REMOVE,
-          ArrayFunction.ARRAY_REPLACE ->
+          ArrayFunction.ARRAY_POSITIONS ->
+          new Expression.Call(function.function(), likeElements(searched(arguments), 0), type);
+      case ArrayFunction.ARRAY_APPEND, ArrayFunction.ARRAY_REMOVE, ArrayFunction.ARRAY_REPLACE ->
           new Expression.Call(function.function(), likeElements(arguments, 0), type);
       case ArrayFunction.ARRAY_SET -> {
         List<Expression> ends = likeElements(List.of(arguments.get(0), arguments.get(2)), 0);
@@ -107,6 +106,18 @@ final class Conversions {
         : new Expression.Call(ArrayFunction.ARRAY_PREPEND, likeElements(parts, 1), type);
   }
 
+  /** An array in a type that also holds the value that is looked for, and that value. */
+  private static List<Expression> searched(List<Expression> arguments) {
+    Expression array = arguments.getFirst();
+    DataType component = array.type().component();
+    List<Expression> widened = new ArrayList<>(arguments);
+    if (component != null) {
+      DataType both = Comparisons.holdingBoth(component, arguments.get(1).type());
+      widened.set(0, RexLowering.cast(array, DataType.array(both), false));
+    }
+    return widened;
+  }
+
   /** Elements in the type that the array's elements have. */
   private static List<Expression> likeElements(List<Expression> arguments, int array) {
     DataType component = arguments.get(array).type().component();
@@ -126,10 +137,16 @@ final class Conversions {
       ScalarFunction function, List<Expression> arguments, DataType type) {
     DataType first = arguments.get(0).type();
     DataType second = arguments.getLast().type();
-    DataType common =
+    DataType either =
         first.kind() == TypeKind.ARRAY
             ? first
             : second.kind() == TypeKind.ARRAY ? second : DataType.JSON;
+    DataType common =
+        function != ArrayFunction.ARRAY_CONCAT
+                && first.component() != null
+                && second.component() != null
+            ? DataType.array(Comparisons.holdingBoth(first.component(), second.component()))
+            : either;
     List<Expression> converted =
         arguments.stream().map(argument -> RexLowering.cast(argument, common, false)).toList();
     return new Expression.Call(

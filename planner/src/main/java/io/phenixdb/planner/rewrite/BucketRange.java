@@ -1,7 +1,9 @@
 package io.phenixdb.planner.rewrite;
 
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.expression.MomentTexts;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.rewrite.call.FunctionSpellings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,24 +103,17 @@ final class BucketRange {
     }
   }
 
-  /** All buckets as a table {@code $s} with a column {@code $b}, and maybe some behind the end. */
+  /** All buckets as a table {@code $s} with a column {@code $b}, and maybe one behind the end. */
   String series() {
-    String first = start == null ? extreme("MIN") : "TIME_BUCKET(\"$width\", " + typed("$start");
-    String from = start == null ? first : first + (zone == null ? ")" : ", \"$zone\")");
-    String to = finish == null ? extreme("MAX") : typed("$finish");
-    // Days of a zone are not all as long: what begins a day later than the last is in it, too.
-    return zone == null
-        ? "GENERATE_SERIES(" + from + ", " + to + ", \"$width\") AS \"$s\" (\"$b\")"
-        : "(SELECT DISTINCT TIME_BUCKET(\"$width\", \"$g\", \"$zone\") AS \"$b\" FROM GENERATE_SERIES("
-            + from
-            + ", "
-            + to
-            + " + \"$width\", \"$width\") AS \"$t\" (\"$g\")) AS \"$s\"";
+    String from = start == null ? extreme("MIN") : typed("$start", moment(start));
+    String to = finish == null ? extreme("MAX") : typed("$finish", moment(finish));
+    return "UNNEST(TIME_BUCKETS(%s, %s, \"$width\"%s)) AS \"$s\" (\"$b\")"
+        .formatted(from, to, zone == null ? "" : ", \"$zone\"");
   }
 
   /** The condition that ends the series. */
   String end() {
-    String last = finish == null ? extreme("MAX") : typed("$finish");
+    String last = finish == null ? extreme("MAX") : typed("$finish", moment(finish));
     return "\"$s\".\"$b\" " + (finish == null || withFinish ? "<= " : "< ") + last;
   }
 
@@ -127,13 +122,17 @@ final class BucketRange {
   }
 
   /** A bound as the type of the buckets: a date among timestamps is its midnight. */
-  private static String typed(String bound) {
+  private static String typed(String bound, SqlNode value) {
+    if (value instanceof SqlCharStringLiteral) {
+      // Only in a select list does a text get the type of what stands beside it.
+      return "(SELECT COALESCE(MIN(\"$b\"), \"" + bound + "\") FROM \"$filled\" WHERE FALSE)";
+    }
     return "COALESCE((SELECT MIN(\"$b\") FROM \"$filled\" WHERE FALSE), \"" + bound + "\")";
   }
 
   /** What the names in these texts stand for. */
   void addTo(Map<String, SqlNode> parts) {
-    parts.put("$width", bucket.operand(0));
+    parts.put("$width", FunctionSpellings.interval(bucket.operand(0)));
     if (zone != null) {
       parts.put("$zone", zone);
     }
@@ -145,9 +144,10 @@ final class BucketRange {
     }
   }
 
-  /** A text that stands for a moment is one. */
+  /** A text that stands for a moment is one. With a zone it gets the type of the buckets later. */
   private static SqlNode moment(SqlNode bound) {
-    if (!(bound instanceof SqlCharStringLiteral)) {
+    if (!(bound instanceof SqlCharStringLiteral text)
+        || MomentTexts.isForCast(text.getValueAs(String.class))) {
       return bound;
     }
     SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(x AS TIMESTAMP)");

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.rewrite;
 
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.error.StatementErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   FROM (all buckets) CROSS JOIN (all k) LEFT JOIN $filled ON (the same bucket and k)
  * </pre>
  *
- * <p>Names with a dollar sign are no users' names. Confined to one query.
+ * <p>HAVING judges the filled rows. Names with a dollar sign are no users' names. Confined to one
+ * query.
  */
 final class GapFilling {
   private static final String NAME = "TIME_BUCKET_GAPFILL";
@@ -47,6 +49,7 @@ final class GapFilling {
   private final BucketRange range;
   private final List<SqlNode> keys = new ArrayList<>();
   private final List<SqlNode> values = new ArrayList<>();
+  private final List<String> filledValues = new ArrayList<>();
   private final Map<String, SqlNode> parts = new HashMap<>();
 
   private GapFilling(SqlSelect select, SqlCall bucket) {
@@ -123,11 +126,36 @@ final class GapFilling {
               ? shown
               : SqlStdOperatorTable.AS.createCall(item.getParserPosition(), shown, name));
     }
+    SqlNode having =
+        select.getHaving() == null ? null : withItems(select.getHaving()).accept(new Outside());
     parts.put("$inner", inner(groups));
     range.addTo(parts);
     SqlSelect filled = (SqlSelect) with(PhenixParser.parseQuery(text()));
     filled.setSelectList(new SqlNodeList(items, select.getSelectList().getParserPosition()));
+    filled.setWhere(having);
     return filled;
+  }
+
+  /** A condition with the expressions of select items in the place of their names. */
+  private SqlNode withItems(SqlNode condition) {
+    return Objects.requireNonNull(
+        condition.accept(
+            new SqlShuttle() {
+              @Override
+              public @Nullable SqlNode visit(SqlCall call) {
+                return Groupings.isAggregate(call.getOperator()) ? call : super.visit(call);
+              }
+
+              @Override
+              public SqlNode visit(SqlIdentifier name) {
+                for (SqlNode item : select.getSelectList()) {
+                  if (item.getKind() == SqlKind.AS && name.equalsDeep(name(item), Litmus.IGNORE)) {
+                    return CopyingShuttle.copy(expression(item));
+                  }
+                }
+                return name;
+              }
+            }));
   }
 
   /** What an item is called, or null where it has no name. */
@@ -150,6 +178,7 @@ final class GapFilling {
     columns.addAll(values);
     SqlSelect inner = (SqlSelect) select.clone(position);
     inner.setSelectList(columns);
+    inner.setHaving(null);
     inner.setGroupBy(
         new SqlNodeList(
             groups.stream().map(group -> isBucket(group) ? range.bucket() : group).toList(),
@@ -165,7 +194,9 @@ final class GapFilling {
             : " CROSS JOIN (SELECT DISTINCT "
                 + each(keys, ", \"$k%d\"").substring(2)
                 + " FROM \"$filled\") AS \"$k\"";
-    return "SELECT * FROM (WITH \"$filled\" ("
+    return "SELECT * FROM (SELECT *"
+        + String.join("", filledValues)
+        + " FROM (WITH \"$filled\" ("
         + names
         + ") AS (SELECT * FROM \"$inner\") SELECT \"$s\".\"$b\""
         + each(keys, ", \"$k\".\"$k%d\"")
@@ -177,7 +208,7 @@ final class GapFilling {
         + each(keys, " AND \"$i\".\"$k%1$d\" IS NOT DISTINCT FROM \"$k\".\"$k%1$d\"")
         + " WHERE "
         + range.end()
-        + ") AS \"$rows\"";
+        + ") AS \"$rows\") AS \"$rows\"";
   }
 
   private static String each(List<SqlNode> nodes, String format) {
@@ -231,8 +262,9 @@ final class GapFilling {
               call, call.getOperator().getName() + " with more than a value", "write COALESCE");
         }
         String value = "\"$v" + value(call.operand(0)) + '"';
-        return PhenixParser.parseExpression(
-            isCall(call, CARRIED) ? last(value) : interpolated(value));
+        String filled = isCall(call, CARRIED) ? last(value) : interpolated(value);
+        filledValues.add(", " + filled + " AS \"$f" + values.size() + '"');
+        return column("$f", values.size(), call.getParserPosition());
       }
       if (call.getKind() == SqlKind.OVER || call.isA(SqlKind.QUERY)) {
         throw StatementErrors.unsupported(

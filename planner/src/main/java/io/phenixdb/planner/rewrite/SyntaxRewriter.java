@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.expression.TiedFetch;
@@ -32,6 +33,7 @@ import io.phenixdb.planner.rewrite.call.IntervalSums;
 import io.phenixdb.planner.rewrite.call.MatchConditions;
 import io.phenixdb.planner.rewrite.call.MomentWords;
 import io.phenixdb.planner.rewrite.call.PercentileLists;
+import io.phenixdb.planner.rewrite.call.PreciseLiterals;
 import io.phenixdb.planner.rewrite.call.SequenceCalls;
 import io.phenixdb.planner.rewrite.call.TextOperators;
 import io.phenixdb.planner.rewrite.call.WindowFrames;
@@ -129,7 +131,13 @@ public final class SyntaxRewriter extends SqlShuttle {
     return DatabaseNames.column(name);
   }
 
+  @Override
+  public SqlNode visit(SqlLiteral literal) {
+    return PreciseLiterals.of(literal);
+  }
+
   private @Nullable SqlNode rewritten(SqlCall written) {
+    CancelPoint.check();
     FunctionDefinition function = functions.find(written);
     if (function != null) {
       return functions.within(function, functions.value(function, written), this);
@@ -398,7 +406,7 @@ public final class SyntaxRewriter extends SqlShuttle {
         && operands.size() == 2
         && operands.get(1) instanceof SqlDataTypeSpec target
         && (safe
-            || ConversionCall.isAnyDecimal(target)
+            || ConversionCall.hasAnyDecimal(target)
             || ConversionCall.handles(target.deriveType(types)))) {
       return new ConversionCall(target, safe).createCall(position, operands.get(0));
     }

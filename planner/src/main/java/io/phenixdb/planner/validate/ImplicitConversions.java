@@ -60,6 +60,14 @@ final class ImplicitConversions extends TypeCoercionImpl {
       if (TypeMapping.isVector(left) || TypeMapping.isVector(right)) {
         return false;
       }
+      if (SqlTypeUtil.isInterval(left) && binding.operand(1) instanceof SqlCharStringLiteral) {
+        binding.getCall().setOperand(1, named(binding.getScope(), binding.operand(1), left));
+        return true;
+      }
+      if (SqlTypeUtil.isInterval(right) && binding.operand(0) instanceof SqlCharStringLiteral) {
+        binding.getCall().setOperand(0, named(binding.getScope(), binding.operand(0), right));
+        return true;
+      }
     }
     return RealLimits.concern(binding.collectOperandTypes())
         ? besideReal(binding)

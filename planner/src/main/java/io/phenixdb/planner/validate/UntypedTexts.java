@@ -35,7 +35,9 @@ final class UntypedTexts {
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,9}");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,9}(?:\\.\\d{1,6})?");
   private static final Pattern MOMENT =
-      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,3})?)?))?");
+      Pattern.compile(
+          "(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
+              + "(?: ?(?:Z|UTC|[+-]\\d\\d(?::?\\d\\d)?))?)?");
 
   private UntypedTexts() {}
 

@@ -30,6 +30,7 @@ final class ClientConnection implements Runnable {
   /** How long a thread stays with a connection that has nothing to do. */
   private static final int LINGER_MILLIS = 20;
 
+  private static final int PROTOCOL_3_0 = 3 << 16;
   private static final int MAX_MILLIS = Integer.MAX_VALUE;
   private static final long LOGIN_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -81,7 +82,7 @@ final class ClientConnection implements Runnable {
   private void open(Opening.Session opening) throws IOException, InterruptedException {
     ServerOutput out = link.output();
     if (opening.minorVersion() > 0 || !opening.unknown().isEmpty()) {
-      out.begin('v').int32(0).int32(opening.unknown().size());
+      out.begin('v').int32(PROTOCOL_3_0).int32(opening.unknown().size());
       opening.unknown().forEach(out::string);
       out.end();
     }

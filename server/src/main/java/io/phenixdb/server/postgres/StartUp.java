@@ -59,6 +59,7 @@ final class StartUp {
   static void configure(Session session, Opening.Session opening) {
     session.setIsolation(IsolationLevel.READ_COMMITTED);
     session.setOption("catalog_names", "postgresql");
+    session.usePosixOffsets();
     opening
         .parameters()
         .forEach((name, value) -> {

@@ -2,6 +2,7 @@ package io.phenixdb.server.rest;
 
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Login;
+import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
@@ -64,7 +65,8 @@ public final class SqlEndpoint extends AbstractHandler {
       format = RowFormat.of(request.getHeader("Accept"));
       SqlRequest wanted = SqlRequest.read(request);
       try (Session session = database.connect(user);
-          PreparedStatement statement = session.prepareOnce(wanted.sql());
+          PreparedStatement statement =
+              session.prepare(wanted.sql(), Preparation.once(timeoutMillis.getAsLong()));
           Result result = statement.execute(wanted.parameters(), 0, timeoutMillis.getAsLong())) {
         new RowStream(format, result, session, response).send();
       }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.type.DataType;
 import java.lang.reflect.Proxy;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,6 +100,16 @@ public final class ScriptedDatabase implements Database {
   @Override
   public ValueConversion values() {
     return new ValueConversion() {
+      @Override
+      public Object fromText(String text, DataType type) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public ValueConversion in(ZoneId zone) {
+        return this;
+      }
+
       @Override
       public @Nullable Object toJava(ColumnVector column, int row) {
         throw new UnsupportedOperationException();

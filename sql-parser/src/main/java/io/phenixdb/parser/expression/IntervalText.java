@@ -24,6 +24,8 @@ public record IntervalText(long months, long micros, boolean inDays) {
               + "|([+-]?)(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?" // hours:minutes[:seconds]
               + "|([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))\\s*([a-zA-Z]+)?)\\s*,?");
 
+  private static final Pattern CLOCK = Pattern.compile("\\s*[+-]?\\d+:");
+
   /** Reads a text; null when it is no interval or too long a one. */
   public static @Nullable IntervalText parse(String text) {
     String trimmed = text.strip().toLowerCase(Locale.ROOT);
@@ -65,14 +67,25 @@ public record IntervalText(long months, long micros, boolean inDays) {
                     part.group(6) == null ? 0 : scaled(part.group(6), MICROS_PER_SECOND)));
         micros = Math.addExact(micros, "-".equals(part.group(3)) ? -clock : clock);
       } else {
-        String unit = part.group(8) == null ? "second" : part.group(8);
+        // A number without a unit counts days before a time of day, else seconds.
+        boolean beforeClock = CLOCK.matcher(text).region(at, text.length()).lookingAt();
+        String unit = part.group(8) != null ? part.group(8) : beforeClock ? "day" : "second";
         long inMonths = monthsOf(unit);
         long inMicros = inMonths == 0 ? microsOf(unit) : 0;
         inDays |= inMicros >= MICROS_PER_DAY;
         if (inMonths == 0 && inMicros == 0) {
           return null;
         }
-        months = Math.addExact(months, inMonths == 0 ? 0 : scaled(part.group(7), inMonths));
+        if (inMonths == 1) {
+          // The fraction of a month counts days, 30 to the month.
+          BigDecimal amount = new BigDecimal(part.group(7));
+          BigDecimal fraction = amount.remainder(BigDecimal.ONE);
+          months = Math.addExact(months, amount.toBigInteger().longValueExact());
+          micros = Math.addExact(micros, scaled(fraction.toPlainString(), 30 * MICROS_PER_DAY));
+          inDays |= fraction.signum() != 0;
+        } else {
+          months = Math.addExact(months, inMonths == 0 ? 0 : scaled(part.group(7), inMonths));
+        }
         micros = Math.addExact(micros, inMicros == 0 ? 0 : scaled(part.group(7), inMicros));
       }
     }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
@@ -50,9 +52,16 @@ abstract class GrammarSupport extends Lookahead {
   /** A row lock in a subquery, unless a modification is known to stand around it; or null. */
   @Nullable SqlParserPos innerLock;
 
+  /** Gives the node that stands for a parameter in an expression. */
+  Function<SqlDynamicParam, SqlNode> parameters = parameter -> parameter;
+
   private final Set<Integer> missedKinds = new TreeSet<>();
   private @Nullable Token missedToken;
   private boolean recording;
+
+  SqlNode parameter(SqlDynamicParam parameter) {
+    return parameters.apply(parameter);
+  }
 
   /** Makes the parser note what it tries in vain; for the second run over a text with an error. */
   void recordMisses() {

@@ -62,6 +62,7 @@ public final class DatetimeFunctions {
                           : args.longAt(0, row));
       case AGE_PART -> MomentFunctions::agePart;
       case TIME_BUCKET -> TimeBuckets::bucket;
+      case TIME_BUCKETS -> TimeBuckets::between;
       case CURRENT_DATE ->
           args ->
               (row, out) -> out.appendLong(Math.floorDiv(localNow(args), DateTimes.MICROS_PER_DAY));

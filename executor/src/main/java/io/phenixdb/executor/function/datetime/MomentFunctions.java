@@ -5,6 +5,7 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.error.DatabaseException;
@@ -73,7 +74,7 @@ final class MomentFunctions {
   /** The zone that the first argument names, or the distance to UTC that it is. */
   private static ZoneId zone(Arguments args, int row) {
     if (args.type(0).kind() != TypeKind.INTERVAL_MICROS) {
-      return ZoneNames.of(args.string(0, row));
+      return TimeZones.require(args.string(0, row));
     }
     long seconds = args.longAt(0, row) / DateTimes.MICROS_PER_SECOND;
     try {

@@ -4,11 +4,15 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,8 @@ final class TimeBuckets {
   private static final long FIRST_OF_YEAR =
       LocalDate.of(2000, 1, 1).toEpochDay() * DateTimes.MICROS_PER_DAY;
 
+  private static final int MAX_BUCKETS = 10_000_000;
+
   private TimeBuckets() {}
 
   static RowFunction bucket(Arguments args) {
@@ -36,9 +42,9 @@ final class TimeBuckets {
     if (!months && args.count() == 2 && args.constant(0) && args.type(1).kind() != TypeKind.DATE) {
       return even(args);
     }
-    IntFunction<ZoneId> zones = zoned ? args.meaning(2, ZoneNames::of) : row -> ZoneOffset.UTC;
+    IntFunction<ZoneId> zones = zoned ? args.meaning(2, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
-      long width = width(args, row);
+      long width = width(args, 0, row);
       ZoneId zone = zoned ? zones.apply(row) : null;
       long moment = micros(args, 1, row, null);
       long from = months ? FIRST_OF_YEAR : MONDAY;
@@ -57,8 +63,52 @@ final class TimeBuckets {
     };
   }
 
-  private static long width(Arguments args, int row) {
-    long width = args.longAt(0, row);
+  /** TIME_BUCKETS(first, last, width [, zone]): every start that TIME_BUCKET gives between them. */
+  static RowFunction between(Arguments args) {
+    boolean months = args.type(2).kind() == TypeKind.INTERVAL_MONTH;
+    long origin = months ? FIRST_OF_YEAR : MONDAY;
+    IntFunction<ZoneId> zones =
+        args.count() > 3 ? args.meaning(3, TimeZones::require) : row -> ZoneOffset.UTC;
+    return (row, out) -> {
+      long width = width(args, 2, row);
+      ZoneId zone = zones.apply(row);
+      boolean dates = out.elements().type().kind() == TypeKind.DATE;
+      long last = micros(args, 1, row, null);
+      long latest = Long.MIN_VALUE;
+      int count = 0;
+      for (long moment = micros(args, 0, row, null); moment <= last; ) {
+        long local = DateTimes.toLocal(moment, zone);
+        long localStart = start(months, width, origin, local);
+        long start = moment(localStart, local, moment, zone);
+        start = dates ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY) : start;
+        if (start > latest) {
+          out.elements().appendLong(start);
+          latest = start;
+        }
+        if (++count > MAX_BUCKETS) {
+          throw new DatabaseException(
+              SqlState.PROGRAM_LIMIT_EXCEEDED,
+              "TIME_BUCKET_GAPFILL has more than "
+                  + MAX_BUCKETS
+                  + " buckets; narrow the range or widen the buckets");
+        }
+        long localEnd =
+            months
+                ? DateTimes.plusMonthsMicros(localStart, width)
+                : Math.addExact(localStart, width);
+        moment = Math.min(moment + (localEnd - local), nextClockChange(moment, zone));
+      }
+      out.endArray();
+    };
+  }
+
+  private static long nextClockChange(long moment, ZoneId zone) {
+    ZoneOffsetTransition change = zone.getRules().nextTransition(DateTimes.instant(moment));
+    return change == null ? Long.MAX_VALUE : DateTimes.micros(change.getInstant());
+  }
+
+  private static long width(Arguments args, int argument, int row) {
+    long width = args.longAt(argument, row);
     if (width <= 0) {
       throw Errors.invalidArgument("the width of TIME_BUCKET must be positive");
     }
@@ -75,7 +125,7 @@ final class TimeBuckets {
       public void apply(int row, ColumnBuilder out) {
         long moment = args.longAt(1, row);
         if (moment < start || moment >= end) {
-          long width = width(args, row);
+          long width = width(args, 0, row);
           start = start(false, width, MONDAY, moment);
           end = start + width;
         }

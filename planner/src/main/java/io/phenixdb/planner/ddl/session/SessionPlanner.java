@@ -22,6 +22,7 @@ import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlIntervalLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -117,10 +118,21 @@ public final class SessionPlanner {
     return statement.local() ? new Command.SetLocal(name, change) : change;
   }
 
+  /** An interval east of Greenwich as POSIX names it, which every session reads alike. */
+  private static String zoneOf(SqlIntervalLiteral interval) {
+    long minutes = interval.getValueAs(Long.class) / 60_000;
+    String size =
+        String.format(Locale.ROOT, "%02d:%02d", Math.abs(minutes) / 60, Math.abs(minutes) % 60);
+    return minutes < 0 ? "<-" + size + ">+" + size : "<+" + size + ">-" + size;
+  }
+
   private Command change(SetParameter statement, String name) {
     SqlNode value = statement.value();
     if (value != null && (name.equals("schema") || name.equals("search_path"))) {
       return schema(value, Options.text(value, value));
+    }
+    if (name.equals("timezone") && value instanceof SqlIntervalLiteral interval) {
+      return new Command.SetOption(name, zoneOf(interval));
     }
     if (name.equals("role")) {
       String role = value == null ? "none" : Options.text(value, value);

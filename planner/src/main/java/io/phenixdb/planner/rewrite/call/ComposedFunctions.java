@@ -1,6 +1,7 @@
 package io.phenixdb.planner.rewrite.call;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.function.Concatenation;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -127,9 +128,15 @@ final class ComposedFunctions {
   /** The parts of a moment in a zone, which is that of the session where none is given. */
   private static SqlCall moment(List<SqlNode> operands, SqlParserPos position) {
     SqlNode local = FunctionOperator.call("make_timestamp", position, operands.subList(0, 6));
-    return operands.size() > 6
-        ? function("timezone", position, operands.get(6), local)
-        : ConversionCall.assignment(DataType.TIMESTAMP_TZ).createCall(position, local);
+    if (operands.size() > 6) {
+      // Read as the text of a moment, where a bare offset has the sign of ISO 8601.
+      SqlNode text = ConversionCall.assignment(DataType.VARCHAR).createCall(position, local);
+      SqlNode blank =
+          Concatenation.INSTANCE.createCall(
+              position, text, SqlLiteral.createCharString(" ", position));
+      local = Concatenation.INSTANCE.createCall(position, blank, operands.get(6));
+    }
+    return ConversionCall.assignment(DataType.TIMESTAMP_TZ).createCall(position, local);
   }
 
   /** Ages and intervals are compared by their lengths, in which a month has 30 days. */

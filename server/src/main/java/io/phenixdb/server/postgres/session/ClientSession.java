@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.message.ClientInput;
@@ -173,7 +174,8 @@ public final class ClientSession implements AutoCloseable {
       runCursor(text);
       return;
     }
-    try (PreparedStatement statement = session.prepareOnce(text.sql())) {
+    try (PreparedStatement statement =
+        session.prepare(text.sql(), Preparation.once(rules.limits().get().statementMillis()))) {
       if (StatementRunner.endsTransaction(statement)) {
         portals.endTransaction(null);
       }
@@ -185,7 +187,8 @@ public final class ClientSession implements AutoCloseable {
   }
 
   private void runCursor(StatementText text) {
-    PreparedText command = PreparedText.of(session, text, new int[0]);
+    PreparedText command =
+        PreparedText.of(session, text, new int[0], rules.limits().get().statementMillis());
     cursors.run(
         Objects.requireNonNull(command.cursor()), command, List.of(), ResultFormats.TEXT, false);
   }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Errors and notices as messages. Stateless. */
 public final class ErrorReport {
+  /** PostgreSQL's message for a prepared statement whose result has other columns than before. */
+  static final String RESULT_TYPE_CHANGED = "cached plan must not change result type";
+
   private static final String WARNING_STATE = "01000";
 
   private ErrorReport() {}
@@ -32,6 +35,10 @@ public final class ErrorReport {
     }
     if (at > 0) {
       out.int8('P').string(Integer.toString(at));
+    }
+    if (RESULT_TYPE_CHANGED.equals(error.getMessage())) {
+      // Drivers know this error by PostgreSQL's routine, and then prepare the statement again.
+      out.int8('R').string("RevalidateCachedQuery");
     }
     ErrorSubject subject = error.subject();
     if (subject != null) {

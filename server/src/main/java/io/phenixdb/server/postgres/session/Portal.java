@@ -7,6 +7,7 @@ import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.error.DatabaseException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -92,6 +93,7 @@ final class Portal implements AutoCloseable {
     if (query == null) {
       return UNDECIDED;
     }
+    prepared.requireColumns(statement().columns());
     @Nullable ColumnVector[] columns = new @Nullable ColumnVector[query.columns().size()];
     int found = query.run(values.toArray(), columns);
     if (found == PointQuery.UNDECIDED) {
@@ -123,6 +125,17 @@ final class Portal implements AutoCloseable {
     result = opened;
     writer = RowWriter.of(statement().tag(), out, opened.columns(), formats, zone);
     return opened;
+  }
+
+  /** Raises 0A000 unless the running statement has the columns that the client was told. */
+  void requireColumns() {
+    try {
+      prepared.requireColumns(Objects.requireNonNull(result).columns());
+    } catch (DatabaseException changed) {
+      close();
+      done = true;
+      throw changed;
+    }
   }
 
   /** Writes what comes before the first row. */

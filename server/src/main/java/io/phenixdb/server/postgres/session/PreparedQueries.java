@@ -78,7 +78,8 @@ final class PreparedQueries implements AutoCloseable {
               + most
               + " statements prepared, as many as it may; close those that are done");
     }
-    statements.put(name, PreparedText.of(session, current, declared));
+    statements.put(
+        name, PreparedText.of(session, current, declared, limits.get().statementMillis()));
     out.begin('1').end();
   }
 
@@ -86,10 +87,11 @@ final class PreparedQueries implements AutoCloseable {
   void bind(ClientMessage message) {
     String name = message.string();
     PreparedText prepared = statement(message.string());
+    prepared.revalidate();
     List<@Nullable Object> values = prepared.values(message);
     ResultFormats formats = ResultFormats.read(message);
     formats.requireFor(columns(prepared).size());
-    portals.add(name, new Portal(prepared.fitting(session, values), values, formats));
+    portals.add(name, new Portal(prepared, values, formats));
     out.begin('2').end();
   }
 
@@ -97,6 +99,7 @@ final class PreparedQueries implements AutoCloseable {
   void describe(ClientMessage message) {
     if (message.int8() == 'S') {
       PreparedText prepared = statement(message.string());
+      prepared.revalidate();
       out.begin('t').int16(prepared.oids().length);
       for (int oid : prepared.oids()) {
         out.int32(oid);

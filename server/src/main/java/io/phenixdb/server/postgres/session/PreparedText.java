@@ -1,8 +1,11 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PointQuery;
+import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.planner.GeneratedKeys;
+import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.type.ParameterValue;
 import io.phenixdb.server.postgres.type.WireType;
@@ -10,7 +13,9 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +28,9 @@ final class PreparedText implements AutoCloseable {
   private final int[] oids;
   private final @Nullable PointQuery pointQuery;
   private final @Nullable CursorCommand cursor;
+
+  /** The result's columns when the statement was prepared, which is what the client knows. */
+  private final List<ResultColumn> columns;
 
   private PreparedText(StatementText text, @Nullable PreparedStatement statement, int[] oids) {
     this(text, statement, oids, null);
@@ -37,6 +45,7 @@ final class PreparedText implements AutoCloseable {
     this.text = text;
     this.statement = statement;
     this.oids = oids;
+    this.columns = statement == null ? List.of() : statement.columns();
     this.pointQuery = statement == null ? null : statement.pointQuery();
   }
 
@@ -49,28 +58,31 @@ final class PreparedText implements AutoCloseable {
    * Prepares the one statement of a text, or nothing for an empty one.
    *
    * @param declared OIDs that the client has declared, 0 for any
+   * @param timeoutMillis longest time for planning, 0 for the session's
    */
-  static PreparedText of(Session session, @Nullable StatementText text, int[] declared) {
+  static PreparedText of(
+      Session session, @Nullable StatementText text, int[] declared, long timeoutMillis) {
     CursorCommand cursor = text == null ? null : CursorCommand.of(text.sql());
     if (text == null || cursor == null) {
-      return of(session, text, declared, false);
+      return plain(session, text, declared, timeoutMillis);
     }
     if (cursor instanceof CursorCommand.Declare declare) {
       PreparedText query =
-          of(session, text.part(declare.query(), declare.offset()), declared, false);
+          plain(session, text.part(declare.query(), declare.offset()), declared, timeoutMillis);
       return new PreparedText(query.text, query.statement, query.oids, cursor);
     }
     return new PreparedText(text, null, new int[0], cursor);
   }
 
-  private static PreparedText of(
-      Session session, @Nullable StatementText text, int[] declared, boolean wide) {
+  private static PreparedText plain(
+      Session session, @Nullable StatementText text, int[] declared, long timeoutMillis) {
     if (text == null) {
       return new PreparedText(new StatementText("", List.of(), 0), null, new int[0]);
     }
-    PreparedStatement plain = session.prepare(text.sql());
-    CastParameters casts = CastParameters.of(text, declared, plain.parameters(), wide);
-    PreparedStatement statement = casts.isEmpty() ? plain : casts.prepare(session, plain);
+    PreparedStatement statement =
+        session.prepare(
+            text.sql(),
+            new Preparation(false, GeneratedKeys.NONE, types(text, declared), timeoutMillis));
     int[] oids = new int[Math.max(declared.length, text.parameterCount())];
     for (int i = 0; i < oids.length; i++) {
       boolean known = i < declared.length && declared[i] != 0;
@@ -79,31 +91,39 @@ final class PreparedText implements AutoCloseable {
     return new PreparedText(text, statement, oids);
   }
 
-  /**
-   * The statement for values that it cannot take as it is: {@code id = $1} finds no row for a
-   * number that is too large for the column, and is no error.
-   *
-   * @return this one where all values fit, else one that the caller closes
-   */
-  PreparedText fitting(Session session, List<@Nullable Object> values) {
-    if (statement == null) {
-      return this;
-    }
-    for (int i = 0; i < values.size(); i++) {
-      if (values.get(i) instanceof Long value && !fits(value, statement.parameters().get(i))) {
-        return of(session, text, oids, true);
+  /** The declared types by the places of the question marks. */
+  private static Map<Integer, DataType> types(StatementText text, int[] declared) {
+    Map<Integer, DataType> types = new HashMap<>();
+    for (int place = 0; place < text.parameters().size(); place++) {
+      int number = text.parameters().get(place);
+      DataType type = number <= declared.length ? WireType.declared(declared[number - 1]) : null;
+      if (type != null) {
+        types.put(place, type);
       }
     }
-    return this;
+    return types;
   }
 
-  private static boolean fits(long value, DataType type) {
-    return switch (type.kind()) {
-      case TINYINT -> value == (byte) value;
-      case SMALLINT -> value == (short) value;
-      case INTEGER -> value == (int) value;
-      default -> true;
-    };
+  /** Raises 0A000 when a change of the catalog has changed the columns of the result. */
+  void revalidate() {
+    if (statement != null) {
+      statement.refresh();
+      requireColumns(statement.columns());
+    }
+  }
+
+  /** Raises 0A000 unless a result has the columns that the client was told. */
+  @SuppressWarnings("ReferenceEquality")
+  void requireColumns(List<ResultColumn> current) {
+    boolean same = current.size() == columns.size();
+    for (int i = 0; same && current != columns && i < columns.size(); i++) {
+      same =
+          WireType.oid(current.get(i).type()) == WireType.oid(columns.get(i).type())
+              && current.get(i).label().equals(columns.get(i).label());
+    }
+    if (!same) {
+      throw new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, ErrorReport.RESULT_TYPE_CHANGED);
+    }
   }
 
   /** What the statement makes of a parameter. */

@@ -4,7 +4,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -25,8 +24,6 @@ final class SettingReports {
 
   private final Session session;
   private final Map<String, String> told = new LinkedHashMap<>();
-  private String zoneName = "";
-  private ZoneId zone = ZoneOffset.UTC;
 
   SettingReports(Session session) {
     this.session = session;
@@ -63,11 +60,6 @@ final class SettingReports {
 
   /** The zone in which moments are shown. */
   ZoneId zone() {
-    String name = session.option(SettingDefinition.TIME_ZONE);
-    if (!name.equals(zoneName)) {
-      zoneName = name;
-      zone = ZoneId.of(name);
-    }
-    return zone;
+    return session.zone();
   }
 }

@@ -5,6 +5,8 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -49,6 +51,10 @@ final class StatementRunner {
       return;
     }
     block.enter(tag, alone);
+    if (portal.isDone()) {
+      runAgain(portal, tag);
+      return;
+    }
     if (block.rollsBack(tag)) {
       complete(StatementTag.ROLLBACK);
       return;
@@ -62,6 +68,9 @@ final class StatementRunner {
     }
     copyIn.begin();
     Result result = portal.run(out, settings.zone(), rules.limits().get().statementMillis());
+    if (described && !isCopy(statement)) {
+      portal.requireColumns();
+    }
     result.warnings().forEach(warning -> ErrorReport.notice(out, warning));
     copyIn.finish();
     if (!result.columns().isEmpty()) {
@@ -71,6 +80,16 @@ final class StatementRunner {
       portal.begin();
     }
     fetch(portal, tag, Math.max(0, result.updateCount()), most);
+  }
+
+  /** A portal that has finished has no more rows; one that never had any cannot run again. */
+  private void runAgain(Portal portal, String tag) {
+    if (portal.columns().isEmpty() || tag.startsWith(StatementTag.COPY)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the portal has finished and cannot be run again");
+    }
+    complete(told(tag, 0));
   }
 
   private void fetch(Portal portal, String tag, long changed, long most) {

@@ -28,6 +28,7 @@ final class TransactionBlock {
   private final Session session;
   private @Nullable PreparedStatement begin;
   private State state = State.NONE;
+  private boolean committing;
 
   TransactionBlock(Session session) {
     this.session = session;
@@ -50,6 +51,7 @@ final class TransactionBlock {
           SqlState.IN_FAILED_TRANSACTION,
           "current transaction is aborted, commands ignored until end of transaction block");
     }
+    committing = tag.equals(StatementTag.COMMIT);
     if (state == State.NONE && !alone && !ends && !tag.equals(StatementTag.BEGIN)) {
       beginImplicit();
     }
@@ -86,6 +88,8 @@ final class TransactionBlock {
     if (state == State.IMPLICIT) {
       session.rollback();
       state = State.NONE;
+    } else if (committing && !session.inTransaction()) {
+      state = State.NONE; // A COMMIT that fails has ended its transaction.
     } else if (state == State.OPEN || session.inTransaction()) {
       state = State.FAILED;
     }

@@ -73,8 +73,8 @@ public final class ParameterValue {
       case BYTEA -> value.bytes(value.remaining());
       case CHAR, NAME, TEXT, UNKNOWN, BPCHAR, VARCHAR, JSON -> value.text(value.remaining());
       case JSONB -> jsonb(value);
-      case INT2 -> (long) value.int16();
-      case INT4 -> (long) value.int32();
+      case INT2 -> (short) value.int16();
+      case INT4 -> value.int32();
       case INT8 -> value.int64();
       case OID -> value.int32() & 0xffffffffL;
       case FLOAT4 -> value.float32();

@@ -1,0 +1,43 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.operator.Cancellation;
+import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.parser.CancelPoint;
+import java.time.Clock;
+import java.util.function.Supplier;
+
+/**
+ * Makes planning a part of its statement: it shows in sys.statements, can be cancelled and ends at
+ * the statement's timeout. Confined to the session.
+ */
+final class PlanningWatch {
+  private final EmbeddedSession session;
+  private final Clock clock;
+  private long timeoutMillis;
+
+  PlanningWatch(EmbeddedSession session, Clock clock) {
+    this.session = session;
+    this.clock = clock;
+  }
+
+  /** Sets the timeout of the client's current request; 0 for the session's statement_timeout. */
+  void limit(long millis) {
+    timeoutMillis = millis;
+  }
+
+  /** Parses or plans a statement; 57014 when it is cancelled or takes too long. */
+  <T> T watch(String sql, Supplier<T> planning) {
+    Cancellation cancellation = session.newCancellation(timeoutMillis);
+    StatementActivity activity = new StatementActivity(sql, clock.millis(), cancellation);
+    session.activities().add(activity);
+    try {
+      return CancelPoint.during(cancellation::check, planning);
+    } catch (RuntimeException failure) {
+      // Calcite wraps and sometimes replaces what a check has thrown.
+      cancellation.check();
+      throw failure;
+    } finally {
+      session.activities().remove(activity);
+    }
+  }
+}
