@@ -33,9 +33,10 @@ import org.apache.calcite.sql.SqlNode;
  * The planner on Calcite's parts: parse, validate, convert, rewrite by a fixed program, lower.
  * Thread-safe.
  *
- * <p>Plans of queries and modifications are kept, keyed by text, user, schema, catalog and
- * statistics version. A kept plan is made anew when a table that it reads has grown or shrunk to
- * another order of magnitude, since the plan was chosen by its size.
+ * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
+ * that planning reads, and the catalog and statistics versions. A kept plan is made anew when a
+ * table that it reads has grown or shrunk to another order of magnitude, since the plan was chosen
+ * by its size.
  */
 public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;
@@ -73,6 +74,8 @@ public final class CalcitePlanner implements StatementPlanner {
       long catalogVersion,
       long statisticsVersion,
       boolean rewrites,
+      boolean postgresNames,
+      boolean externalAccess,
       GeneratedKeys generatedKeys) {}
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
@@ -100,6 +103,8 @@ public final class CalcitePlanner implements StatementPlanner {
             context.catalog().version(),
             context.statistics().version(),
             context.rewrites(),
+            context.postgresNames(),
+            context.externalAccess(),
             context.generatedKeys());
     if (cacheable) {
       Cached cached = cache.getIfPresent(key);

@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
  * @param generatedKeys what a Modification without RETURNING returns: see {@link GeneratedKeys}
+ * @param definition the stored definition that is being planned, which takes the place of the
+ *     search path; null for the statement's own text
  */
 public record PlanningContext(
     Catalog catalog,
@@ -42,7 +45,8 @@ public record PlanningContext(
     boolean rewrites,
     boolean postgresNames,
     boolean externalAccess,
-    GeneratedKeys generatedKeys) {
+    GeneratedKeys generatedKeys,
+    @Nullable DefinitionScope definition) {
 
   /** What PostgreSQL calls the default schema. */
   public static final String POSTGRES_DEFAULT_SCHEMA = "public";
@@ -69,11 +73,15 @@ public record PlanningContext(
         true,
         false,
         true,
-        generatedKeys);
+        generatedKeys,
+        null);
   }
 
   /** The schemas where unqualified names are looked up, in this order. */
   public List<String> searchPath() {
+    if (definition != null) {
+      return definition.schemas();
+    }
     return catalog.schemas().contains(temporarySchema)
         ? List.of(temporarySchema, schema)
         : List.of(schema);
@@ -85,6 +93,9 @@ public record PlanningContext(
    * @param names the name's parts: an object, or a schema and an object
    */
   public <T> @Nullable T find(List<String> names, Function<QualifiedName, @Nullable T> lookup) {
+    if (definition != null && names.size() == 1) {
+      return definition.find(names.getFirst(), lookup, this);
+    }
     List<String> schemas =
         names.size() == 1 ? searchPath() : List.of(schemaNamed(names.get(names.size() - 2)));
     for (String each : schemas) {
@@ -135,7 +146,8 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
-        generatedKeys);
+        generatedKeys,
+        definition);
   }
 
   /** The same for another user, such as the owner of a view. */
@@ -151,7 +163,39 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
-        generatedKeys);
+        generatedKeys,
+        definition);
+  }
+
+  /** The same inside a view, or inside a policy or a constraint of a table. */
+  public PlanningContext inside(QualifiedName name, long objectId) {
+    // A temporary object is the session's own, and may name the session's other objects.
+    return inside(
+        name.schema().equals(temporarySchema) ? null : DefinitionScope.of(name, objectId));
+  }
+
+  /**
+   * The same inside the body of a function. Called by a statement, the body follows the session's
+   * search path, as in PostgreSQL; called by a stored definition, it does not.
+   */
+  public PlanningContext inside(FunctionDefinition function) {
+    return definition == null ? this : inside(definition.calling(function));
+  }
+
+  private PlanningContext inside(@Nullable DefinitionScope other) {
+    return new PlanningContext(
+        catalog,
+        schema,
+        temporarySchema,
+        user,
+        statistics,
+        newObjectId,
+        internal,
+        rewrites,
+        postgresNames,
+        externalAccess,
+        generatedKeys,
+        other);
   }
 
   private record StatisticsWithoutTable(TableStatistics others, long newTableId)

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.mirror.TierMirrors;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
@@ -8,6 +9,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.time.AggregateRefresh;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.LongColumn;
@@ -48,7 +50,11 @@ final class DefinitionCommands {
         context.engine().requireEmptyTier(drop.name());
       }
     }
+    boolean open = context.transaction().catalog().access().isOpen();
     apply(change.changes().stream().map(this::asked).toList(), context);
+    if (open && !context.transaction().catalog().access().isOpen()) {
+      context.createdFirstRole();
+    }
     change.restarts().forEach(restart -> restart(restart, context));
     for (CatalogChange each : change.changes()) {
       if (each instanceof CatalogChange.CreateVectorIndex create) {
@@ -220,8 +226,13 @@ final class DefinitionCommands {
   Outcome refresh(Command.RefreshView refresh, CommandContext context) {
     context.transaction().truncate(refresh.view());
     String insert = refresh.insertSql();
-    return Outcome.count(
-        insert == null ? 0 : modify(context.plan(insert), new @Nullable Object[0], context));
+    if (insert == null) {
+      return Outcome.count(0);
+    }
+    SecuredObject view = SecuredObject.of(SecuredObject.Kind.TABLE, refresh.view().id());
+    String owner = context.transaction().catalog().access().owner(view);
+    ExecutionContext execution = context.execution(new @Nullable Object[0], null).asUser(owner);
+    return Outcome.count(modify(context.planAsOwner(insert, refresh.view()), execution));
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
@@ -251,9 +262,13 @@ final class DefinitionCommands {
 
   private long modify(
       PlannedStatement planned, @Nullable Object[] parameters, CommandContext context) {
+    return modify(planned, context.execution(parameters, null));
+  }
+
+  private long modify(PlannedStatement planned, ExecutionContext execution) {
     if (!(planned instanceof PlannedStatement.Modification modification)) {
       throw new IllegalStateException("planned as no modification: " + planned);
     }
-    return runner.modify(modification.plan(), context.execution(parameters, null)).updateCount();
+    return runner.modify(modification.plan(), execution).updateCount();
   }
 }

@@ -384,7 +384,7 @@ public final class PlanCompiler implements PlanRunner {
     PhysicalPlan lookup = search.filterAccess().lookup();
     return SearchFilter.of(
         search,
-        expressions.compileOptional(search.filter()),
+        expressions::compile,
         ranges(search.filterAccess().ranges()),
         lookup == null ? null : operator(lookup),
         recentFilters);

@@ -121,6 +121,12 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   // What statements need of their session.
 
+  /** Whether the session's user, or the role that it has set, passes every check. */
+  boolean isSuperuser(String name) {
+    Catalog catalog = catalog();
+    return catalog.access().isSuperuser(preparer.rightsOf(name, catalog));
+  }
+
   SessionView view() {
     return view;
   }
@@ -466,7 +472,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
         throw new DatabaseException(
             SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
       }
-      if (!access.isSuperuser(user) && !access.withMemberships(user).contains(wanted)) {
+      if (!isSuperuser(user) && !access.withMemberships(user).contains(wanted)) {
         throw new DatabaseException(
             SqlState.INSUFFICIENT_PRIVILEGE,
             "permission denied: user " + user + " is no member of role " + wanted);

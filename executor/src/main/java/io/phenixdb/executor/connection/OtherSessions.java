@@ -58,7 +58,7 @@ final class OtherSessions implements SessionControl {
     SessionInfo other = registry.session(sessionId);
     if (other != null
         && !other.user().equals(session.user())
-        && !session.catalog().access().isSuperuser(session.role())) {
+        && !session.isSuperuser(session.role())) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "session "

@@ -11,6 +11,7 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -81,6 +82,16 @@ final class SessionCommandContext implements CommandContext {
   @Override
   public PlannedStatement planUnlimited(String sql) {
     return preparer.planPart(sql, session.schema(), transaction(), true);
+  }
+
+  @Override
+  public PlannedStatement planAsOwner(String sql, TableDefinition view) {
+    return preparer.planAsOwner(sql, view, session.schema(), transaction());
+  }
+
+  @Override
+  public void createdFirstRole() {
+    preparer.keepRightsOf(session.user());
   }
 
   @Override

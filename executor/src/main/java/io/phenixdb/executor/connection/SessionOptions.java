@@ -206,7 +206,7 @@ final class SessionOptions {
       case SettingDefinition.REPLICATION_ROLE ->
           session.locked(() -> {
             boolean unchecked = value.equals(SettingDefinition.REPLICA);
-            if (unchecked && !session.catalog().access().isSuperuser(session.role())) {
+            if (unchecked && !session.isSuperuser(session.role())) {
               throw new DatabaseException(
                   SqlState.INSUFFICIENT_PRIVILEGE,
                   "only a superuser may leave foreign keys unchecked");

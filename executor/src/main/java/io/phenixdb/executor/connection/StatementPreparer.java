@@ -9,7 +9,9 @@ import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.LinkedHashMap;
@@ -32,6 +34,10 @@ final class StatementPreparer {
   private final SessionServices services;
   private final PlanningWatch watch;
   private String user;
+
+  /** The session's user if the session created the first role; else null. */
+  private @Nullable String founder;
+
   private final Map<Key, PreparedPlan> plans =
       new LinkedHashMap<>(CAPACITY * 2, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -195,6 +201,28 @@ final class StatementPreparer {
         .plan(sql, unlimited ? context.withUser(AccessControl.NO_USER) : context);
   }
 
+  /** Plans the statement that fills a materialized view. */
+  PlannedStatement planAsOwner(
+      String sql, TableDefinition view, String schema, Transaction transaction) {
+    Catalog catalog = transaction.catalog();
+    String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, view.id()));
+    PlanningContext context =
+        context(GeneratedKeys.NONE, catalog, schema, transaction::newObjectId, true);
+    return services.planner().plan(sql, context.withUser(owner).inside(view.name(), view.id()));
+  }
+
+  /** The session's user stays a superuser as long as no role has that name. */
+  void keepRightsOf(String name) {
+    founder = name;
+  }
+
+  /** The user whose privileges a name has in this session. */
+  String rightsOf(String name, Catalog catalog) {
+    return name.equals(founder) && catalog.access().role(name) == null
+        ? AccessControl.NO_USER
+        : name;
+  }
+
   private PlannedStatement plan(
       Key key, Catalog catalog, String schema, @Nullable Transaction transaction) {
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
@@ -212,14 +240,15 @@ final class StatementPreparer {
         catalog,
         schema,
         temporarySchema,
-        user,
+        rightsOf(user, catalog),
         services.statistics(),
         newObjectId,
         internal,
         rewrites,
         postgresNames,
         externalAccess,
-        generatedKeys);
+        generatedKeys,
+        null);
   }
 
   private long newObjectId() {

@@ -137,6 +137,15 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** A context with other parameters, for a statement that this one sets off. */
   public ExecutionContext with(@Nullable Object[] values) {
+    return with(values, session);
+  }
+
+  /** A context in which CURRENT_USER is another user. */
+  public ExecutionContext asUser(String user) {
+    return with(parameters, session.withUser(user));
+  }
+
+  private ExecutionContext with(@Nullable Object[] values, SessionView session) {
     return new ExecutionContext(
         transaction,
         values,

@@ -26,4 +26,10 @@ public record SessionView(
     ZoneId zone,
     UnaryOperator<String> settings,
     SequenceValues sequences,
-    SessionControl sessions) {}
+    SessionControl sessions) {
+  /** The same with another CURRENT_USER. */
+  SessionView withUser(String other) {
+    return new SessionView(
+        other, sessionUser, schema, catalogName, version, zone, settings, sequences, sessions);
+  }
+}

@@ -1,40 +1,44 @@
 package io.phenixdb.executor.search;
 
+import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A filter that accepts a row or not whoever asks and whenever, given the values of its parameters:
- * versions of rows never change. Two such filters are equal when they accept the same rows of the
- * same table. Immutable.
+ * The cache key of a search filter. Row versions never change, so whether one passes depends on the
+ * condition, the time zone and the values of the condition's inputs: its parameters and its calls
+ * of session functions such as {@code CURRENT_USER} and {@code current_setting}. Those calls are
+ * evaluated for each statement, so the key holds exactly the values that the filter will see.
+ * Immutable.
  */
 final class FilterIdentity {
   private final TableDefinition table;
   private final List<Integer> columns;
   private final Expression condition;
-  private final List<Expression.Parameter> parameters;
-  private final boolean readsSession;
+  private final List<Evaluator> inputs;
   private final int hash;
 
   /** A filter with the values that it is asked with. */
   record Asked(FilterIdentity filter, List<Object> values) {}
 
   private FilterIdentity(
-      PhysicalPlan.FilteredSearch plan, Expression condition, Dependencies dependencies) {
+      PhysicalPlan.FilteredSearch plan, Expression condition, List<Evaluator> inputs) {
     this.table = plan.table();
     this.columns = plan.filterColumns();
     this.condition = condition;
-    this.parameters = List.copyOf(dependencies.parameters);
-    this.readsSession = dependencies.session;
+    this.inputs = inputs;
     this.hash = 31 * (31 * Long.hashCode(table.id()) + columns.hashCode()) + condition.hashCode();
   }
 
@@ -42,26 +46,26 @@ final class FilterIdentity {
    * The identity of a search's filter, or null when it has none: a filter that reads the clock,
    * chance, a subquery, the input of the search or the tier that a row lives in.
    */
-  static @Nullable FilterIdentity of(PhysicalPlan.FilteredSearch plan) {
+  static @Nullable FilterIdentity of(
+      PhysicalPlan.FilteredSearch plan, Function<Expression, Evaluator> compiler) {
     Expression condition = plan.filter();
     Dependencies dependencies = new Dependencies(plan);
     return condition == null || !dependencies.areConstant(condition)
         ? null
-        : new FilterIdentity(plan, condition, dependencies);
+        : new FilterIdentity(plan, condition, dependencies.inputs.stream().map(compiler).toList());
   }
 
-  /** The filter as a statement asks it. */
-  Asked asked(ExecutionContext context) {
-    List<Object> values = new ArrayList<>(parameters.size() + 4);
-    for (Expression.Parameter parameter : parameters) {
-      values.add(new Expression.Constant(context.parameter(parameter.index()), parameter.type()));
+  /** The key for one statement, or null when an input has no value, such as an unset setting. */
+  @Nullable Asked asked(ExecutionContext context) {
+    List<Object> values = new ArrayList<>(inputs.size() + 1);
+    try {
+      for (Evaluator input : inputs) {
+        values.add(new Expression.Constant(input.value(context), input.type()));
+      }
+    } catch (DatabaseException failure) {
+      return null; // the filter raises the error itself if a row reaches that input
     }
     values.add(context.zone());
-    if (readsSession) {
-      values.add(context.user());
-      values.add(context.sessionUser());
-      values.add(context.schema());
-    }
     return new Asked(this, values);
   }
 
@@ -84,26 +88,27 @@ final class FilterIdentity {
   private static final class Dependencies {
     private final int inputWidth;
     private final List<Integer> filterColumns;
-    private final List<Expression.Parameter> parameters = new ArrayList<>();
-    private boolean session;
+    private final List<Expression> inputs = new ArrayList<>();
 
     Dependencies(PhysicalPlan.FilteredSearch plan) {
       this.inputWidth = plan.inputWidth();
       this.filterColumns = plan.filterColumns();
     }
 
-    /** Notes them; false when they may be other ones in the next statement. */
+    /** Collects the inputs; false when the expression depends on more than them and the row. */
     boolean areConstant(Expression expression) {
       return switch (expression) {
         case Expression.Column column ->
             column.index() >= inputWidth
                 && filterColumns.get(column.index() - inputWidth) >= ScanRequest.ROW_ID;
         case Expression.Constant constant -> true;
-        case Expression.Parameter parameter -> parameters.add(parameter);
-        case Expression.Call call -> {
-          session |= !call.function().isSteadyFor(Stability.IMMUTABLE);
-          yield call.function().isSteadyFor(Stability.SESSION) && areConstant(call.arguments());
-        }
+        case Expression.Parameter parameter -> inputs.add(parameter);
+        case Expression.Call call when call.function().isSteadyFor(Stability.IMMUTABLE) ->
+            areConstant(call.arguments());
+        case Expression.Call call ->
+            call.function().isSteadyFor(Stability.SESSION)
+                && Immutability.isSteadyInStatement(call)
+                && inputs.add(call);
         case Expression.Cast cast ->
             !addsToday(cast.operand().type(), cast.type()) && areConstant(cast.operand());
         case Expression.Case branches ->

@@ -3,8 +3,10 @@ package io.phenixdb.executor.search;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.scan.SegmentScanOperator;
+import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +31,17 @@ public record SearchFilter(
   /** The filter of a search that has not run yet. */
   public static SearchFilter of(
       PhysicalPlan.FilteredSearch plan,
-      @Nullable Evaluator condition,
+      Function<Expression, Evaluator> compiler,
       List<SegmentScanOperator.Range> ranges,
       @Nullable Operator lookup,
       RecentFilters recent) {
+    Expression condition = plan.filter();
     return new SearchFilter(
-        condition, ranges, lookup, FilterIdentity.of(plan), new PassingShare(), recent);
+        condition == null ? null : compiler.apply(condition),
+        ranges,
+        lookup,
+        FilterIdentity.of(plan, compiler),
+        new PassingShare(),
+        recent);
   }
 }

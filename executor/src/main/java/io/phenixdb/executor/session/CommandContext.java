@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -42,6 +43,14 @@ public interface CommandContext {
    * The same for what the database does for itself: neither privileges nor row policies limit it.
    */
   PlannedStatement planUnlimited(String sql);
+
+  /**
+   * Plans the statement that fills a materialized view: as its owner, with the view's own names.
+   */
+  PlannedStatement planAsOwner(String sql, TableDefinition view);
+
+  /** Notes that the session has created the database's first role, and keeps the rights it had. */
+  void createdFirstRole();
 
   /**
    * A context to run a plan in.

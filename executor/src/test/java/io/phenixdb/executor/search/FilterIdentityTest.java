@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.phenixdb.executor.compile.ExpressionCompiler;
 import io.phenixdb.executor.fixture.Plans;
 import io.phenixdb.executor.fixture.TestDatabase;
 import io.phenixdb.planner.builtin.DatetimeFunction;
@@ -58,7 +59,11 @@ class FilterIdentityTest {
             PhysicalPlan.FilterAccess.NONE,
             List.of(0),
             List.of(),
-            NOTES));
+            NOTES),
+        new ExpressionCompiler(plan -> {
+          throw new AssertionError("no filter here has a subquery");
+        })
+            ::compile);
   }
 
   private static Expression ownerIs(Expression other) {

@@ -97,11 +97,12 @@ public final class AccessCheck {
 
   /** Refuses who may not read a view; what the view reads is its owner's affair. */
   public void requireView(ViewDefinition view) {
-    require(
-        Privilege.SELECT,
-        SecuredObject.of(Kind.VIEW, view.id()),
-        view.name().schema(),
-        view.name());
+    require(Privilege.SELECT, view);
+  }
+
+  /** Refuses who lacks a privilege on a view or a partition. */
+  public void require(Privilege privilege, ViewDefinition view) {
+    require(privilege, SecuredObject.of(Kind.VIEW, view.id()), view.name().schema(), view.name());
   }
 
   /** Refuses who may not draw from a sequence. */

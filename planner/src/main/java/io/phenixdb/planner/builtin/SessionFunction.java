@@ -12,7 +12,7 @@ import io.phenixdb.storage.type.DataType;
 
 /** What the session and the database know: functions that need the statement that runs. */
 public enum SessionFunction implements ScalarFunction {
-  CURRENT_USER(standard("USER").varying(Stability.SESSION)),
+  CURRENT_USER(standard("USER", "CURRENT_ROLE").varying(Stability.SESSION)),
   SESSION_USER(standard("SYSTEM_USER").varying(Stability.SESSION)),
   CURRENT_SCHEMA(standard().varying(Stability.SESSION)),
   CURRENT_CATALOG(standard("CURRENT_DATABASE").varying(Stability.SESSION)),

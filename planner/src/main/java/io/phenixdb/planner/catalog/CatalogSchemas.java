@@ -11,11 +11,8 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.calcite.jdbc.CalciteSchema;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.schema.Schema;
 import org.apache.calcite.schema.Table;
 import org.apache.calcite.schema.impl.AbstractSchema;
@@ -29,17 +26,17 @@ public final class CatalogSchemas {
    * The root schema: one sub-schema a schema of the catalog, and the system schemas.
    *
    * @param bases tells what the name of a table stands for
-   * @param viewRowTypes tells the row type of a view's query
+   * @param views tells what the name of a view stands for
    * @param guard asked before anything is read
    */
   public static CalciteSchema root(
       Catalog catalog,
       Function<TableDefinition, Table> bases,
-      BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes,
+      Function<ViewDefinition, Table> views,
       ReadGuard guard) {
     Map<String, Schema> schemas = new HashMap<>();
     for (String name : catalog.schemas()) {
-      schemas.put(name, new UserSchema(name, catalog, bases, viewRowTypes, guard));
+      schemas.put(name, new UserSchema(name, catalog, bases, views));
     }
     Schema usual = schemas.get(Catalog.DEFAULT_SCHEMA);
     if (usual != null) {
@@ -82,20 +79,17 @@ public final class CatalogSchemas {
     private final String name;
     private final Catalog catalog;
     private final Function<TableDefinition, Table> bases;
-    private final BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes;
-    private final ReadGuard guard;
+    private final Function<ViewDefinition, Table> views;
 
     UserSchema(
         String name,
         Catalog catalog,
         Function<TableDefinition, Table> bases,
-        BiFunction<ViewDefinition, RelDataTypeFactory, RelDataType> viewRowTypes,
-        ReadGuard guard) {
+        Function<ViewDefinition, Table> views) {
       this.name = name;
       this.catalog = catalog;
       this.bases = bases;
-      this.viewRowTypes = viewRowTypes;
-      this.guard = guard;
+      this.views = views;
     }
 
     @Override
@@ -109,12 +103,12 @@ public final class CatalogSchemas {
       }
       for (Map.Entry<QualifiedName, ViewDefinition> entry : catalog.views().entrySet()) {
         if (entry.getKey().schema().equals(name)) {
-          tables.put(entry.getKey().name(), new ViewTable(entry.getValue(), viewRowTypes, guard));
+          tables.put(entry.getKey().name(), views.apply(entry.getValue()));
         }
       }
       for (SequenceDefinition sequence : catalog.sequences().values()) {
         if (sequence.name().schema().equals(name)) {
-          tables.put(sequence.name().name(), new ViewTable(place(sequence), viewRowTypes, guard));
+          tables.put(sequence.name().name(), views.apply(place(sequence)));
         }
       }
       return tables;

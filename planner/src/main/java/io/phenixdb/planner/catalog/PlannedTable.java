@@ -14,7 +14,7 @@ import org.apache.calcite.schema.impl.AbstractTable;
 /** A query that the statement itself has put in the place of a table, parameters included. */
 public final class PlannedTable extends AbstractTable implements TranslatableTable {
   private final Function<PhenixTypeFactory, RelDataType> rowType;
-  private final Supplier<RelNode> rows;
+  private final Function<RelDataType, RelNode> rows;
 
   /**
    * A query.
@@ -23,6 +23,12 @@ public final class PlannedTable extends AbstractTable implements TranslatableTab
    * @param rows plans it, each time that it is read
    */
   public PlannedTable(Function<PhenixTypeFactory, RelDataType> rowType, Supplier<RelNode> rows) {
+    this(rowType, ignored -> rows.get());
+  }
+
+  /** The same for a query that is planned with its row type at hand. */
+  public PlannedTable(
+      Function<PhenixTypeFactory, RelDataType> rowType, Function<RelDataType, RelNode> rows) {
     this.rowType = rowType;
     this.rows = rows;
   }
@@ -34,6 +40,6 @@ public final class PlannedTable extends AbstractTable implements TranslatableTab
 
   @Override
   public RelNode toRel(RelOptTable.ToRelContext context, RelOptTable table) {
-    return RelOptUtil.createCastRel(rows.get(), table.getRowType(), true);
+    return RelOptUtil.createCastRel(rows.apply(table.getRowType()), table.getRowType(), true);
   }
 }

@@ -1,34 +1,55 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.ReadGuard;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In whose name a statement reads at the moment: its user's, and within a view the owner's.
+ * In whose name a statement reads at the moment, and where it looks names up: as its user, and
+ * within a view as the owner and in the view's {@link io.phenixdb.planner.DefinitionScope}.
  * Confined to the statement.
  */
 final class ActingUser {
   private final PlanningContext own;
+  private final Function<SqlNode, RelNode> planning;
   private final PolicyFilters policies;
   private PlanningContext acting;
 
   /** A table whose rows the statement has already, to check or change them: no read. */
   private @Nullable TableDefinition known;
 
-  ActingUser(PlanningContext own, PolicyFilters policies) {
+  /** How many more scans of {@link #known} are those rows. Later ones belong to subqueries. */
+  private int knownScans;
+
+  /**
+   * The user of a statement.
+   *
+   * @param planning plans a query as the user who acts
+   */
+  ActingUser(PlanningContext own, Function<SqlNode, RelNode> planning) {
     this.own = own;
-    this.policies = policies;
+    this.planning = planning;
+    this.policies = new PolicyFilters(this);
     this.acting = own;
   }
 
@@ -37,17 +58,34 @@ final class ActingUser {
     return acting;
   }
 
-  /** Plans the inside of a view in the name of its owner. */
+  /** Plans the inside of a view: in the name of its owner, unless it is a security invoker. */
   <T> T inside(@Nullable ViewDefinition view, Supplier<T> planning) {
-    return view == null || view.invoker()
-        ? planning.get()
-        : asOwnerOf(SecuredObject.of(SecuredObject.Kind.VIEW, view.id()), planning);
+    if (view == null) {
+      return planning.get();
+    }
+    PlanningContext user = view.invoker() ? acting : ownerOf(SecuredObject.Kind.VIEW, view.id());
+    return as(user.inside(view.name(), view.id()), planning);
   }
 
-  /** Plans in the name of an object's owner. */
-  <T> T asOwnerOf(SecuredObject object, Supplier<T> planning) {
+  /** Plans a policy, constraint, default or generated column of a table. */
+  <T> T inside(TableDefinition table, Supplier<T> planning) {
+    return as(acting.inside(table.name(), table.id()), planning);
+  }
+
+  /** Plans the query of a materialized view in the name of its owner. */
+  <T> T asOwnerOf(TableDefinition view, Supplier<T> planning) {
+    return as(
+        ownerOf(SecuredObject.Kind.TABLE, view.id()).inside(view.name(), view.id()), planning);
+  }
+
+  private PlanningContext ownerOf(SecuredObject.Kind kind, long id) {
+    return own.withUser(own.catalog().access().owner(SecuredObject.of(kind, id)));
+  }
+
+  /** Plans in another context. */
+  <T> T as(PlanningContext context, Supplier<T> planning) {
     PlanningContext outer = acting;
-    acting = own.withUser(own.catalog().access().owner(object));
+    acting = context;
     try {
       return planning.get();
     } finally {
@@ -55,15 +93,42 @@ final class ActingUser {
     }
   }
 
-  /** Plans with a table whose rows the statement has, whoever may read it. */
-  <T> T with(TableDefinition table, Supplier<T> planning) {
+  /**
+   * Converts a query whose FROM clause names rows that the statement already has. They need no
+   * privilege and pass no policy. FROM is converted first, so subqueries stay checked.
+   *
+   * @param scans how often FROM names the table
+   */
+  <T> T with(TableDefinition table, int scans, Supplier<T> conversion) {
     TableDefinition outer = known;
+    int outerScans = knownScans;
     known = table;
+    knownScans = scans;
     try {
-      return planning.get();
+      return conversion.get();
     } finally {
       known = outer;
+      knownScans = outerScans;
     }
+  }
+
+  /** The rows of a continuous aggregate that its policies show to the user. */
+  RelNode visible(TableDefinition view, Supplier<RelNode> rows) {
+    if (takesKnown(view)) {
+      return rows.get();
+    }
+    new AccessCheck(acting).require(Privilege.SELECT, view);
+    return policies.apply(view, rows.get());
+  }
+
+  private boolean isKnown(TableDefinition table) {
+    return knownScans > 0 && known != null && known.id() == table.id();
+  }
+
+  private boolean takesKnown(TableDefinition table) {
+    boolean isKnown = isKnown(table);
+    knownScans -= isKnown ? 1 : 0;
+    return isKnown;
   }
 
   /** Checks what the user may read. */
@@ -79,26 +144,72 @@ final class ActingUser {
     };
   }
 
-  /** Lets read a table that belongs to another, such as its history, whoever may read that one. */
-  ReadGuard guardOfParts(TableDefinition table) {
+  /**
+   * Checks for a table that belongs to another, such as its history: the privileges and policies
+   * are those of the other table.
+   *
+   * @param guard of the other table
+   */
+  ReadGuard guardOfParts(TableDefinition table, ReadGuard guard) {
     return new Guard() {
       @Override
       public void read(TableDefinition part) {
-        super.read(table);
+        guard.read(table);
       }
 
       @Override
       public RelNode visible(TableDefinition part, LogicalTableScan scan) {
-        return super.visible(table, scan);
+        return guard.visible(table, scan);
       }
     };
   }
 
-  private class Guard implements ReadGuard {
-    private boolean isKnown(TableDefinition table) {
-      return known != null && known.id() == table.id();
-    }
+  /**
+   * Checks for a table that is read through one of its partitions: the privilege is the
+   * partition's, the policies are the table's, and the rows are those within the bound.
+   */
+  ReadGuard guardOfPartition(ViewDefinition partition) {
+    return new Guard() {
+      @Override
+      public void read(TableDefinition table) {
+        read(partition);
+      }
 
+      @Override
+      public RelNode visible(TableDefinition table, LogicalTableScan scan) {
+        RelNode rows = super.visible(table, scan);
+        SqlNode bound = ((SqlSelect) PhenixParser.parseQuery(partition.sql())).getWhere();
+        Filter filter = bound == null ? null : filter(table, bound);
+        return filter == null ? rows : LogicalFilter.create(rows, filter.getCondition());
+      }
+    };
+  }
+
+  /** Checks for the parts of a continuous aggregate, which its policies do not filter. */
+  ReadGuard guardOfAggregate(Runnable check) {
+    return new Guard() {
+      @Override
+      public void read(TableDefinition part) {
+        check.run();
+      }
+
+      @Override
+      public RelNode visible(TableDefinition part, LogicalTableScan scan) {
+        return scan;
+      }
+    };
+  }
+
+  /** A stored condition over the columns of a table, or null when it is always true. */
+  @Nullable Filter filter(TableDefinition table, SqlNode condition) {
+    SqlNode from = StatementScope.source(table, table.name().name());
+    SqlNodeList one = SqlNodeList.of(SqlLiteral.createExactNumeric("1", SqlParserPos.ZERO));
+    SqlNode query = Selects.of(SqlParserPos.ZERO, one, from, condition);
+    RelNode rows = inside(table, () -> with(table, 1, () -> planning.apply(query)));
+    return rows.getInput(0) instanceof Filter filter ? filter : null;
+  }
+
+  private class Guard implements ReadGuard {
     @Override
     public void read(TableDefinition table) {
       if (!isKnown(table)) {
@@ -108,7 +219,7 @@ final class ActingUser {
 
     @Override
     public RelNode visible(TableDefinition table, LogicalTableScan scan) {
-      return isKnown(table) ? scan : policies.apply(acting, table, scan);
+      return takesKnown(table) ? scan : policies.apply(table, scan);
     }
 
     @Override

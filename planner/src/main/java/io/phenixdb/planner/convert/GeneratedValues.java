@@ -41,7 +41,7 @@ final class GeneratedValues {
         SqlNode parsed = PhenixParser.parseExpression(sql);
         SqlNode converted =
             ConversionCall.assignment(column.type()).createCall(parsed.getParserPosition(), parsed);
-        Expression value = planning.expression(converted, table, table.name().name());
+        Expression value = planning.storedExpression(converted, table);
         expressions.put(ordinal, column.isIndexCondition() ? trueOrNull(value) : value);
       }
     }

@@ -7,7 +7,9 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.catalog.PlannedTable;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.resolve.TableNameShuttle;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -88,12 +90,23 @@ final class PastRows extends SqlShuttle {
           name.getSimple() + " is a query of WITH, which has no history",
           "write FOR SYSTEM_TIME behind the tables in it");
     }
+    return rows(past, false);
+  }
+
+  /**
+   * The past of a table, partition or view.
+   *
+   * @param delegated whether a view above lends its owner's rights to a reader who lacks them
+   */
+  private SqlIdentifier rows(PastTable past, boolean delegated) {
+    SqlIdentifier name = past.table();
     ViewDefinition view =
         names.findTable(name) == null ? names.find(name, context.catalog()::view) : null;
-    if (view != null) {
-      return rows(past, view);
+    TableDefinition whole = view == null ? null : context.catalog().partitioned(view.id());
+    if (view != null && whole == null) {
+      return rows(withOwnMoments(past), view, delegated);
     }
-    TableDefinition table = names.table(name);
+    TableDefinition table = whole == null ? names.table(name) : whole;
     SystemVersioning versioning = table.versioning();
     if (versioning == null) {
       throw StatementErrors.at(
@@ -102,32 +115,53 @@ final class PastRows extends SqlShuttle {
           "table " + table.name() + " keeps no history",
           "ALTER TABLE ... ADD SYSTEM VERSIONING lets it do so from now on");
     }
-    SqlNode query = query(table, versioning, past);
+    SqlNode query = query(table, view, past);
     return scope.planned(
         new PlannedTable(types -> rowType(table, types), () -> scope.planned(query)));
   }
 
-  /** A view over the past of its tables; those that keep no history are as they are now. */
-  private SqlIdentifier rows(PastTable past, ViewDefinition view) {
-    boolean[] found = {false};
-    SqlNode query =
-        PhenixParser.parseQuery(view.sql())
-            .accept(
-                new TableNameShuttle() {
-                  @Override
-                  protected SqlIdentifier renamed(SqlIdentifier name) {
-                    TableDefinition table = names.findTable(name);
-                    boolean keeps = table == null || table.versioning() != null;
-                    found[0] |= keeps;
-                    return keeps ? rows(past.of(name)) : name;
-                  }
+  /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
+  private PastTable withOwnMoments(PastTable past) {
+    return new PastTable(
+        past.getParserPosition(), past.table(), past.range(), own(past.first()), own(past.last()));
+  }
 
-                  @Override
-                  protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
-                    return SqlStdOperatorTable.AS.createCall(
-                        ZERO, table, new SqlIdentifier(name.names.getLast(), ZERO));
-                  }
-                });
+  private @Nullable SqlNode own(@Nullable SqlNode moment) {
+    if (moment == null
+        || !Calls.anyIn(
+            moment, call -> call.isA(SqlKind.QUERY) || names.findFunction(call) != null)) {
+      return moment;
+    }
+    SqlNode value = scope.plannedAsNow(Selects.of(ZERO, SqlNodeList.of(moment), null, null));
+    return SqlStdOperatorTable.SCALAR_QUERY.createCall(ZERO, Selects.all(value));
+  }
+
+  /** A view over the past of its tables; those that keep no history are as they are now. */
+  private SqlIdentifier rows(PastTable past, ViewDefinition view, boolean delegated) {
+    boolean[] found = {false};
+    SqlNode stored =
+        new NameQualifier(context.inside(view.name(), view.id()))
+            .qualify(PhenixParser.parseQuery(view.sql()));
+    ViewHistoryAccess access = new ViewHistoryAccess(view, stored, context, delegated);
+    access.requireAllowed(past);
+    SqlNode query =
+        stored.accept(
+            new TableNameShuttle() {
+              @Override
+              protected SqlIdentifier renamed(SqlIdentifier name) {
+                boolean keeps = keepsHistory(name);
+                found[0] |= keeps;
+                return keeps && !access.isReadAsOfNow(name)
+                    ? rows(past.of(name), access.isDelegated())
+                    : name;
+              }
+
+              @Override
+              protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
+                return SqlStdOperatorTable.AS.createCall(
+                    ZERO, table, new SqlIdentifier(name.names.getLast(), ZERO));
+              }
+            });
     if (!found[0]) {
       throw StatementErrors.at(
           past,
@@ -135,6 +169,20 @@ final class PastRows extends SqlShuttle {
           "no table of view " + view.name() + " keeps its history");
     }
     return scope.planned(view, Objects.requireNonNull(query));
+  }
+
+  /**
+   * Whether a name in a view's query is that of a table with history, or of a view that may read
+   * one.
+   */
+  private boolean keepsHistory(SqlIdentifier name) {
+    if (name.isSimple()) {
+      return false; // a query of the view's own WITH
+    }
+    ViewDefinition view = names.find(name, context.catalog()::view);
+    TableDefinition table =
+        view == null ? names.findTable(name) : context.catalog().partitioned(view.id());
+    return table == null ? view != null : table.versioning() != null;
   }
 
   private static RelDataType rowType(TableDefinition table, PhenixTypeFactory types) {
@@ -153,7 +201,8 @@ final class PastRows extends SqlShuttle {
         .toList();
   }
 
-  private SqlNode query(TableDefinition table, SystemVersioning versioning, PastTable past) {
+  private SqlNode query(TableDefinition table, @Nullable ViewDefinition partition, PastTable past) {
+    SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     ColumnDefinition start = table.columns().get(table.ordinalOf(versioning.startColumnId()));
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments moments = new PastMoments(past.first(), past.last());
@@ -169,8 +218,11 @@ final class PastRows extends SqlShuttle {
     }
     return SqlStdOperatorTable.UNION_ALL.createCall(
         past.getParserPosition(),
-        select(table, StatementScope.source(table, ROWS), moments.condition(present)),
-        select(table, scope.history(table, ROWS), moments.condition(old)));
+        select(
+            table,
+            StatementScope.source(partition == null ? table.name() : partition.name(), ROWS),
+            moments.condition(present)),
+        select(table, scope.history(table, partition, ROWS), moments.condition(old)));
   }
 
   private static SqlNode select(TableDefinition table, SqlNode from, SqlNode condition) {

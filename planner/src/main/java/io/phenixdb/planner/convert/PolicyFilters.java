@@ -1,11 +1,9 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.optimize.SubqueryParameters;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.policy.SecuredScan;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -16,7 +14,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.hint.RelHint;
@@ -28,7 +25,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlTableRef;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the conditions of row policies on the scans of one statement. Every scan shows what the user
@@ -41,19 +37,11 @@ final class PolicyFilters {
 
   private static final SqlParserPos ZERO = SqlParserPos.ZERO;
 
-  private final Function<SqlNode, RelNode> planning;
+  private final ActingUser user;
   private final Deque<Long> open = new ArrayDeque<>();
 
-  /** The table whose next scan is the one that a policy's own condition is planned over. */
-  private @Nullable Long plain;
-
-  /**
-   * Filters.
-   *
-   * @param planning plans a query
-   */
-  PolicyFilters(Function<SqlNode, RelNode> planning) {
-    this.planning = planning;
+  PolicyFilters(ActingUser user) {
+    this.user = user;
   }
 
   /** A table whose rows are read for a command. */
@@ -68,50 +56,37 @@ final class PolicyFilters {
   }
 
   /**
-   * A scan of what the user of a context may reach.
+   * The rows that the acting user may reach.
    *
+   * @param rows all rows of the table: a scan, or the query of a continuous aggregate
    * @throws DatabaseException 42P17 for a policy that reads its own table
    */
-  RelNode apply(PlanningContext acting, TableDefinition table, LogicalTableScan scan) {
-    RowConditions conditions = RowConditions.of(acting, table);
+  RelNode apply(TableDefinition table, RelNode rows) {
+    RowConditions conditions = RowConditions.of(user.context(), table);
     if (conditions == null) {
-      return scan;
-    }
-    if (plain != null && plain == table.id()) {
-      plain = null;
-      return scan;
+      return rows;
     }
     if (open.contains(table.id())) {
       throw new DatabaseException(
           SqlState.INVALID_OBJECT_DEFINITION,
-          "a policy of table " + table.name() + " reads the table itself, without end");
+          "infinite recursion: a policy of table " + table.name() + " reads the table itself");
     }
     open.push(table.id());
-    plain = table.id();
     try {
-      RelNode query = planning.apply(query(table, conditions.reachable(commands(scan.getHints()))));
-      return secured(scan, query.getInput(0));
+      List<RelHint> hints = rows instanceof LogicalTableScan scan ? scan.getHints() : List.of();
+      Filter filter = user.filter(table, conditions.reachable(commands(hints)));
+      return filter == null ? rows : secured(rows, filter);
     } finally {
       open.pop();
-      plain = null;
     }
   }
 
-  private static RelNode secured(LogicalTableScan scan, RelNode below) {
-    if (!(below instanceof Filter filter)) {
-      return scan; // the condition is TRUE
-    }
-    return SubqueryParameters.hasOtherSubqueries(filter.getCondition())
-            || RexUtil.containsCorrelation(filter.getCondition())
-        ? new SecurityBarrier(filter.copy(filter.getTraitSet(), List.of(scan)))
-        : new SecuredScan(scan, filter.getCondition());
-  }
-
-  private static SqlNode query(TableDefinition table, SqlNode condition) {
-    SqlNode from = StatementScope.source(table, table.name().name());
-    SqlNodeList items =
-        SqlNodeList.of(org.apache.calcite.sql.SqlLiteral.createExactNumeric("1", ZERO));
-    return Selects.of(ZERO, items, from, condition);
+  private static RelNode secured(RelNode rows, Filter filter) {
+    return rows instanceof LogicalTableScan scan
+            && !SubqueryParameters.hasOtherSubqueries(filter.getCondition())
+            && !RexUtil.containsCorrelation(filter.getCondition())
+        ? new SecuredScan(scan, filter.getCondition())
+        : new SecurityBarrier(filter.copy(filter.getTraitSet(), List.of(rows)));
   }
 
   private static Set<Command> commands(List<RelHint> hints) {

@@ -27,7 +27,6 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.query.QueryPlanning;
-import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.rewrite.SyntaxRewriter;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.time.AggregateTexts;
@@ -51,6 +50,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.jdbc.CalciteSchema;
 import org.apache.calcite.plan.ConventionTraitDef;
@@ -74,6 +76,7 @@ import org.apache.calcite.schema.impl.AbstractSchema;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -111,9 +114,6 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
               config -> config.withPushJoinCondition(false).withBloat(-1).withSimplify(false))
           .withHintStrategyTable(HINTS);
 
-  /** The schema of what parts of the statement return. */
-  private static final String RETURNED = "$returned";
-
   private final PlanningContext context;
 
   private final GeneratedValues generated = new GeneratedValues(this);
@@ -122,6 +122,12 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
   private @Nullable SqlNodeList named;
 
   private int workingTables;
+
+  /**
+   * The name of the schema for what exists in this statement alone; null until it is needed. It is
+   * random, because the statement's text must not name these tables: some bypass a view's WHERE.
+   */
+  private @Nullable String ownSchema;
 
   private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -138,7 +144,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
   /** A scope for one statement. */
   public StatementScope(PlanningContext context, GraphSupport graphs) {
     this.context = context;
-    this.user = new ActingUser(context, new PolicyFilters(this::planned));
+    this.user = new ActingUser(context, this::planned);
     this.graphs = graphs;
     ContinuousViews views = new ContinuousViews(context, user, this::planned);
     ReadGuard guard = user.guard();
@@ -149,7 +155,10 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
                 table.continuous() == null
                     ? new BaseTable(table, context.statistics(), guard)
                     : views.current(table),
-            this::viewRowType,
+            view ->
+                context.catalog().partitioned(view.id()) instanceof TableDefinition table
+                    ? new BaseTable(table, context.statistics(), user.guardOfPartition(view))
+                    : new ViewTable(view, this::viewRowType, guard),
             guard);
     root.add(AggregateTexts.SCHEMA, views.parts());
     this.operators = SqlOperatorTables.chain(graphs.operators(context), PhenixOperators.table());
@@ -216,20 +225,14 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
    */
   public SqlWithItem reading(
       SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
-    ofStatement().add(workingTable, new ReturnedRows(item.name, columns));
+    SqlIdentifier rows = ofStatement(workingTable, new ReturnedRows(item.name, columns));
     SqlParserPos position = item.getParserPosition();
     return new SqlWithItem(
         position,
         item.name,
         item.columnList,
-        everything(new SqlIdentifier(List.of(RETURNED, workingTable), SqlParserPos.ZERO)),
+        everything(rows),
         SqlLiteral.createBoolean(false, position));
-  }
-
-  /** The schema of what exists in this statement alone. */
-  private CalciteSchema ofStatement() {
-    CalciteSchema schema = root.getSubSchema(RETURNED, true);
-    return schema == null ? root.add(RETURNED, new AbstractSchema()) : schema;
   }
 
   /**
@@ -243,8 +246,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         new ViewDefinition(
             view.id(), view.name(), CanonicalText.of(query), List.of(), view.invoker());
     ReadGuard guard = checked ? user.guard() : user.guardInsideViews();
-    ofStatement().add(name, new ViewTable(other, this::viewRowType, guard));
-    return new SqlIdentifier(List.of(RETURNED, name), SqlParserPos.ZERO);
+    return ofStatement(name, new ViewTable(other, this::viewRowType, guard));
   }
 
   /** Notes that the privileges for a change were checked when it was planned. */
@@ -262,10 +264,10 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     return Selects.of(position, SqlNodeList.of(SqlIdentifier.star(position)), table, null);
   }
 
-  /** A query behind the WITH of the whole statement. */
+  /** A query behind the WITH of the whole statement, which stored definitions do not see. */
   private SqlNode withNames(SqlNode query) {
     SqlNodeList items = named;
-    if (items == null) {
+    if (items == null || user.context().definition() != null) {
       return query;
     }
     if (query instanceof SqlOrderBy orderBy) {
@@ -281,37 +283,37 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     return new SqlWith(query.getParserPosition(), copy, query);
   }
 
-  private PhenixValidator validator(List<String> searchPath) {
-    return new PhenixValidator(operators, reader(searchPath), types);
+  private PhenixValidator validator(PlanningContext acting) {
+    return new PhenixValidator(operators, reader(acting), types);
   }
 
-  private PhenixCatalogReader reader(List<String> searchPath) {
+  private PhenixCatalogReader reader(PlanningContext acting) {
     return new PhenixCatalogReader(
         root,
-        searchPath,
+        acting.searchPath(),
         types,
         name -> {
-          TypeDefinition type = new CatalogNames(context).findType(name);
+          TypeDefinition type = acting.findType(name.names);
           return type == null ? types.named(name.names) : types.of(type.type(), true);
         });
   }
 
   /** A validated query. */
   private record Validated(
-      SqlNode node, PhenixValidator validator, List<String> searchPath, int accuracyPercent) {}
+      SqlNode node, PhenixValidator validator, PlanningContext acting, int accuracyPercent) {}
 
-  private Validated validate(SqlNode query, List<String> searchPath) {
+  private Validated validate(SqlNode query) {
     SqlNode withoutGraphs = graphs.rewrite(query, user.context(), this);
     SqlNode present =
         Objects.requireNonNull(withoutGraphs.accept(new PastRows(this, user.context())));
     UnaryOperator<SqlNode> patterns = pattern -> graphs.rewrite(pattern, user.context(), this);
     SyntaxRewriter rewriter =
-        new SyntaxRewriter(validator(searchPath), user.context(), this::rowType, patterns);
+        new SyntaxRewriter(validator(user.context()), user.context(), this::rowType, patterns);
     SqlNode rewritten = Objects.requireNonNull(present.accept(rewriter));
-    PhenixValidator validator = validator(searchPath);
+    PhenixValidator validator = validator(user.context());
     SqlNode valid = validator.validate(rewritten);
     collectParameters(valid, validator);
-    return new Validated(valid, validator, searchPath, rewriter.accuracyPercent());
+    return new Validated(valid, validator, user.context(), rewriter.accuracyPercent());
   }
 
   private void collectParameters(SqlNode node, PhenixValidator validator) {
@@ -333,7 +335,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         new SqlToRelConverter(
             this,
             query.validator(),
-            reader(query.searchPath()),
+            reader(query.acting()),
             cluster,
             new WindowStatistics(),
             CONVERSION);
@@ -342,7 +344,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   /** A query whose names are full. */
   RelNode planned(SqlNode query) {
-    return convert(validate(CopyingShuttle.copy(query), context.searchPath())).rel;
+    return convert(validate(CopyingShuttle.copy(query))).rel;
   }
 
   /** A name for a query of this statement. */
@@ -352,7 +354,6 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   /** A name for a view with another query, which is read in the name of the view's owner. */
   SqlIdentifier planned(ViewDefinition view, SqlNode query) {
-    List<String> searchPath = List.of(view.name().schema());
     return planned(
         new PlannedTable(
             types -> {
@@ -366,13 +367,25 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
             () -> {
               user.guard().read(view);
               SqlNode copy = CopyingShuttle.copy(query);
-              return user.inside(view, () -> convert(validate(copy, searchPath)).project());
+              return user.inside(view, () -> convert(validate(copy)).project());
             }));
   }
 
   private SqlIdentifier ofStatement(String name, Table table) {
-    ofStatement().add(name, table);
-    return new SqlIdentifier(List.of(RETURNED, name), SqlParserPos.ZERO);
+    if (ownSchema == null) {
+      ownSchema = "$" + UUID.randomUUID();
+      root.add(ownSchema, new AbstractSchema());
+    }
+    Objects.requireNonNull(root.getSubSchema(ownSchema, true)).add(name, table);
+    return new SqlIdentifier(List.of(ownSchema, name), SqlParserPos.ZERO);
+  }
+
+  /** A name for a query that is planned as the present user, even from inside a view. */
+  SqlIdentifier plannedAsNow(SqlNode query) {
+    PlanningContext now = user.context();
+    return planned(
+        new PlannedTable(
+            types -> user.as(now, () -> rowType(query)), () -> user.as(now, () -> planned(query))));
   }
 
   /**
@@ -380,10 +393,16 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
    * Whoever may read the table may read them, as far as its policies let him.
    */
   public SqlNode history(TableDefinition table, String alias) {
+    return history(table, null, alias);
+  }
+
+  /** The same, within one of its partitions unless that is null. */
+  SqlNode history(TableDefinition table, @Nullable ViewDefinition partition, String alias) {
+    ReadGuard guard = partition == null ? user.guard() : user.guardOfPartition(partition);
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     TableDefinition past =
         Objects.requireNonNull(context.catalog().table(versioning.historyTableId()));
-    BaseTable rows = new BaseTable(past, context.statistics(), user.guardOfParts(table));
+    BaseTable rows = new BaseTable(past, context.statistics(), user.guardOfParts(table, guard));
     return SqlStdOperatorTable.AS.createCall(
         SqlParserPos.ZERO,
         ofStatement("history$" + workingTables++, rows),
@@ -396,7 +415,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     if (kept != null) {
       return kept;
     }
-    Validated validated = validate(withNames(query), context.searchPath());
+    Validated validated = validate(withNames(query));
     RelRoot converted = convert(validated);
     RelNode rows = converted.project();
     PhysicalPlan plan = ShownValues.of(plan(rows, validated.accuracyPercent()), rows.getRowType());
@@ -411,12 +430,12 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     // Validation rewrites a query with an order: it works once, and the caller plans the query yet.
     SqlNode validatedOnly =
         query.getKind() == SqlKind.ORDER_BY ? CopyingShuttle.copy(query) : query;
-    Validated validated = validate(withNames(validatedOnly), context.searchPath());
+    Validated validated = validate(withNames(validatedOnly));
     return ResultColumns.of(validated.node(), validated.validator(), null, context);
   }
 
   private RelDataType rowType(SqlNode query) {
-    Validated validated = validate(CopyingShuttle.copy(query), context.searchPath());
+    Validated validated = validate(CopyingShuttle.copy(query));
     return validated.validator().getValidatedNodeType(validated.node());
   }
 
@@ -448,23 +467,29 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   @Override
   public Expression expression(SqlNode expression, TableDefinition table, String alias) {
-    StatementScope scope = this;
-    if (!table.equals(context.catalog().table(table.id()))) {
-      scope =
-          new StatementScope(
-              context.withTable(new CatalogWithTable(context.catalog(), table)), graphs);
+    if (table.equals(context.catalog().table(table.id()))) {
+      return scalarsOf(List.of(expression), source(table, alias), table).expressions().getFirst();
     }
-    StatementScope planning = scope;
+    CatalogWithTable catalog = new CatalogWithTable(context.catalog(), table);
+    StatementScope scope = new StatementScope(user.context().withTable(catalog), graphs);
     try {
-      return scope.user.with(
-          table,
-          () ->
-              planning.scalars(List.of(expression), source(table, alias)).expressions().getFirst());
+      return scope
+          .scalarsOf(List.of(expression), source(table, alias), table)
+          .expressions()
+          .getFirst();
     } finally {
-      if (scope != this) {
-        parameterTypes.addAll(scope.parameterTypes);
-      }
+      parameterTypes.addAll(scope.parameterTypes);
     }
+  }
+
+  @Override
+  public Expression storedExpression(SqlNode expression, TableDefinition table) {
+    return user.inside(table, () -> expression(expression, table, table.name().name()));
+  }
+
+  /** Plans the default of a column, whose names mean what they mean for its table. */
+  public Expression defaultValue(SqlNode value, TableDefinition table) {
+    return user.inside(table, () -> scalars(List.of(value), null).expressions().getFirst());
   }
 
   /** What the generated columns of a table hold, by ordinal. */
@@ -484,11 +509,18 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
    *     are those of its row
    */
   public Scalars scalars(List<SqlNode> items, @Nullable SqlNode from) {
+    return scalars(items, from, Supplier::get);
+  }
+
+  private Scalars scalars(
+      List<SqlNode> items,
+      @Nullable SqlNode from,
+      Function<Supplier<RelRoot>, RelRoot> conversion) {
     SqlSelect select =
         Selects.of(SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), from, null);
-    Validated validated = validate(withNames(select), context.searchPath());
+    Validated validated = validate(withNames(select));
     SubqueryParameters subqueries = new SubqueryParameters();
-    RelNode rel = subqueries.extract(convert(validated).project());
+    RelNode rel = subqueries.extract(conversion.apply(() -> convert(validated)).project());
     List<RexNode> projects =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(rel.getRowType()));
     while (rel instanceof Project project) {
@@ -508,7 +540,8 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   /** The same for the rows of a table that the statement changes, whoever may read it. */
   public Scalars scalarsOf(List<SqlNode> items, SqlNode from, TableDefinition table) {
-    return user.with(table, () -> scalars(items, from));
+    int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
+    return scalars(items, from, conversion -> user.with(table, scans, conversion));
   }
 
   /** A scope for a statement of a trigger, which has parameters of its own. */
@@ -526,21 +559,25 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   /** A table under an alias, as a FROM clause. */
   public static SqlNode source(TableDefinition table, String alias) {
+    return source(table.name(), alias);
+  }
+
+  /** A table or a partition under an alias, as a FROM clause. */
+  public static SqlNode source(QualifiedName table, String alias) {
     return SqlStdOperatorTable.AS.createCall(
         SqlParserPos.ZERO, name(table), new SqlIdentifier(alias, SqlParserPos.ZERO));
   }
 
-  /** A table under an alias whose rows are read to be changed. */
-  public static SqlNode source(TableDefinition table, String alias, RowPolicy.Command command) {
+  /** The same for rows that are read to be changed. */
+  public static SqlNode source(QualifiedName table, String alias, RowPolicy.Command command) {
     return SqlStdOperatorTable.AS.createCall(
         SqlParserPos.ZERO,
         PolicyFilters.forCommand(name(table), command),
         new SqlIdentifier(alias, SqlParserPos.ZERO));
   }
 
-  private static SqlIdentifier name(TableDefinition table) {
-    return new SqlIdentifier(
-        List.of(table.name().schema(), table.name().name()), SqlParserPos.ZERO);
+  private static SqlIdentifier name(QualifiedName table) {
+    return new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
   }
 
   @Override
@@ -557,7 +594,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     if (type.getTypeNameSpec() instanceof JsonTypeNameSpec json) {
       return json.isOrdered() ? DataType.JSONB : DataType.JSON;
     }
-    RelDataType derived = type.deriveType(validator(context.searchPath()));
+    RelDataType derived = type.deriveType(validator(user.context()));
     // A column keeps the name of an object, as a text.
     return ShownValues.isText(derived) ? DataType.VARCHAR : TypeMapping.dataType(derived);
   }
@@ -572,21 +609,13 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         viewPath == null
             ? null
             : context.catalog().view(new QualifiedName(viewPath.get(0), viewPath.get(1)));
-    RelRoot root =
-        user.inside(
-            view,
-            () ->
-                convert(
-                    validate(PhenixParser.parseQuery(queryString), List.of(schemaPath.get(0)))));
+    RelRoot root = user.inside(view, () -> convert(validate(PhenixParser.parseQuery(queryString))));
     // Without the columns that it is ordered by alone.
     return RelRoot.of(root.project(), root.kind);
   }
 
   private RelDataType viewRowType(ViewDefinition view, RelDataTypeFactory factory) {
-    Validated validated =
-        user.inside(
-            view,
-            () -> validate(PhenixParser.parseQuery(view.sql()), List.of(view.name().schema())));
+    Validated validated = user.inside(view, () -> validate(PhenixParser.parseQuery(view.sql())));
     RelDataType rowType = validated.validator().getValidatedNodeType(validated.node());
     if (view.columnNames().isEmpty()) {
       return rowType;

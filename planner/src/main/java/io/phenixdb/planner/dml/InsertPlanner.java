@@ -50,10 +50,10 @@ final class InsertPlanner {
     this.statement = statement;
     this.target =
         TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT);
-    if (target.view() != null && statement.conflict() != null) {
+    if (target.isAuthorized() && statement.conflict() != null) {
       throw StatementErrors.unsupported(
           statement.conflict(),
-          "ON CONFLICT is not supported for a view",
+          "ON CONFLICT is not supported for a view or a partition",
           "insert into the table " + target.definition().name());
     }
     this.columns = targetColumns();

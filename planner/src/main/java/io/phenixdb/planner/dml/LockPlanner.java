@@ -69,7 +69,7 @@ final class LockPlanner {
         Selects.of(
             position,
             new SqlNodeList(items, position),
-            StatementScope.source(target.definition(), target.alias(), Command.UPDATE),
+            target.rows(Command.UPDATE),
             lock.select().getWhere());
     if (lock.order().isEmpty()) {
       return select;

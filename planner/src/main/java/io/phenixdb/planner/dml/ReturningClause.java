@@ -94,7 +94,7 @@ record ReturningClause(
    * }</pre>
    */
   Modification modification(ModifyPlan plan, TargetTable target, StatementScope scope) {
-    if (target.view() != null) {
+    if (target.isAuthorized()) {
       scope.authorize(plan);
     }
     RowQuery later = list;

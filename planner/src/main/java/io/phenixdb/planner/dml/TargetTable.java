@@ -2,6 +2,7 @@ package io.phenixdb.planner.dml;
 
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
@@ -16,6 +17,8 @@ import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Partitioning.Partition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -24,6 +27,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -36,8 +40,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param alias the name by which expressions qualify its columns
  * @param view through which it is changed, or null
+ * @param partition the partition that the statement names in place of the table, or null
  */
-record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows view) {
+record TargetTable(
+    TableDefinition definition,
+    String alias,
+    @Nullable ViewRows view,
+    @Nullable ViewDefinition partition) {
 
   /**
    * A table, or that behind a simple view.
@@ -54,9 +63,13 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
     if (view == null) {
       return of(node, alias, scope);
     }
-    ViewRows rows = new ViewReader(scope, privilege, node).view(view, scope.context(), false);
     String name = alias == null ? view.name().name() : alias.getSimple();
-    return new TargetTable(rows.table(), name, rows);
+    if (scope.context().catalog().partitioned(view.id()) instanceof TableDefinition table) {
+      new AccessCheck(scope.context()).require(privilege, view);
+      return new TargetTable(table, name, null, view);
+    }
+    ViewRows rows = new ViewReader(scope, privilege, node).view(view, scope.context(), false);
+    return new TargetTable(rows.table(), name, rows, null);
   }
 
   static TargetTable of(SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope) {
@@ -77,7 +90,18 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
               + " cannot be changed; REFRESH MATERIALIZED VIEW fills it from its query");
     }
     return new TargetTable(
-        definition, alias == null ? CatalogNames.last(name) : alias.getSimple(), null);
+        definition, alias == null ? CatalogNames.last(name) : alias.getSimple(), null, null);
+  }
+
+  /**
+   * Whether the privilege was checked on a view or a partition, so that the table's is not needed.
+   */
+  boolean isAuthorized() {
+    return view != null || partition != null;
+  }
+
+  private QualifiedName name() {
+    return partition == null ? definition.name() : partition.name();
   }
 
   private static DatabaseException unchangeable(
@@ -115,14 +139,14 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
   /** For FROM: the rows that the statement may change. */
   SqlNode rows(Command command) {
     return view == null
-        ? StatementScope.source(definition, alias, command)
+        ? StatementScope.source(name(), alias, command)
         : ChangePlanner.named(view.rows(), alias);
   }
 
   /** For FROM: any row as the statement sees it. */
   SqlNode shown() {
     return view == null
-        ? StatementScope.source(definition, alias)
+        ? StatementScope.source(name(), alias)
         : ChangePlanner.named(view.shown(), alias);
   }
 
@@ -194,7 +218,7 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
     SqlNode converted =
         io.phenixdb.planner.function.ConversionCall.assignment(column.type())
             .createCall(parsed.getParserPosition(), parsed);
-    return scope.scalars(List.of(converted), null).expressions().get(0);
+    return scope.defaultValue(converted, definition);
   }
 
   /** The columns whose values the others give. */
@@ -219,8 +243,7 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
       checks.add(
           new ModifyPlan.Check(
               check.name(),
-              scope.expression(
-                  PhenixParser.parseExpression(check.sql()), definition, definition.name().name()),
+              condition(PhenixParser.parseExpression(check.sql()), scope),
               ModifyPlan.Check.Rule.CONSTRAINT));
     }
     for (ColumnDefinition column : definition.columns()) {
@@ -237,6 +260,17 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
               condition(PhenixParser.parseExpression(inAny), scope),
               ModifyPlan.Check.Rule.PARTITION));
     }
+    if (partition != null) {
+      Partition bound =
+          Objects.requireNonNull(
+              Objects.requireNonNull(definition.partitioning()).ofView(partition.id()));
+      String within = new PartitionConditions(definition).of(bound);
+      checks.add(
+          new ModifyPlan.Check(
+              "partition " + partition.name().name(),
+              condition(PhenixParser.parseExpression(within), scope),
+              ModifyPlan.Check.Rule.PARTITION));
+    }
     if (view != null && !view.checks().isEmpty()) {
       List<SqlNode> conditions = new ArrayList<>();
       view.checks().forEach(check -> conditions.add(qualified(check)));
@@ -245,11 +279,7 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
           .expressions()
           .forEach(condition ->
               checks.add(
-                  view.partition()
-                      ? new ModifyPlan.Check(
-                          "partition " + alias, condition, ModifyPlan.Check.Rule.PARTITION)
-                      : new ModifyPlan.Check(
-                          alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
+                  new ModifyPlan.Check(alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
     }
     return checks;
   }
@@ -280,12 +310,13 @@ record TargetTable(TableDefinition definition, String alias, @Nullable ViewRows 
 
   /** The conditions of row policies that are in force for it, or null. */
   @Nullable RowConditions policies(StatementScope scope) {
-    return view == null ? scope.policies(definition) : null;
+    // A materialized view is written by its refresh alone, and its policies are for readers.
+    return view == null && definition.query() == null ? scope.policies(definition) : null;
   }
 
-  /** A condition of row policies over the table's columns. */
-  Expression condition(SqlNode policies, StatementScope scope) {
-    return scope.expression(policies, definition, definition.name().name());
+  /** A policy or a constraint over the table's columns. */
+  Expression condition(SqlNode stored, StatementScope scope) {
+    return scope.storedExpression(stored, definition);
   }
 
   /**

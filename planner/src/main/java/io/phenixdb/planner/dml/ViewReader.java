@@ -65,7 +65,7 @@ final class ViewReader {
    */
   ViewRows view(ViewDefinition view, PlanningContext user, boolean checked) {
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
-    new AccessCheck(user).require(privilege, object, view.name().schema(), view.name());
+    new AccessCheck(user).require(privilege, view);
     SqlNode query = PhenixParser.parseQuery(view.sql());
     String obstacle = ChangeableQueries.obstacle(query);
     if (obstacle != null) {
@@ -86,13 +86,16 @@ final class ViewReader {
         scope.readingAs(view, rows.rows(), true),
         scope.readingAs(view, rows.shown(), true),
         scope.readingAs(view, rows.checked(), false),
-        rows.checks(),
-        user.catalog().partitioned(view.id()) != null);
+        rows.checks());
   }
 
   /** A table or view that a view reads. */
   private ViewRows relation(SqlIdentifier name, PlanningContext user, boolean checked) {
     ViewDefinition view = user.find(name.names, user.catalog()::view);
+    TableDefinition whole = view == null ? null : user.catalog().partitioned(view.id());
+    if (whole != null) {
+      requireNoPolicies(whole, user);
+    }
     if (view != null) {
       return view(view, user, checked);
     }
@@ -104,6 +107,18 @@ final class ViewReader {
           "the view cannot be changed: " + name + " is no table that can be");
     }
     new AccessCheck(user).require(privilege, table);
+    requireNoPolicies(table, user);
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    for (int i = 0; i < table.columns().size(); i++) {
+      ColumnDefinition column = table.columns().get(i);
+      if (!column.isHidden()) {
+        columns.put(column.name(), i);
+      }
+    }
+    return new ViewRows(table, columns, name, name, name, List.of());
+  }
+
+  private void requireNoPolicies(TableDefinition table, PlanningContext user) {
     if (RowConditions.of(user, table) != null) {
       throw StatementErrors.unsupported(
           place,
@@ -112,14 +127,6 @@ final class ViewReader {
               + " bind the view's owner",
           "change the table itself");
     }
-    Map<String, Integer> columns = new LinkedHashMap<>();
-    for (int i = 0; i < table.columns().size(); i++) {
-      ColumnDefinition column = table.columns().get(i);
-      if (!column.isHidden()) {
-        columns.put(column.name(), i);
-      }
-    }
-    return new ViewRows(table, columns, name, name, name, List.of(), false);
   }
 
   /**
@@ -171,8 +178,7 @@ final class ViewReader {
         query(rows, lower.rows(), alias, condition),
         query(items, lower.shown(), alias, null),
         query(tests, lower.checked(), alias, null),
-        checks,
-        false);
+        checks);
   }
 
   /** The select list without stars; notes what each column is. */

@@ -16,7 +16,6 @@ import org.apache.calcite.sql.SqlNode;
  * @param shown for FROM: what the view's columns are of any row of the table
  * @param checked for FROM: the same with the conditions that new rows must satisfy
  * @param checks names of these conditions in {@code checked}
- * @param partition whether the view is a partition of the table
  */
 record ViewRows(
     TableDefinition table,
@@ -24,8 +23,7 @@ record ViewRows(
     SqlNode rows,
     SqlNode shown,
     SqlNode checked,
-    List<String> checks,
-    boolean partition) {
+    List<String> checks) {
   /** The ordinal of a column that is none of the table's. */
   static final int EXPRESSION = -1;
 

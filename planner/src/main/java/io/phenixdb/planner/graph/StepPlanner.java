@@ -239,8 +239,7 @@ final class StepPlanner {
     }
     Expression visible =
         ColumnPositions.moved(
-            queries.expression(
-                policies.reachable(Set.of(Command.SELECT)), table, table.name().name()),
+            queries.storedExpression(policies.reachable(Set.of(Command.SELECT)), table),
             column -> positionIn(columns, column));
     return condition == null
         ? visible

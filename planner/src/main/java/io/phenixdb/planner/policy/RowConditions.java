@@ -17,6 +17,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,14 @@ public final class RowConditions {
   }
 
   private static SqlNode and(List<SqlNode> conditions) {
-    return conditions.stream()
+    // A policy FOR ALL gives the same condition for each command.
+    List<SqlNode> distinct = new ArrayList<>();
+    for (SqlNode condition : conditions) {
+      if (distinct.stream().noneMatch(known -> known.equalsDeep(condition, Litmus.IGNORE))) {
+        distinct.add(condition);
+      }
+    }
+    return distinct.stream()
         .reduce((left, right) -> SqlStdOperatorTable.AND.createCall(SqlParserPos.ZERO, left, right))
         .orElse(literal(true));
   }

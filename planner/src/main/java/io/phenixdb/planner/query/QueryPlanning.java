@@ -30,6 +30,12 @@ public interface QueryPlanning {
    */
   Expression expression(SqlNode expression, TableDefinition table, String alias);
 
+  /**
+   * Plans an expression that the catalog keeps for a table: a policy, a check or a generated
+   * column. Its names do not depend on the session.
+   */
+  Expression storedExpression(SqlNode expression, TableDefinition table);
+
   /** The row policies of a table that are in force for the acting user, or null. */
   @Nullable RowConditions policies(TableDefinition table);
 

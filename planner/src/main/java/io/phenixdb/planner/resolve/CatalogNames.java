@@ -4,6 +4,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -146,6 +147,11 @@ public final class CatalogNames {
   /** The type of a name that users have defined, or null; the default schema's is always found. */
   public @Nullable TypeDefinition findType(SqlIdentifier name) {
     return context.findType(name.names);
+  }
+
+  /** The user-defined function that a node calls, or null. */
+  public @Nullable FunctionDefinition findFunction(SqlNode call) {
+    return UserFunctionNames.find(call, context);
   }
 
   /** The property graph of a name; 42704 where there is none. */

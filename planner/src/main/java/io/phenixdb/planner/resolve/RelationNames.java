@@ -1,6 +1,7 @@
 package io.phenixdb.planner.resolve;
 
 import io.phenixdb.storage.catalog.QualifiedName;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,21 @@ public final class RelationNames {
           found.add(name);
           return List.of(name.schema(), name.name());
         });
+    return found;
+  }
+
+  /** Every occurrence of a relation's name in a tree, qualified or not. */
+  public static List<SqlIdentifier> in(SqlNode tree) {
+    List<SqlIdentifier> found = new ArrayList<>();
+    SqlNode unused =
+        tree.accept(
+            new TableNameShuttle() {
+              @Override
+              protected SqlIdentifier renamed(SqlIdentifier name) {
+                found.add(name);
+                return name;
+              }
+            });
     return found;
   }
 

@@ -3,7 +3,9 @@ package io.phenixdb.planner.rewrite;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,12 +57,23 @@ final class TableNames {
     }
   }
 
-  /** The base table that a name means, or null. */
+  /** The base table that a name means, or of which it means a partition; else null. */
   @Nullable TableDefinition table(SqlNode node) {
-    Catalog catalog = context.catalog();
+    return table(
+        node,
+        name -> {
+          Catalog catalog = context.catalog();
+          return catalog.view(name) instanceof ViewDefinition view
+              ? catalog.partitioned(view.id())
+              : catalog.table(name);
+        });
+  }
+
+  private @Nullable TableDefinition table(
+      SqlNode node, Function<QualifiedName, @Nullable TableDefinition> lookup) {
     return node instanceof SqlIdentifier name
             && !(name.isSimple() && defined.containsKey(name.getSimple()))
-        ? context.find(name.names, catalog::table)
+        ? context.find(name.names, lookup)
         : null;
   }
 
@@ -72,7 +85,9 @@ final class TableNames {
    */
   TableDefinition keyedTable(String name, SqlNode place, String function) {
     TableDefinition table =
-        table(new SqlIdentifier(List.of(name.split("\\.", -1)), place.getParserPosition()));
+        table(
+            new SqlIdentifier(List.of(name.split("\\.", -1)), place.getParserPosition()),
+            context.catalog()::table);
     if (table == null) {
       throw StatementErrors.at(
           place, SqlState.UNDEFINED_TABLE, "table \"" + name + "\" does not exist");

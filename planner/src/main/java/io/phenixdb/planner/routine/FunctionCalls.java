@@ -4,21 +4,21 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.BlockParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
-import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
@@ -69,20 +69,7 @@ public final class FunctionCalls {
 
   /** The function that users have defined under the name of a call, or null. */
   public @Nullable FunctionDefinition find(SqlNode node) {
-    if (context.catalog().functions().isEmpty()
-        || !(node instanceof SqlCall call)
-        || !(call.getOperator() instanceof SqlFunction function)) {
-      return null;
-    }
-    SqlIdentifier name = function.getSqlIdentifier();
-    List<String> names = name == null ? List.of(function.getName()) : name.names;
-    FunctionDefinition found = context.find(names, context.catalog().functions()::get);
-    return found == null && names.size() == 1
-        ? context
-            .catalog()
-            .functions()
-            .get(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()))
-        : found;
+    return UserFunctionNames.find(node, context);
   }
 
   /**
@@ -124,7 +111,7 @@ public final class FunctionCalls {
     } else {
       value = new Bound(function, arguments, position).value(plain ? body : first(body));
     }
-    value = cast(value, function.result(), position);
+    value = cast(function, value, function.result(), position);
     return function.strict() ? whenKnown(arguments, value, position) : value;
   }
 
@@ -138,14 +125,15 @@ public final class FunctionCalls {
     List<SqlNode> operands = new ArrayList<>();
     operands.add(SqlStdOperatorTable.LATERAL.createCall(position, rows));
     operands.add(new SqlIdentifier(function.name().name(), position));
-    boolean scalar = function.result() != null && !isRelation(function.result());
+    boolean scalar =
+        function.result() != null && !isRelation(function.result(), context.inside(function));
     if (scalar) {
       operands.add(new SqlIdentifier(function.name().name(), position));
     }
     return SqlStdOperatorTable.AS.createCall(position, operands);
   }
 
-  private boolean isRelation(String type) {
+  private static boolean isRelation(String type, PlanningContext context) {
     List<String> names = List.of(type.toLowerCase(java.util.Locale.ROOT).split("\\."));
     return context.find(names, context.catalog()::table) != null
         || context.find(names, context.catalog()::view) != null;
@@ -171,15 +159,20 @@ public final class FunctionCalls {
 
   private SqlNode body(FunctionDefinition function) {
     if (function.language() == FunctionDefinition.Language.SQL) {
-      return FunctionBody.parse(
-          function.body(), function.parameters().stream().map(Parameter::name).toList());
+      List<String> parameters = function.parameters().stream().map(Parameter::name).toList();
+      return qualified(function, FunctionBody.parse(function.body(), parameters));
     }
     SqlNode value = BlockPaths.value(BlockParser.parse(function.body()), function);
-    return select(List.of(value), null, value.getParserPosition());
+    return qualified(function, select(List.of(value), null, value.getParserPosition()));
+  }
+
+  /** A part of a function's definition with full names, which no WITH of the caller can capture. */
+  private SqlNode qualified(FunctionDefinition function, SqlNode part) {
+    return new NameQualifier(context.inside(function)).qualify(part);
   }
 
   /** The arguments in the types and order of the parameters. */
-  private static List<SqlNode> arguments(FunctionDefinition function, SqlCall call) {
+  private List<SqlNode> arguments(FunctionDefinition function, SqlCall call) {
     List<Parameter> parameters = function.parameters();
     SqlNode[] values = new SqlNode[parameters.size()];
     SqlParserPos position = call.getParserPosition();
@@ -205,10 +198,10 @@ public final class FunctionCalls {
       }
       SqlNode value =
           values[i] == null
-              ? PhenixParser.parseExpression(java.util.Objects.requireNonNull(otherwise))
+              ? qualified(function, PhenixParser.parseExpression(Objects.requireNonNull(otherwise)))
               : values[i];
       String type = parameters.get(i).type();
-      typed.add(isOf(value, type) ? value : cast(value, type, position));
+      typed.add(isOf(value, type) ? value : cast(function, value, type, position));
     }
     return typed;
   }
@@ -242,6 +235,13 @@ public final class FunctionCalls {
     SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + type + ")");
     SqlDataTypeSpec target = cast.operand(1);
     return cast.getOperator().createCall(position, value, target);
+  }
+
+  /** A cast to a type that a function declares. */
+  private SqlNode cast(
+      FunctionDefinition function, SqlNode value, String type, SqlParserPos position) {
+    SqlCall cast = (SqlCall) cast(value, type, position);
+    return cast.getOperator().createCall(position, value, qualified(function, cast.operand(1)));
   }
 
   private static SqlNode whenKnown(List<SqlNode> arguments, SqlNode value, SqlParserPos position) {
@@ -386,7 +386,7 @@ public final class FunctionCalls {
         named.add(name);
         items.add(
             SqlStdOperatorTable.AS.createCall(
-                position, cast(value, column.type(), position), name));
+                position, cast(function, value, column.type(), position), name));
       }
       if (items.isEmpty()) {
         items.add(SqlIdentifier.star(List.of(RESULT, ""), position, List.of(position, position)));

@@ -17,28 +17,43 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 class SqlScriptTest {
 
   @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsEmbeddedAndRemote() throws Exception {
+  Stream<DynamicTest> scriptsHaveTheirResultsEmbedded() throws Exception {
+    return tests(Way.EMBEDDED);
+  }
+
+  @Tag("long")
+  @TestFactory
+  Stream<DynamicTest> scriptsHaveTheirResultsRemote() throws Exception {
+    return tests(Way.REMOTE);
+  }
+
+  private static Stream<DynamicTest> tests(Way way) throws Exception {
     List<DynamicTest> tests = new ArrayList<>();
     for (Path file : scripts()) {
       SqlScript script = SqlScript.parse(file.getFileName().toString(), Files.readString(file));
       assertFalse(script.blocks().isEmpty(), script.name());
-      for (Way way : Way.values()) {
-        tests.add(DynamicTest.dynamicTest(script.name() + " " + way, () -> run(script, way)));
-      }
+      tests.add(DynamicTest.dynamicTest(script.name(), () -> run(script, way)));
     }
     return tests.stream();
   }
 
+  /** All scripts, or those whose names begin as {@code -Dphenix.script} says. */
   private static List<Path> scripts() throws IOException, URISyntaxException {
     Path folder =
         Path.of(Objects.requireNonNull(SqlScriptTest.class.getResource("/scripts")).toURI());
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(path -> path.toString().endsWith(".sqltest")).sorted().toList();
+      return files
+          .filter(path -> path.toString().endsWith(".sqltest"))
+          .filter(path ->
+              path.getFileName().toString().startsWith(System.getProperty("phenix.script", "")))
+          .sorted()
+          .toList();
     }
   }
 

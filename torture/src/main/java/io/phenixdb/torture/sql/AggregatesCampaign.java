@@ -1,13 +1,9 @@
 package io.phenixdb.torture.sql;
 
 import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
-import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.derived.DerivedIndexes;
 import io.phenixdb.storage.engine.Durability;
@@ -16,6 +12,7 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.torture.campaign.Campaign;
+import io.phenixdb.torture.campaign.SessionRows;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.disk.Crash;
 import io.phenixdb.torture.disk.DiskHistory;
@@ -23,14 +20,11 @@ import io.phenixdb.torture.disk.SimulatedDisk;
 import io.phenixdb.torture.sql.Readings.View;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
-import java.util.StringJoiner;
 
 /**
  * Sessions change the sources of continuous aggregates, and create and refresh these, in
@@ -40,7 +34,6 @@ import java.util.StringJoiner;
 final class AggregatesCampaign implements Campaign {
   private static final int STEPS_A_CASE = 1_000;
   private static final int SESSIONS = 3;
-  private static final JavaValues VALUES = new JavaValues(ZoneOffset.UTC);
 
   /** What a statement gets that has met another session's, or a row that is gone. */
   private static final Set<SqlState> LOST =
@@ -74,24 +67,6 @@ final class AggregatesCampaign implements Campaign {
     }
   }
 
-  private static List<String> rows(Session session, String sql) {
-    List<String> rows = new ArrayList<>();
-    try (PreparedStatement statement = session.prepare(sql);
-        Result result = statement.execute(List.of(), 0, 0)) {
-      for (Batch batch = result.next(); batch != null; batch = result.next()) {
-        for (int row = 0; row < batch.size(); row++) {
-          StringJoiner values = new StringJoiner("|");
-          for (int column = 0; column < batch.width(); column++) {
-            values.add(String.valueOf(VALUES.toJava(batch.column(column), row)));
-          }
-          rows.add(values.toString());
-        }
-      }
-    }
-    Collections.sort(rows);
-    return rows;
-  }
-
   /** One database through its crashes. */
   private static final class Case implements AutoCloseable {
     private final Random random;
@@ -119,7 +94,7 @@ final class AggregatesCampaign implements Campaign {
                   Clock.systemUTC()),
               DatabaseOptions.inMemory().memoryBytes());
       this.database = open();
-      Readings.TABLES.forEach(sql -> rows(sessions.getFirst(), sql));
+      Readings.TABLES.forEach(sql -> SessionRows.of(sessions.getFirst(), sql));
     }
 
     private Database open() {
@@ -141,7 +116,7 @@ final class AggregatesCampaign implements Campaign {
       List<String> statements = List.of();
       try {
         statements = crashes ? writing(session) : statements(session);
-        statements.forEach(sql -> rows(session, sql));
+        statements.forEach(sql -> SessionRows.of(session, sql));
         tally.count(statements.getFirst().split(" ", 2)[0].toLowerCase(Locale.ROOT));
         if (!crashes) {
           compare(session, place + " after " + statements);
@@ -151,7 +126,7 @@ final class AggregatesCampaign implements Campaign {
           throw new IllegalStateException(place + ": " + statements, e);
         }
         tally.count("conflicts");
-        rows(session, "ROLLBACK");
+        SessionRows.of(session, "ROLLBACK");
       }
       if (crashes) {
         crash(before);
@@ -198,14 +173,15 @@ final class AggregatesCampaign implements Campaign {
     }
 
     private List<View> present(Session session) {
-      List<String> names = rows(session, "SELECT view_name FROM sys.continuous_aggregates");
+      List<String> names =
+          SessionRows.of(session, "SELECT view_name FROM sys.continuous_aggregates");
       return Readings.VIEWS.stream().filter(view -> names.contains(view.name())).toList();
     }
 
     private void compare(Session session, String place) {
       for (View view : present(session)) {
-        List<String> found = rows(session, "SELECT * FROM " + view.name());
-        List<String> expected = rows(session, view.plain());
+        List<String> found = SessionRows.of(session, "SELECT * FROM " + view.name());
+        List<String> expected = SessionRows.of(session, view.plain());
         tally.count("compared");
         if (!found.equals(expected)) {
           tally.fail(

@@ -1,6 +1,7 @@
 package io.phenixdb.torture.sql;
 
 import io.phenixdb.torture.campaign.Campaign;
+import io.phenixdb.torture.tenants.TenantIsolationCampaign;
 import java.util.List;
 
 /** The campaigns of {@code ./phenix torture sql}, in the order in which they take turns. */
@@ -10,6 +11,9 @@ public final class SqlCampaigns {
   /** All of them. */
   public static List<Campaign> all() {
     return List.of(
-        new RandomQueriesCampaign(), new DyingClientsCampaign(), new AggregatesCampaign());
+        new RandomQueriesCampaign(),
+        new DyingClientsCampaign(),
+        new AggregatesCampaign(),
+        new TenantIsolationCampaign());
   }
 }

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.adapter.text;
 
+import io.phenixdb.planner.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.estimate.ColumnOrigins;
 import io.phenixdb.planner.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -14,11 +16,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
@@ -78,11 +85,47 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
     for (RelNode input : rel.getInputs()) {
       int width = input.getRowType().getFieldCount();
       if (field < width) {
-        return ColumnOrigins.of(input, field);
+        return origin(input, field);
       }
       field -= width;
     }
     return null;
+  }
+
+  /**
+   * Scores are computed from the texts, so the index also serves old versions of its table's rows.
+   */
+  private static @Nullable KnownColumn origin(RelNode rel, int field) {
+    KnownColumn column = ColumnOrigins.of(rel, field);
+    if (column != null) {
+      return column;
+    }
+    return switch (rel) {
+      case Project project ->
+          RexUtil.removeNullabilityCast(
+                      rel.getCluster().getTypeFactory(), project.getProjects().get(field))
+                  instanceof RexInputRef reference
+              ? origin(rel, reference)
+              : null;
+      case Filter filter -> origin(filter.getInput(), field);
+      case SecurityBarrier barrier -> origin(barrier.getInput(), field);
+      case Join join -> origin(join, RexInputRef.of(field, join.getRowType()));
+      case Union union when union.getInputs().size() == 2 ->
+          presentOf(origin(union.getInput(0), field), origin(union.getInput(1), field));
+      default -> null;
+    };
+  }
+
+  /** The first column if the second is the same one in its table's history; else null. */
+  private static @Nullable KnownColumn presentOf(
+      @Nullable KnownColumn present, @Nullable KnownColumn past) {
+    return present != null
+            && past != null
+            && present.ordinal() == past.ordinal()
+            && present.table().versioning() instanceof SystemVersioning versioning
+            && versioning.historyTableId() == past.table().id()
+        ? present
+        : null;
   }
 
   private TextIndexDefinition index(TableDefinition table, List<Integer> ordinals) {

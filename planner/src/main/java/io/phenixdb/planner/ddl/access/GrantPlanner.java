@@ -63,14 +63,18 @@ public final class GrantPlanner {
     } else {
       for (SqlNode object : clauses.objects()) {
         objects(target, (SqlIdentifier) object)
-            .forEach((secured, name) -> privileges(clauses, secured, name));
+            .forEach((secured, name) -> privileges(clauses, target, secured, name));
       }
     }
     return DdlScope.changed(statement.title(), changes);
   }
 
-  private void privileges(GrantStatement.Clauses clauses, SecuredObject object, String name) {
-    for (Privilege privilege : privileges(clauses, object.kind())) {
+  private void privileges(
+      GrantStatement.Clauses clauses, GrantTarget target, SecuredObject object, String name) {
+    Set<Privilege> privileges =
+        privileges(clauses, target == GrantTarget.ALL_TABLES ? Kind.TABLE : object.kind());
+    privileges.retainAll(object.kind().privileges()); // the views among ALL TABLES have fewer
+    for (Privilege privilege : privileges) {
       if (!access.mayGrant(user, privilege, object)) {
         new AccessCheck(scope.context())
             .requireOwner(object, name + " or grant " + privilege + " on it");
@@ -185,6 +189,11 @@ public final class GrantPlanner {
     for (TableDefinition table : catalog.tables().values()) {
       if (table.name().schema().equals(schema)) {
         found.put(SecuredObject.of(Kind.TABLE, table.id()), table.name().toString());
+      }
+    }
+    for (ViewDefinition view : catalog.views().values()) {
+      if (view.name().schema().equals(schema)) {
+        found.put(SecuredObject.of(Kind.VIEW, view.id()), view.name().toString());
       }
     }
     return found;

@@ -96,6 +96,12 @@ public final class AlterTablePlanner {
         return setTier(found, setTier);
       }
     }
+    if (found.query() != null
+        && statement.actions().stream().allMatch(SetRowSecurity.class::isInstance)) {
+      Alteration security = new Alteration(scope, found);
+      statement.actions().forEach(action -> apply(security, action));
+      return DdlScope.changed(statement.title(), security.after);
+    }
     var unused = scope.names().filledByUsers(statement.table());
     Alteration alteration = new Alteration(scope, found);
     for (SqlNode action : statement.actions()) {

@@ -2,12 +2,16 @@ package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
+import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -26,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +80,11 @@ public final class DropSet {
   /** Takes a graph away; its tables stay. */
   public void add(PropertyGraphDefinition graph) {
     graphs.add(graph);
+  }
+
+  /** Takes a function away. */
+  public void add(FunctionDefinition function) {
+    functionIds.add(function.id());
   }
 
   /** Takes a vector index away. */
@@ -148,10 +158,13 @@ public final class DropSet {
       requireEmptySchemas(place);
     }
     dropGraphsOfTables(place);
+    List<CatalogChange> calling = dropCallers(place);
     dropViews(place);
     dropForeignKeys(place);
     freeHiddenColumns();
-    List<CatalogChange> changes = policyDrops(place);
+    Set<CatalogChange> policies = new LinkedHashSet<>(policyDrops(place));
+    policies.addAll(calling);
+    List<CatalogChange> changes = new ArrayList<>(policies);
     views.forEach(view -> changes.add(new CatalogChange.DropView(view.id())));
     graphs.forEach(graph -> changes.add(new CatalogChange.DropGraph(graph.id())));
     indexIds.forEach(id -> changes.add(new CatalogChange.DropIndex(id)));
@@ -161,12 +174,86 @@ public final class DropSet {
     typeIds.forEach(id -> changes.add(new CatalogChange.DropType(id)));
     for (TriggerDefinition trigger : scope.catalog().triggers()) {
       if (functionIds.contains(trigger.functionId()) && !tables.containsKey(trigger.tableId())) {
+        requireCascade(place, "trigger " + trigger.name());
         changes.add(new CatalogChange.DropTrigger(trigger.id()));
       }
     }
     functionIds.forEach(id -> changes.add(new CatalogChange.DropFunction(id)));
     schemas.forEach(schema -> changes.add(new CatalogChange.DropSchema(schema)));
     return changes;
+  }
+
+  /**
+   * Takes along the views, checks and defaults that call a dropped function.
+   *
+   * @return the drops of the policies that call one
+   */
+  private List<CatalogChange> dropCallers(SqlNode place) {
+    List<CatalogChange> drops = new ArrayList<>();
+    if (functionIds.isEmpty()) {
+      return drops;
+    }
+    for (ViewDefinition view : dependencies.viewsCalling(functionIds)) {
+      if (addView(view)) {
+        requireCascade(place, "view " + view.name());
+      }
+    }
+    for (TableDefinition table : scope.catalog().tables().values()) {
+      if (tables.containsKey(table.id())) {
+        continue;
+      }
+      Predicate<@Nullable String> calls = sql -> dependencies.calls(table, sql, functionIds);
+      for (RowPolicy policy : scope.catalog().rowPolicies().of(table.id())) {
+        if (calls.test(policy.using()) || calls.test(policy.check())) {
+          requireCascade(place, "policy " + policy.name() + " of table " + table.name());
+          drops.add(new CatalogChange.DropPolicy(table.id(), policy.name()));
+        }
+      }
+      dropCallsOfColumns(place, table, calls);
+    }
+    return drops;
+  }
+
+  private void dropCallsOfColumns(
+      SqlNode place, TableDefinition table, Predicate<@Nullable String> calls) {
+    for (CheckDefinition check : table.checks()) {
+      if (calls.test(check.sql())) {
+        requireCascade(place, "constraint " + check.name() + " of table " + table.name());
+        draft(table).checks.remove(check);
+      }
+    }
+    for (int i = 0; i < table.columns().size(); i++) {
+      ColumnDefinition column = table.columns().get(i);
+      if (calls.test(column.generationSql())) {
+        throw StatementErrors.at(
+            place,
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "the function computes "
+                + (column.isHidden() ? "an index" : "column " + column.name())
+                + " of table "
+                + table.name(),
+            "drop that first");
+      }
+      if (calls.test(column.defaultSql())) {
+        requireCascade(
+            place, "the default of column " + column.name() + " of table " + table.name());
+        draft(table).columns.set(i, ColumnChanges.defaulted(column, null));
+      }
+    }
+  }
+
+  private void requireCascade(SqlNode place, String user) {
+    if (!cascade) {
+      throw needed(place, "the function", user);
+    }
+  }
+
+  /** Takes a view or a materialized view away; false when it is taken already. */
+  private boolean addView(ViewDefinition view) {
+    TableDefinition materialized = scope.catalog().table(view.id());
+    return materialized == null
+        ? views.add(view)
+        : tables.put(materialized.id(), materialized) == null;
   }
 
   /** What only dropped indexes kept is kept no longer. */
@@ -236,12 +323,7 @@ public final class DropSet {
       return;
     }
     for (ViewDefinition view : dependencies.viewsOn(relations)) {
-      TableDefinition materialized = scope.catalog().table(view.id());
-      boolean added =
-          materialized == null
-              ? views.add(view)
-              : tables.put(materialized.id(), materialized) == null;
-      if (added && !cascade) {
+      if (addView(view) && !cascade) {
         throw needed(place, relations.getFirst().toString(), "view " + view.name());
       }
     }

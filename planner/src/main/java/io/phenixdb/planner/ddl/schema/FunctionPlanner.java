@@ -4,6 +4,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.DropRoutine;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.routine.FunctionBody;
@@ -11,7 +12,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,7 @@ public final class FunctionPlanner {
 
   /** Plans DROP FUNCTION. */
   public Command drop(DropRoutine statement) {
-    List<CatalogChange> changes = new ArrayList<>();
+    DropSet drops = new DropSet(scope, statement.cascade());
     List<String> missing = new ArrayList<>();
     for (List<String> names : statement.names()) {
       FunctionDefinition function = find(names);
@@ -120,16 +120,12 @@ public final class FunctionPlanner {
         missing.add("function \"" + String.join(".", names) + "\" does not exist");
         continue;
       }
-      for (TriggerDefinition trigger : scope.catalog().triggers()) {
-        if (trigger.functionId() == function.id() && statement.cascade()) {
-          changes.add(new CatalogChange.DropTrigger(trigger.id()));
-        }
-      }
-      changes.add(new CatalogChange.DropFunction(function.id()));
+      drops.add(function);
     }
     if (!missing.isEmpty() && !statement.ifExists()) {
       throw StatementErrors.at(statement, SqlState.UNDEFINED_FUNCTION, missing.getFirst());
     }
+    List<CatalogChange> changes = drops.changes(statement);
     return changes.isEmpty()
         ? DdlScope.skipped(statement.title(), String.join("; ", missing))
         : DdlScope.changed(statement.title(), changes);

@@ -37,8 +37,9 @@ public final class Dependencies {
    *
    * @param relations full names of the tables, views and graphs that it reads
    * @param names every simple name in it, "" for a star
+   * @param functionIds of the user-defined functions that it calls
    */
-  private record View(Set<QualifiedName> relations, Set<String> names) {}
+  private record View(Set<QualifiedName> relations, Set<String> names, Set<Long> functionIds) {}
 
   /** Reads the catalog of a statement. */
   public Dependencies(DdlScope scope) {
@@ -62,6 +63,25 @@ public final class Dependencies {
       }
     }
     return result;
+  }
+
+  /** The views that call any of some functions themselves. */
+  public List<ViewDefinition> viewsCalling(Set<Long> functionIds) {
+    return views().entrySet().stream()
+        .filter(view -> !Collections.disjoint(view.getValue().functionIds(), functionIds))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Whether an expression that the catalog keeps for a table calls any of some functions. */
+  public boolean calls(
+      TableDefinition table, @Nullable String expressionSql, Set<Long> functionIds) {
+    if (expressionSql == null) {
+      return false;
+    }
+    NameQualifier qualifier = new NameQualifier(scope.context().inside(table.name(), table.id()));
+    SqlNode unused = qualifier.qualify(PhenixParser.parseExpression(expressionSql));
+    return !Collections.disjoint(qualifier.functionIds(), functionIds);
   }
 
   /** The views that read a table and name a column of it, or all columns. */
@@ -121,11 +141,11 @@ public final class Dependencies {
       Map<ViewDefinition, View> parsed = new LinkedHashMap<>();
       for (ViewDefinition view : all()) {
         SqlNode query = PhenixParser.parseStatement(view.sql());
-        NameQualifier qualifier = new NameQualifier(scope.names(), scope.catalog());
+        NameQualifier qualifier = new NameQualifier(scope.context().inside(view.name(), view.id()));
         SqlNode unused = qualifier.qualify(query);
         Set<String> names = new LinkedHashSet<>();
         unused.accept(new NameCollector(names));
-        parsed.put(view, new View(qualifier.found(), names));
+        parsed.put(view, new View(qualifier.found(), names, qualifier.functionIds()));
       }
       views = parsed;
     }

@@ -1,0 +1,32 @@
+package io.phenixdb.torture.tenants;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.torture.campaign.Tally;
+import io.phenixdb.torture.tenants.TenantSchema.Form;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class TenantIsolationTest {
+  @Test
+  void tenantsThatDifferByASettingSeeOnlyTheirRows() {
+    run(new TenantSchema(false, Form.DIRECT, "RPI", true, true, false));
+  }
+
+  @Test
+  void tenantsThatAreRolesSeeOnlyTheirRows() {
+    run(new TenantSchema(true, Form.FUNCTION_WITH_TABLE, "HNSW", true, false, true));
+  }
+
+  private static void run(TenantSchema schema) {
+    long seed = Long.getLong("phenix.seed", 1);
+    Tally tally = new Tally();
+    new TenantIsolationCampaign().run(schema, new Random(seed), 80, tally);
+    assertEquals(List.of(), tally.failures(), "seed " + seed);
+    for (String step : List.of("queries", "changes", "disguises", "refused", "upkeep")) {
+      assertTrue(tally.counts().containsKey(step), tally.counts().toString());
+    }
+  }
+}
