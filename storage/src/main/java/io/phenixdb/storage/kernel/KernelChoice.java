@@ -1,21 +1,30 @@
 package io.phenixdb.storage.kernel;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The choice of kernels, made when this class is loaded and said once in the log. */
 final class KernelChoice {
   static final VectorKernels SCALAR = new ScalarKernels();
+  private static final boolean HAS_VECTOR_API = VectorModule.load();
   static final VectorKernels BEST = choose();
 
   private KernelChoice() {}
 
   private static VectorKernels choose() {
     Logger logger = LoggerFactory.getLogger(VectorKernels.class);
-    if (!VectorModule.load()) {
+    if (!HAS_VECTOR_API) {
       logger.warn(
           "Vector search and filters compute without SIMD and are several times slower: start Java with"
               + " --add-modules jdk.incubator.vector");
+      return SCALAR;
+    }
+    if (!hasFusedMultiplyAdd()) {
+      logger.warn(
+          "Vector search computes without SIMD and is several times slower: the processor has no"
+              + " fused multiply-add (FMA), or a virtual machine hides it");
       return SCALAR;
     }
     VectorKernels kernels = load();
@@ -23,14 +32,25 @@ final class KernelChoice {
     return kernels;
   }
 
+  /** Without the instruction the JDK computes it with BigDecimal, a thousand times slower. */
+  private static boolean hasFusedMultiplyAdd() {
+    try {
+      HotSpotDiagnosticMXBean jvm =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return jvm == null || Boolean.parseBoolean(jvm.getVMOption("UseFMA").getValue());
+    } catch (IllegalArgumentException | LinkageError e) {
+      return true; // This JVM does not tell, and nearly all processors have it.
+    }
+  }
+
   /** Kept apart so that the class over the Vector API is linked only when the module is there. */
   private static VectorKernels load() {
     return new SimdKernels();
   }
 
-  /** The loops over longs that go with {@link #BEST}. */
+  /** The fastest loops over longs. */
   static LongKernels longs() {
-    return BEST == SCALAR ? ScalarLongKernels.INSTANCE : loadLongs();
+    return HAS_VECTOR_API ? loadLongs() : ScalarLongKernels.INSTANCE;
   }
 
   private static LongKernels loadLongs() {

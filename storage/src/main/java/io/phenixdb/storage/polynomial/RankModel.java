@@ -7,10 +7,9 @@ import java.util.function.IntToDoubleFunction;
  * values (a learned index: Kraska et al., The Case for Learned Index Structures, SIGMOD 2018, with
  * one polynomial instead of a tree of models).
  *
- * <p>Fitted at 16 Chebyshev nodes of the range of the values, evaluated by Horner's rule in six
- * fused multiply-adds. A guess is at most {@link #maxErrorRows} away from the rank of each value
- * that it was fitted to; between them it may be further off, so a search starts at the guess and
- * does not rely on it. Immutable.
+ * <p>Fitted at 16 Chebyshev nodes of the range of the values, evaluated by Horner's rule. A guess
+ * is at most {@link #maxErrorRows} away from the rank of each value that it was fitted to; between
+ * them it may be further off, so a search starts at the guess and does not rely on it. Immutable.
  *
  * @param low the smallest value
  * @param high the largest value, above {@code low}
@@ -125,11 +124,7 @@ public record RankModel(double low, double high, double[] coefficients, int maxE
   public int guess(double value, int count) {
     double t = 2 * (Math.clamp(value, low, high) - low) / (high - low) - 1;
     double[] c = coefficients;
-    double rank =
-        Math.fma(
-            Math.fma(Math.fma(Math.fma(Math.fma(c[5], t, c[4]), t, c[3]), t, c[2]), t, c[1]),
-            t,
-            c[0]);
+    double rank = ((((c[5] * t + c[4]) * t + c[3]) * t + c[2]) * t + c[1]) * t + c[0];
     return (int) Math.clamp((long) rank, 0, count - 1L);
   }
 }

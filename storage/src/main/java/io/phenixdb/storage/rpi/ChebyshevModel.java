@@ -80,10 +80,10 @@ record ChebyshevModel(double low, double high, float[] coefficients, float resid
     double next = 0;
     double afterNext = 0;
     for (int degree = coefficients.length - 1; degree > 0; degree--) {
-      double current = Math.fma(2 * t, next, coefficients[degree] - afterNext);
+      double current = 2 * t * next + (coefficients[degree] - afterNext);
       afterNext = next;
       next = current;
     }
-    return Math.fma(t, next, coefficients[0] - afterNext);
+    return t * next + (coefficients[0] - afterNext);
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,12 @@ class KernelChoiceTest {
   }
 
   @Test
+  void aProcessorWithoutFusedMultiplyAddGetsTheScalarKernels()
+      throws IOException, InterruptedException {
+    assertEquals("scalar 14.0", probe("--add-modules=jdk.incubator.vector", "-XX:-UseFMA"));
+  }
+
+  @Test
   void aJvmThatRecordsItsClassesIsToldFromOneThatUsesThem() {
     assertEquals(
         List.of(true, true, false),
@@ -45,17 +52,12 @@ class KernelChoiceTest {
             .toList());
   }
 
-  private static String probe(String flag) throws IOException, InterruptedException {
+  private static String probe(String... flags) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(flags));
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Probe.class.getName()));
     Process process =
-        new ProcessBuilder(
-                List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    flag,
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Probe.class.getName()))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     String output = new String(process.getInputStream().readAllBytes()).trim();
     assertEquals(0, process.waitFor(), output);
     return output;
