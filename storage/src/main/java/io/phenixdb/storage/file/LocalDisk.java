@@ -10,6 +10,7 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -29,6 +30,18 @@ import org.jspecify.annotations.Nullable;
  * closes, and mappings through {@link UninterruptedMapping}.
  */
 public final class LocalDisk implements Disk {
+  private final boolean syncsFolders;
+
+  /** The file system of this machine. */
+  public LocalDisk() {
+    this(System.getProperty("os.name"));
+  }
+
+  LocalDisk(String operatingSystem) {
+    // Windows refuses to open a folder as a file. NTFS journals the changes of folders itself.
+    this.syncsFolders = !operatingSystem.startsWith("Windows");
+  }
+
   @Override
   public boolean exists(Path path) {
     return Files.exists(path);
@@ -86,7 +99,7 @@ public final class LocalDisk implements Disk {
   @Override
   public DiskFile open(Path file) throws IOException {
     if (!Files.exists(file)) {
-      throw new java.nio.file.NoSuchFileException(file.toString());
+      throw new NoSuchFileException(file.toString());
     }
     RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
     try {
@@ -160,6 +173,12 @@ public final class LocalDisk implements Disk {
 
   @Override
   public void syncFolder(Path folder) throws IOException {
+    if (!syncsFolders) {
+      if (!Files.isDirectory(folder)) {
+        throw new NoSuchFileException(folder.toString());
+      }
+      return;
+    }
     try (AsynchronousFileChannel channel =
         AsynchronousFileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);

@@ -143,7 +143,7 @@ public final class ScratchFiles {
    */
   public static MemorySegment allocate(long bytes) throws IOException {
     try {
-      return Arena.ofAuto().allocate(bytes, CACHE_LINE_BYTES);
+      return NativeMemory.allocate(bytes, CACHE_LINE_BYTES);
     } catch (OutOfMemoryError e) {
       throw new IOException("there is no memory for " + bytes + " bytes outside of the heap", e);
     }
