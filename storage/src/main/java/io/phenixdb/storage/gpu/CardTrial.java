@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * What a card has to pass before it is used: for every distance its keys bound the processor's
- * ranks, and closely; and it scans faster than one core. Stateless.
+ * ranks, and closely; it finds the same leaves of a tree; and it scans faster than one core.
+ * Stateless.
  */
 final class CardTrial {
   private static final int CHECKED_DIMENSION = 13;
@@ -32,6 +33,7 @@ final class CardTrial {
       for (Distance distance : Distance.values()) {
         compare(sample, distance);
       }
+      compareLeaves(memory, nanos);
       time(new Sample(memory, TIMED_DIMENSION, timedTiles), nanos);
     }
   }
@@ -54,7 +56,16 @@ final class CardTrial {
       agree &= least[tile] == expected[tile];
     }
     if (!agree) {
-      throw new GpuException("the card's results for " + distance + " are not the processor's");
+      throw new GpuException.Mismatch(
+          "the card's results for " + distance + " are not the processor's");
+    }
+  }
+
+  private static void compareLeaves(CardMemory memory, LongSupplier nanos) {
+    SampleTree tree = new SampleTree();
+    int[] leaves = new TreeDescent(memory, tree, nanos).run();
+    if (!Arrays.equals(leaves, tree.leaves())) {
+      throw new GpuException.Mismatch("the card has found another leaf than the processor");
     }
   }
 
@@ -70,7 +81,7 @@ final class CardTrial {
       for (int row = 0; row < least.length * Tiles.WIDTH; row++) {
         double rank = ranking.rank(sample.rows, row * TIMED_DIMENSION, 0);
         if (rank < least[row / Tiles.WIDTH] * (1 - CLOSE)) {
-          throw new GpuException("the card has overlooked a vector");
+          throw new GpuException.Mismatch("the card has overlooked a vector");
         }
       }
       cardNanos = Math.min(cardNanos, between - start);

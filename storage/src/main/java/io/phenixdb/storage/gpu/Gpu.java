@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * <p>Nothing is looked for until an index has work that is large enough; then the card is opened
  * and has to pass a {@link CardTrial}. It is closed with the last index that has used it. After any
  * failure but a want of memory it is closed for good, and the processor does the work at hand and
- * all that follows: {@link Accelerator#status} and a line at the log's debug level say why.
+ * all that follows: {@link Accelerator#status} says why. Wrong results are logged as a warning,
+ * other failures at the debug level.
  */
 public final class Gpu {
   private static final Logger LOGGER = LoggerFactory.getLogger(Gpu.class);
@@ -178,7 +179,12 @@ public final class Gpu {
 
   private void giveUp(Throwable cause) {
     failure = reason(cause);
-    LOGGER.debug("No GPU is used: {}", failure);
+    if (cause instanceof GpuException.Mismatch
+        || cause.getCause() instanceof GpuException.Mismatch) {
+      LOGGER.warn("The GPU is not used, the processor does its work: {}", failure);
+    } else {
+      LOGGER.debug("No GPU is used: {}", failure);
+    }
     try {
       closeCard();
     } catch (GpuException e) {

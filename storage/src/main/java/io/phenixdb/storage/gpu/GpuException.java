@@ -1,7 +1,7 @@
 package io.phenixdb.storage.gpu;
 
 /** Why a card does not do a piece of work. Never leaves this package. */
-final class GpuException extends RuntimeException {
+sealed class GpuException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final boolean outOfMemory;
@@ -18,6 +18,15 @@ final class GpuException extends RuntimeException {
   GpuException(String message, Throwable cause) {
     super(message, cause);
     this.outOfMemory = false;
+  }
+
+  /** The card's results differ from the processor's. */
+  static final class Mismatch extends GpuException {
+    private static final long serialVersionUID = 1;
+
+    Mismatch(String message) {
+      super(message);
+    }
   }
 
   /** Whether the card lacks room for now, and is sound. */

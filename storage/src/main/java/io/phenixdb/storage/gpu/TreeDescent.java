@@ -146,7 +146,7 @@ final class TreeDescent {
     }
     int place = ways[way + LEAF];
     if (place < 0 || place >= links.length || links[place] >= 0) {
-      throw new GpuException("the card has named a leaf that does not exist");
+      throw new GpuException.Mismatch("the card has named a leaf that does not exist");
     }
     return ~links[place];
   }
@@ -156,7 +156,7 @@ final class TreeDescent {
     for (int i = 0; i < count; i += CHECKED) {
       int leaf = work.leaf(rows, i * dimension);
       if (leaves[from + i] != leaf && leaves[from + i] != Accelerator.UNDECIDED) {
-        throw new GpuException("the card has found another leaf than the processor");
+        throw new GpuException.Mismatch("the card has found another leaf than the processor");
       }
       checked++;
     }

@@ -17,12 +17,15 @@ import io.phenixdb.storage.vector.TestVectors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +188,30 @@ class GpuFallbackTest {
     try (TwinIndexes twins = twins(gpu, 64)) {
       assertNull(twins.helped.accelerator().route(new RandomTree(new Random(1), 4, 64, 1, 9)));
       assertEquals("the card has found another leaf than the processor", gpu.failure());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "abs.f32 %t, %t;|mov.f32 %t, %t;",
+        "@%is mov.u32 %leaf, %place;|mov.u32 %leaf, %place;"
+      })
+  void aWrongKernelIsFoundBeforeTheFirstUseAndLoggedOnce(String right, String wrong) {
+    driver.miscompile(text -> text.replace(right, wrong));
+    List<String> warnings = new ArrayList<>();
+    Logger log = Logger.getLogger(Gpu.class.getName());
+    log.setFilter(
+        line -> line.getLevel().equals(Level.WARNING) && !warnings.add(line.getMessage()));
+    try {
+      Gpu gpu = driver.gpu(StandInDriver.EAGER);
+      assertTrue(statusAfterSearch(gpu).startsWith("not used: the card"));
+      useInEveryWay(gpu);
+      assertEquals(
+          List.of("The GPU is not used, the processor does its work: " + gpu.failure()), warnings);
+    } finally {
+      log.setFilter(null);
     }
   }
 
