@@ -10,6 +10,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores a large object in parts, each with a time limit and repetitions of its own. Nothing is
@@ -59,7 +60,12 @@ final class PartedUpload {
       String tag =
           client
               .uploadPart(
-                  one -> one.bucket(bucket).key(key).uploadId(upload).partNumber(number),
+                  one ->
+                      one.bucket(bucket)
+                          .key(key)
+                          .uploadId(upload)
+                          .partNumber(number)
+                          .contentMD5(Md5Utils.md5AsBase64(part)),
                   RequestBody.fromBytes(part))
               .eTag();
       parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());

@@ -23,6 +23,15 @@ final class S3Clients {
   private S3Clients() {}
 
   static S3Client open(RemoteOptions options) {
+    return builder(options).build();
+  }
+
+  /** A client that signs in Google's dialect. */
+  static S3Client openForGoogle(RemoteOptions options) {
+    return builder(options).putAuthScheme(new GoogleSigning()).build();
+  }
+
+  private static S3ClientBuilder builder(RemoteOptions options) {
     Duration limit = Duration.ofSeconds(options.timeoutSeconds());
     boolean isElsewhere = !options.endpoint().isEmpty() || hasEndpointInEnvironment();
     S3ClientBuilder builder =
@@ -32,7 +41,8 @@ final class S3Clients {
                     || (options.pathStyle() == PathStyle.AUTO && isElsewhere))
             // In pieces, Ceph's gateway refuses objects without bytes.
             .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
-            // Some services refuse the checksums that the SDK would add; ours are compared anyway.
+            // Some services refuse the checksums that the SDK would add; all of them take
+            // Content-MD5.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .overrideConfiguration(client ->
@@ -58,7 +68,7 @@ final class S3Clients {
     } else if (isElsewhere && System.getenv("AWS_REGION") == null) {
       builder.region(ANY_REGION);
     }
-    return builder.build();
+    return builder;
   }
 
   private static boolean hasEndpointInEnvironment() {

@@ -2,6 +2,9 @@ package io.phenixdb.s3;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -9,6 +12,10 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** What a failed request means to a user. Stateless. */
 final class S3Errors {
+  /** The SDK joins the failures of all sources of credentials into one message. */
+  private static final Pattern STS_REFUSAL =
+      Pattern.compile("Provider\\(\\): ((?:(?!Provider).)*?) \\(Service: Sts");
+
   private S3Errors() {}
 
   /**
@@ -19,13 +26,12 @@ final class S3Errors {
   static DatabaseException of(String what, String address, String bucket, SdkException e) {
     String attempt = "cannot " + what + " " + address + ": ";
     if (e instanceof S3Exception answer) {
-      String code = answer.awsErrorDetails() == null ? "" : answer.awsErrorDetails().errorCode();
-      String told = answer.statusCode() + (code == null || code.isEmpty() ? "" : " " + code);
+      String told = told(answer);
       return switch (answer.statusCode()) {
         case 401, 403 ->
             failed(attempt + "the store refuses it (" + told + "); look at the credentials", e);
         case 404 ->
-            "NoSuchBucket".equals(code)
+            lacksBucket(answer)
                 ? failed(attempt + "there is no bucket " + bucket + "; make it first", e)
                 : new DatabaseException(
                     SqlState.DATA_CORRUPTED, address + " is missing; restore it from a backup", e);
@@ -39,10 +45,30 @@ final class S3Errors {
       return failed(attempt + "the store does not answer in time (s3_timeout_seconds)", e);
     }
     if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
+      Matcher refusal = STS_REFUSAL.matcher(String.valueOf(e.getMessage()));
       return failed(
-          attempt + "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", e);
+          attempt
+              + (refusal.find()
+                  ? "STS gives no credentials:  " + refusal.group(1)
+                  : "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"),
+          e);
     }
     return failed(attempt + reason(e), e);
+  }
+
+  static boolean lacksBucket(S3Exception answer) {
+    return answer.awsErrorDetails() != null
+        && "NoSuchBucket".equals(answer.awsErrorDetails().errorCode());
+  }
+
+  /** The status, and the store's own code and explanation. */
+  private static String told(S3Exception answer) {
+    AwsErrorDetails details = answer.awsErrorDetails();
+    String code = details == null ? null : details.errorCode();
+    String message = details == null ? null : details.errorMessage();
+    return answer.statusCode()
+        + (code == null || code.isEmpty() ? "" : " " + code)
+        + (message == null || message.isEmpty() ? "" : ": " + message);
   }
 
   private static DatabaseException failed(String message, SdkException e) {

@@ -37,22 +37,27 @@ final class TestDatabase implements AutoCloseable {
 
   /** Opens a directory; a new one is told where the store is. */
   static TestDatabase open(Path directory, TestStore store) throws IOException {
-    return open(directory, store, 1, false);
+    return open(directory, store.endpoint(), 1, false);
+  }
+
+  /** The same with a mock of services. */
+  static TestDatabase open(Path directory, ServiceMock store) throws IOException {
+    return open(directory, store.endpoint(), 60, false);
   }
 
   /** The same with the threads that a database has usually, and patience. */
   static TestDatabase openWithThreads(Path directory, TestStore store) throws IOException {
-    return open(directory, store, 60, true);
+    return open(directory, store.endpoint(), 60, true);
   }
 
   private static TestDatabase open(
-      Path directory, TestStore store, int timeoutSeconds, boolean background) throws IOException {
+      Path directory, String endpoint, int timeoutSeconds, boolean background) throws IOException {
     Path settings = directory.resolve("settings.properties");
     if (!Files.exists(settings)) {
       Files.createDirectories(directory);
       Files.writeString(
           settings,
-          "s3_endpoint = " + store.endpoint() + "\ns3_timeout_seconds = " + timeoutSeconds + "\n");
+          "s3_endpoint = " + endpoint + "\ns3_timeout_seconds = " + timeoutSeconds + "\n");
     }
     return new TestDatabase(
         EmbeddedDatabase.open(

@@ -61,6 +61,11 @@ final class TestStore implements AutoCloseable {
 
   static {
     System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
+    useCredentials();
+  }
+
+  /** Gives this JVM its credentials. */
+  static void useCredentials() {
     System.setProperty("aws.accessKeyId", KEY);
     System.setProperty("aws.secretAccessKey", SECRET);
     System.setProperty("aws.disableEc2Metadata", "true");

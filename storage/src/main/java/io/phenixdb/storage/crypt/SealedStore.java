@@ -169,6 +169,11 @@ final class SealedStore implements RemoteStore {
   }
 
   @Override
+  public boolean hasConditionalWrites() {
+    return store.hasConditionalWrites();
+  }
+
+  @Override
   public ByteBuffer getRange(String name, long offsetBytes, int lengthBytes) {
     Known object = find(name);
     try {

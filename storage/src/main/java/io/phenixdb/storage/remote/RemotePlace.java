@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The objects of one place in the network, as far as this database has made them. What is known of
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * from one at a time.
  */
 final class RemotePlace implements ObjectStore {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RemotePlace.class);
+
   static final String KEPT = ".kept";
   private static final String GONE = ".gone";
   private static final String UNFINISHED = ".tmp";
@@ -67,6 +71,7 @@ final class RemotePlace implements ObjectStore {
   private volatile int failures;
   private volatile long lastFailureNanos;
   private boolean claimed;
+  private boolean toldOfKeeping;
 
   /**
    * A place.
@@ -271,9 +276,25 @@ final class RemotePlace implements ObjectStore {
 
   // ---- For the thread that talks to the store ----
 
-  /** Claims a new place, which shows whether anything can be stored there. */
+  /**
+   * Claims a new place, which shows whether anything can be stored there.
+   *
+   * @throws DatabaseException 0A000 for a store without conditional writes
+   */
   void open() {
+    if (!remote.get().hasConditionalWrites()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          lacksConditionalWrites() + "; it can hold backups, but no tier");
+    }
     claimed = claims.renew();
+  }
+
+  private String lacksConditionalWrites() {
+    return "the store of "
+        + claims.file().location()
+        + " heeds neither If-None-Match nor x-goog-if-generation-match, so copies of this database"
+        + " could delete each other's rows";
   }
 
   /** Tells other copies of this database that this one is open; the first time alone. */
@@ -323,6 +344,13 @@ final class RemotePlace implements ObjectStore {
     left.clear();
     List<String> doomed = List.copyOf(gone); // Before the claim, which counts for these alone.
     if (doomed.isEmpty()) {
+      return;
+    }
+    if (!remote.get().hasConditionalWrites()) {
+      if (!toldOfKeeping) {
+        LOGGER.warn("{}; nothing is deleted there", lacksConditionalWrites());
+        toldOfKeeping = true;
+      }
       return;
     }
     String root = root();

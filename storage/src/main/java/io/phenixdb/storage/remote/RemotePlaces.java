@@ -130,6 +130,11 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     places.put(tier.prefix(), made);
   }
 
+  /** Whether a tier has its folder here. */
+  public boolean has(TierPlace tier) {
+    return disk.exists(folder.resolve(tier.prefix()));
+  }
+
   /** Whether the rows of a tier lie in the network. */
   public boolean isRemote(TierPlace tier) {
     return places.containsKey(tier.prefix());

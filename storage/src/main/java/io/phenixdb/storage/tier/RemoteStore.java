@@ -20,6 +20,14 @@ public interface RemoteStore extends ObjectStore, AutoCloseable {
    */
   boolean putNew(String name, byte[] content);
 
+  /**
+   * Whether the store itself refuses to overwrite in {@link #putNew}. Otherwise that method looks
+   * first and writes then, and two calls at the same time may both succeed.
+   */
+  default boolean hasConditionalWrites() {
+    return true;
+  }
+
   /** Tells the size of an object that is about to be read, so that nobody needs to ask for it. */
   default void expect(String name, long sizeBytes) {}
 
