@@ -42,7 +42,7 @@ public final class BlockCodec {
     encodeRaw(column, out);
     int rawBytes = out.size() - 1;
     if (heavy && rawBytes > 64) {
-      byte[] packed = Zstd.compress(Arrays.copyOfRange(out.array(), 1, out.size()), ZSTD_LEVEL);
+      byte[] packed = compress(Arrays.copyOfRange(out.array(), 1, out.size()));
       if (packed.length + 4 < rawBytes) {
         out.clear();
         out.putByte(1);
@@ -116,19 +116,29 @@ public final class BlockCodec {
     return decodeRaw(type, rows, in.getByte() == 1 ? decompressed(in, source) : in);
   }
 
+  private static byte[] compress(byte[] raw) {
+    try {
+      return Zstd.compress(raw, ZSTD_LEVEL);
+    } catch (LinkageError e) {
+      throw ZstdLibrary.missing(e);
+    }
+  }
+
   private static ByteReader decompressed(ByteReader in, Object source) {
     int rawBytes = in.getInt();
     byte[] packed = in.getBytes(in.remaining());
-    if (rawBytes < 0
-        || rawBytes > MAX_RAW_BYTES
-        || packed.length == 0
-        || Zstd.getFrameContentSize(packed) != rawBytes) {
-      throw in.corrupt("a compressed block of " + rawBytes + " bytes");
-    }
     try {
+      if (rawBytes < 0
+          || rawBytes > MAX_RAW_BYTES
+          || packed.length == 0
+          || Zstd.getFrameContentSize(packed) != rawBytes) {
+        throw in.corrupt("a compressed block of " + rawBytes + " bytes");
+      }
       return new ByteReader(Zstd.decompress(packed, rawBytes), source);
     } catch (ZstdException e) {
       throw in.corrupt("a compressed block that cannot be decompressed");
+    } catch (LinkageError e) {
+      throw ZstdLibrary.missing(e);
     }
   }
 
