@@ -1,6 +1,10 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,7 +17,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +30,19 @@ final class LogClient {
   private final NodeServer server;
   private final RaftGroupId group;
   private final RaftPeerId self;
+  private final Membership membership;
+  private final PeerConnections peers;
+  private final TermQuorum quorum;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
-  LogClient(NodeServer server, RaftGroupId group) {
+  LogClient(NodeServer server, Membership membership) {
     this.server = server;
-    this.group = group;
+    this.membership = membership;
+    this.group = RaftGroupId.valueOf(membership.clusterId());
     this.self = server.raft().getId();
+    this.peers = new PeerConnections(server.tls());
+    this.quorum = new TermQuorum(self.toString(), membership.clusterId().toString(), peers);
   }
 
   NodeServer server() {
@@ -96,7 +108,17 @@ final class LogClient {
     }
   }
 
-  /** Completes when this node has everything that is in the log; asks until somebody leads. */
+  /** The latest term that this node knows. After a copy that is the term of the copied entries. */
+  long term() throws IOException {
+    RaftServer.Division division = division();
+    TermIndex applied = division.getStateMachine().getLastAppliedTermIndex();
+    return Math.max(division.getInfo().getCurrentTerm(), applied == null ? 0 : applied.getTerm());
+  }
+
+  /**
+   * Completes when this node has applied every entry that was committed before the call. Retries
+   * until the caller completes the future.
+   */
   CompletableFuture<?> catchUp() {
     CompletableFuture<Void> reached = new CompletableFuture<>();
     catchUp(reached);
@@ -105,15 +127,65 @@ final class LogClient {
 
   private void catchUp(CompletableFuture<Void> reached) {
     var unused =
-        ask(Message.EMPTY, RaftClientRequest.readRequestType())
-            .whenComplete((reply, error) -> {
-              if (refusal(reply, error) == null) {
+        readOnce()
+            .whenComplete((confirmed, error) -> {
+              if (Boolean.TRUE.equals(confirmed)) {
                 reached.complete(null);
               } else if (!reached.isDone()) {
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
                     .execute(() -> catchUp(reached));
               }
             });
+  }
+
+  /** Waits for the leader's commit index, then checks that this leader had no successor. */
+  private CompletableFuture<Boolean> readOnce() {
+    try {
+      long term = term();
+      return ask(Message.EMPTY, RaftClientRequest.readRequestType())
+          .thenCompose(reply ->
+              reply.isSuccess() ? confirm(term) : CompletableFuture.completedFuture(false));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<Boolean> confirm(long term) {
+    try {
+      RaftConfiguration configuration = division().getRaftConf();
+      NodeList current = membership.nodes(configuration);
+      NodeList previous = NodeList.previous(configuration);
+      return quorum.confirm(
+          term, previous.nodes().isEmpty() ? List.of(current) : List.of(current, previous));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Opens a channel to the leader; null while no other node is known to lead. */
+  @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+    Node leader = leader();
+    PeerClient connection =
+        leader == null || leader.id().equals(self.toString()) ? null : peers.to(leader);
+    return connection == null
+        ? null
+        : connection.call(receiver, () -> Objects.equals(leader, leader()));
+  }
+
+  /** The leader, as far as this node knows. */
+  private @Nullable Node leader() {
+    try {
+      RaftServer.Division division = division();
+      RaftPeerId id = division.getInfo().getLeaderId();
+      return id == null ? null : membership.nodes(division.getRaftConf()).find(id.toString());
+    } catch (IOException e) {
+      return null; // The log is being closed.
+    }
+  }
+
+  /** Closes the connections to other nodes; the server stays open. */
+  void close() {
+    peers.close();
   }
 
   /** Lets another node lead, or whoever is elected. */

@@ -41,6 +41,11 @@ record NodeList(List<Node> nodes, List<Node> replicas) {
         nodes(configuration.getCurrentPeers(RaftPeerRole.LISTENER)));
   }
 
+  /** The voters from before a change of the membership that is under way; else none. */
+  static NodeList previous(RaftConfiguration configuration) {
+    return new NodeList(nodes(configuration.getPreviousPeers()));
+  }
+
   private static List<Node> nodes(Collection<RaftPeer> peers) {
     return peers.stream().map(peer -> node(peer.getId().toString(), peer.getAddress())).toList();
   }

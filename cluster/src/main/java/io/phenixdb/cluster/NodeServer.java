@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.crypt.PemIdentity;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.DiskFailure;
@@ -7,6 +8,8 @@ import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +18,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.security.TlsConf;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -45,9 +49,11 @@ final class NodeServer implements AutoCloseable {
   private final RaftServer server;
   private volatile @Nullable LogMachine machine;
 
-  private NodeServer(ClusterOptions options, @Nullable LogMachine machine) throws IOException {
+  private NodeServer(
+      ClusterOptions options, @Nullable GrpcTlsConfig tls, @Nullable LogMachine machine)
+      throws IOException {
     this.machine = machine;
-    this.tls = tls(options);
+    this.tls = tls;
     this.service = new NodeService(options.directory(), options.nodeId());
     Parameters parameters = new Parameters();
     GrpcTlsConfig security = tls;
@@ -59,6 +65,9 @@ final class NodeServer implements AutoCloseable {
         (builder, types) ->
             builder
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                // A forwarded session of a node that has vanished must not keep its locks.
+                .keepAliveTime(SILENCE.getDuration(), SILENCE.getUnit())
+                .keepAliveTimeout(SILENCE.getDuration(), SILENCE.getUnit())
                 .addService(service.definition())
                 .intercept(gate));
     this.server =
@@ -74,10 +83,24 @@ final class NodeServer implements AutoCloseable {
   /** How a node shows who it is; null without TLS. */
   static @Nullable GrpcTlsConfig tls(ClusterOptions options) {
     ClusterOptions.Tls files = options.tls();
-    return files == null
-        ? null
-        : new GrpcTlsConfig(
-            files.key().toFile(), files.certificate().toFile(), files.authority().toFile(), true);
+    if (files == null) {
+      return null;
+    }
+    try {
+      PemIdentity identity = PemIdentity.read(files.certificate(), files.key());
+      GrpcTlsConfig.Builder builder = GrpcTlsConfig.newBuilder();
+      builder.setPrivateKey(new TlsConf.PrivateKeyConf(identity.key()));
+      builder.setKeyCertificates(new TlsConf.CertificatesConf(identity.chain()));
+      builder.setTrustCertificates(
+          new TlsConf.CertificatesConf(PemIdentity.certificates(files.authority())));
+      builder.setMutualTls(true);
+      return builder.build();
+    } catch (IOException | GeneralSecurityException e) {
+      String why =
+          e instanceof NoSuchFileException ? "there is no file " + e.getMessage() : e.getMessage();
+      throw new DatabaseException(
+          SqlState.IO_ERROR, "TLS between the nodes cannot be set up: " + why, e);
+    }
   }
 
   /**
@@ -87,9 +110,10 @@ final class NodeServer implements AutoCloseable {
    */
   static NodeServer start(ClusterOptions options, @Nullable LogMachine machine) {
     ExitUtils.disableSystemExit(); // Else Ratis ends the process when the port is taken.
+    GrpcTlsConfig tls = tls(options);
     NodeServer started = null;
     try {
-      started = new NodeServer(options, machine);
+      started = new NodeServer(options, tls, machine);
       started.server.start();
       return started;
     } catch (IOException | RuntimeException e) {
@@ -148,7 +172,7 @@ final class NodeServer implements AutoCloseable {
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MOST_AT_ONCE);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, FILE);
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("5MB"));
-    // Who leads answers at once while he has heard of a majority a moment ago.
+    // With the lease Ratis gives the commit index at once; TermQuorum confirms the leadership.
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
     // A database is copied by NodeService, not as a file of the log.

@@ -1,5 +1,7 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.ManifestFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -10,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +44,10 @@ final class NodeService {
   static final MethodDescriptor<byte[], byte[]> FETCH =
       method("Fetch", MethodDescriptor.MethodType.SERVER_STREAMING);
 
+  /** A {@link StreamChannel}. */
+  static final MethodDescriptor<byte[], byte[]> CHANNEL =
+      method("Channel", MethodDescriptor.MethodType.BIDI_STREAMING);
+
   static final byte INDEX = 0;
   static final byte FILE = 1;
   static final byte BYTES = 2;
@@ -51,6 +59,7 @@ final class NodeService {
   private final Path directory;
   private final String nodeId;
   private volatile @Nullable NodeSource source;
+  private volatile @Nullable Function<NodeChannel, NodeChannel.Receiver> answerer;
 
   /** The service of a node whose database is, or will be, in a directory. */
   NodeService(Path directory, String nodeId) {
@@ -88,6 +97,7 @@ final class NodeService {
   ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder("io.phenixdb.Node")
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(this::answerStatus))
+        .addMethod(CHANNEL, ServerCalls.asyncBidiStreamingCall(this::answerCall))
         .addMethod(
             COPY, ServerCalls.asyncServerStreamingCall((request, to) -> answer(to, this::copy)))
         .addMethod(
@@ -100,6 +110,24 @@ final class NodeService {
   /** The database is open, and part of a cluster. */
   void serve(NodeSource opened) {
     source = opened;
+  }
+
+  /** Names who answers the channels that other nodes open. */
+  void answerCalls(Function<NodeChannel, NodeChannel.Receiver> other) {
+    answerer = other;
+  }
+
+  private StreamObserver<byte[]> answerCall(StreamObserver<byte[]> to) {
+    Function<NodeChannel, NodeChannel.Receiver> known = answerer;
+    if (known == null) {
+      throw Status.UNAVAILABLE.withDescription("no database is open here").asRuntimeException();
+    }
+    // With a handler, gRPC drops what is sent to a caller that has gone instead of throwing.
+    ((ServerCallStreamObserver<byte[]>) to).setOnCancelHandler(() -> {});
+    StreamChannel channel = new StreamChannel(() -> true);
+    channel.sendTo(to);
+    channel.receiveWith(known.apply(channel));
+    return channel;
   }
 
   /** Tells a node that it has been removed. */
@@ -149,10 +177,14 @@ final class NodeService {
         });
   }
 
+  /** Where a node prepares copies of its database for others. */
+  static Path outgoing(Path directory) {
+    return directory.resolve(DatabaseDirectory.OUTGOING);
+  }
+
   private void copy(NodeSource opened, PacedStream to) throws IOException {
-    // Beside the database: there is room for files of its size, and links instead of copies.
-    Path parent = directory.toAbsolutePath().getParent();
-    Path folder = Files.createTempDirectory(parent == null ? directory : parent, ".phenix-copy");
+    // On the disk of the database, so that files are linked instead of copied.
+    Path folder = Files.createTempDirectory(Files.createDirectories(outgoing(directory)), "copy");
     try {
       TermIndex from = opened.position();
       String text = from.getTerm() + " " + from.getIndex();

@@ -29,10 +29,12 @@ record NodeSource(
   NodeStatus status(boolean hasDatabase) {
     boolean follows = !left.getAsBoolean();
     NodeList nodes = membership.nodes();
+    long term = -1;
     try {
       RaftServer.Division division = log.division();
       follows &= !division.getInfo().getLifeCycleState().isClosingOrClosed();
       nodes = membership.nodes(division.getRaftConf());
+      term = log.term();
     } catch (IOException e) {
       follows = false;
     }
@@ -43,7 +45,8 @@ record NodeSource(
         follows,
         membership.options().replica(),
         nodes,
-        NodeStatus.VERSION);
+        NodeStatus.VERSION,
+        term);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.List;
  * @param replica whether it is only to read along
  * @param nodes of the cluster, as far as it knows; none before it has the database open
  * @param version of what it exchanges with other nodes
+ * @param term the latest Raft term that it knows; -1 from releases that do not tell
  */
 record NodeStatus(
     boolean hasDatabase,
@@ -20,7 +21,8 @@ record NodeStatus(
     boolean follows,
     boolean replica,
     NodeList nodes,
-    int version) {
+    int version,
+    long term) {
   /**
    * Of this release. It rises with whatever an earlier one cannot read, in the log or in a copy.
    */
@@ -30,7 +32,8 @@ record NodeStatus(
 
   /** A node that has no database open. */
   static NodeStatus closed(boolean hasDatabase, String nodeId) {
-    return new NodeStatus(hasDatabase, "", nodeId, false, false, new NodeList(List.of()), VERSION);
+    return new NodeStatus(
+        hasDatabase, "", nodeId, false, false, new NodeList(List.of()), VERSION, -1);
   }
 
   /** Reads what {@link #toString} writes; further words are those of later releases. */
@@ -43,12 +46,21 @@ record NodeStatus(
         word(words, 4).equals("follows"),
         word(words, 5).equals("replica"),
         NodeList.parse(word(words, 6) + " " + word(words, 7)),
-        word(words, 8).matches("\\d{1,9}") ? Integer.parseInt(word(words, 8)) : 1);
+        word(words, 8).matches("\\d{1,9}") ? Integer.parseInt(word(words, 8)) : 1,
+        word(words, 9).matches("\\d{1,18}") ? Long.parseLong(word(words, 9)) : -1);
   }
 
   /** Whether its database may hold what this release does not know. */
   boolean isNewer() {
     return version > VERSION;
+  }
+
+  /**
+   * Whether it takes part and has not seen a later term. A node that does not tell its term counts
+   * when it answers: otherwise linearizable reads would fail during a rolling upgrade.
+   */
+  boolean isNotPast(long other) {
+    return follows && term <= other;
   }
 
   private static String word(String[] words, int index) {
@@ -65,6 +77,7 @@ record NodeStatus(
         follows ? "follows" : "stands",
         replica ? "replica" : "votes",
         nodes.toText(),
-        Integer.toString(version));
+        Integer.toString(version),
+        Long.toString(term));
   }
 }

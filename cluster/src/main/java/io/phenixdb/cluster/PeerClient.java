@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
@@ -24,9 +26,10 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NegotiationType;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
-/** Asks another node's {@link NodeService}. Confined to one thread. */
+/** Asks another node's {@link NodeService}. Thread-safe. */
 final class PeerClient implements AutoCloseable {
   private static final int STATUS_SECONDS = 2;
 
@@ -60,6 +63,49 @@ final class PeerClient implements AutoCloseable {
   /** The same, with a request that {@link NodeService} knows. */
   @Nullable NodeStatus status(String request) {
     return status(request, STATUS_SECONDS);
+  }
+
+  /** Asks for its status without waiting; the answer is null when it does not answer. */
+  void askStatus(Consumer<@Nullable NodeStatus> answer) {
+    ClientCalls.asyncUnaryCall(
+        channel.newCall(
+            NodeService.STATUS,
+            CallOptions.DEFAULT.withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)),
+        new byte[0],
+        new StreamObserver<>() {
+          private @Nullable NodeStatus status;
+
+          @Override
+          public void onNext(byte[] text) {
+            status = NodeStatus.of(new String(text, StandardCharsets.UTF_8));
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            answer.accept(null);
+          }
+
+          @Override
+          public void onCompleted() {
+            answer.accept(status);
+          }
+        });
+  }
+
+  /** Opens a channel to it, which is current while a condition holds. */
+  NodeChannel call(NodeChannel.Receiver receiver, BooleanSupplier isWanted) {
+    reconnect();
+    StreamChannel opened = new StreamChannel(isWanted);
+    opened.receiveWith(receiver);
+    opened.sendTo(
+        ClientCalls.asyncBidiStreamingCall(
+            channel.newCall(NodeService.CHANNEL, CallOptions.DEFAULT), opened));
+    return opened;
+  }
+
+  /** Connects again at once if the last attempt has failed. */
+  void reconnect() {
+    channel.resetConnectBackoff();
   }
 
   /** Whether it answers; one that is busy may need patience. */

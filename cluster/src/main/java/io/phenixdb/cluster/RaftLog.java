@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -16,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
@@ -96,7 +97,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     reading = machine;
     LogClient opened;
     try {
-      opened = open(machine);
+      opened = open(machine, reader.appliedIndex());
     } catch (IOException e) {
       throw DiskFailure.of("cannot begin the log of the cluster", e);
     }
@@ -104,21 +105,23 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     server
         .service()
         .serve(new NodeSource(membership, opened, machine.inUse(), reader, () -> left, fate::left));
+    recovery.opened();
     tellNodes();
     if (reservation == null && !isMember()) {
       reservation = new LogReservation(options(), nodes(), lastApplied(opened) + 1);
     }
   }
 
-  private LogClient open(LogMachine machine) throws IOException {
+  private LogClient open(LogMachine machine, long appliedIndex) throws IOException {
     NodeServer server = membership.server();
     if (server == null) {
       spare.restore();
+      TornTail.remove(membership.logFolder(), appliedIndex);
       server = NodeServer.start(options(), machine);
     } else {
       server.give(machine);
     }
-    LogClient opened = new LogClient(server, RaftGroupId.valueOf(membership.clusterId()));
+    LogClient opened = new LogClient(server, membership);
     log = opened;
     if (!opened.exists()) {
       opened.begin(membership.begun());
@@ -314,6 +317,16 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     return node == null ? "node " + leader : "node " + node.id() + " on " + node.host();
   }
 
+  @Override
+  public @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+    return log().callLeader(receiver);
+  }
+
+  @Override
+  public void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer) {
+    log().server().service().answerCalls(answerer);
+  }
+
   private @Nullable RaftPeerId leaderId() {
     LogClient opened = log;
     try {
@@ -408,6 +421,9 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       open.close();
     }
     LogClient opened = log;
+    if (opened != null) {
+      opened.close();
+    }
     NodeServer server = opened == null ? membership.server() : opened.server();
     if (server != null) {
       server.close();

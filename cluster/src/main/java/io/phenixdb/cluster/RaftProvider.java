@@ -13,6 +13,7 @@ public final class RaftProvider implements ClusterProvider {
   @Override
   public SharedLog join(ClusterOptions options) {
     try {
+      NodeService.delete(NodeService.outgoing(options.directory())); // Left by a crash.
       return new RaftLog(membership(options), new Recovery.Past());
     } catch (IOException e) {
       throw new DatabaseException(

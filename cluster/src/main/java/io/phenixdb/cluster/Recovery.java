@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -57,6 +58,10 @@ final class Recovery implements NodeRecovery {
   static final class Past {
     private final AtomicLong renewals = new AtomicLong();
     private final AtomicLong fetchedFiles = new AtomicLong();
+
+    /** Begun since the database was last open; the last one may still succeed. */
+    private final AtomicInteger openings = new AtomicInteger();
+
     private volatile long mayCopyNanos = System.nanoTime();
   }
 
@@ -77,12 +82,21 @@ final class Recovery implements NodeRecovery {
 
   @Override
   public Health health() {
-    return new Health(standstill.get(), past.renewals.get(), past.fetchedFiles.get());
+    return new Health(
+        standstill.get(),
+        past.renewals.get(),
+        past.fetchedFiles.get(),
+        Math.max(0, past.openings.get() - 1));
   }
 
   @Override
   public void halt(DatabaseException why) {
     standstill.compareAndSet(null, why);
+  }
+
+  /** The database is open and the log has started. */
+  void opened() {
+    past.openings.set(0);
   }
 
   /** The others have let go of entries that this node lacks. */
@@ -148,6 +162,7 @@ final class Recovery implements NodeRecovery {
       boolean wantsCopy = behind || why.state() == SqlState.DATA_CORRUPTED;
       Membership next = own != null && wantsCopy ? copy(own, release) : null;
       release.run();
+      past.openings.incrementAndGet();
       next = next == null ? RaftProvider.membership(options) : next;
       past.renewals.incrementAndGet();
       return new RaftLog(next, past);

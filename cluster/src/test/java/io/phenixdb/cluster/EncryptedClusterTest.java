@@ -120,6 +120,41 @@ class EncryptedClusterTest {
     }
   }
 
+  /** A key file that cannot be read fails as an expired token for Vault does. */
+  @Test
+  void followersWithoutTheirMasterKeyGoOnThroughCreateSchema() throws IOException {
+    for (int node = 0; node < 3; node++) {
+      nodes.useKey(node, key(node));
+    }
+    nodes.useElectionMillis(2_000);
+    nodes.openTogether(0, 1, 2);
+    int leader = nodes.leader();
+    int follower = (leader + 1) % 3;
+    Files.delete(key(follower));
+    Files.delete(key((leader + 2) % 3));
+    nodes.write("CREATE SCHEMA customer");
+    nodes.write("CREATE TABLE customer.t AS SELECT '" + SECRET + "' AS content");
+    nodes.database(follower).engine().catchUp(0);
+    assertEquals(1, nodes.run(follower, "SELECT COUNT(*) FROM customer.t"));
+    assertEquals(0, nodes.database(follower).engine().health().renewals());
+
+    // With the master key back, the schema gets its own key, and a backup says where that is.
+    nodes.close(follower);
+    assertEquals(List.of(), withSecret(follower));
+    Files.copy(key(leader), key(follower));
+    nodes.open(follower, 0, 1, 2);
+    assertEquals(1, parts(follower));
+    String told = nodes.warnings(follower, "BACKUP DATABASE TO '" + folder.resolve("backup") + "'");
+    assertTrue(
+        told.contains(key(follower) + ".schemas, which has the keys of the schemas customer"),
+        told);
+
+    // A node that has to open its database again and cannot is reported as dead.
+    Files.delete(key(follower));
+    nodes.log(follower).recovery().halt(new DatabaseException(SqlState.IO_ERROR, "a failed write"));
+    LocalNodes.waitUntil(() -> nodes.database(follower).engine().health().failedOpenings() > 0);
+  }
+
   @Test
   void oneNodeOfAPlainClusterIsNotEncryptedAlone() {
     nodes.openTogether(0, 1, 2);

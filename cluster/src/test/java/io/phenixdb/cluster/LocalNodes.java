@@ -42,6 +42,7 @@ final class LocalNodes implements AutoCloseable {
 
   private final Path folder;
   private final int kept;
+  private int electionMillis = ELECTION_MILLIS;
   private final List<Node> addresses = new ArrayList<>();
   private final List<@Nullable Database> databases = new ArrayList<>();
   private final Map<Integer, RaftLog> logs = new ConcurrentHashMap<>();
@@ -99,7 +100,7 @@ final class LocalNodes implements AutoCloseable {
         addresses.get(node).id(),
         nodes,
         null,
-        ELECTION_MILLIS,
+        electionMillis,
         false,
         kept,
         keys.getOrDefault(node, ""));
@@ -145,6 +146,11 @@ final class LocalNodes implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Has nodes opened with another election timeout from now on. */
+  void useElectionMillis(int millis) {
+    electionMillis = millis;
   }
 
   /** Has a node opened with a file of master keys from now on. */

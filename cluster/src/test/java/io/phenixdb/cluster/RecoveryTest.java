@@ -103,12 +103,12 @@ class RecoveryTest {
     nodes.open(ill, 0, 1, 2);
     assertEquals(32L * ROWS, nodes.run(ill, SUM));
     assertEquals(ByteBuffer.wrap(whole), ByteBuffer.wrap(Files.readAllBytes(segment)));
-    assertEquals(new Health(null, 0, 1), health());
+    assertEquals(new Health(null, 0, 1, 0), health());
 
     // What is in memory is not read again, but checked.
     damage(segment, Files.size(segment) - 1);
     assertEquals(List.of(), nodes.database(ill).engine().check().problems());
-    assertEquals(new Health(null, 0, 2), health());
+    assertEquals(new Health(null, 0, 2, 0), health());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.phenixdb.storage.backup.BackupRestore;
 import io.phenixdb.storage.backup.BackupVerifier;
 import io.phenixdb.storage.engine.BackupProgress;
 import io.phenixdb.storage.engine.BackupReport;
+import io.phenixdb.storage.engine.EncryptionState;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.LocalDisk;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * BACKUP DATABASE, BACKUP VERIFY and RESTORE DATABASE: their progress counts bytes, a cancelled one
@@ -42,11 +44,23 @@ final class BackupCommands {
             + report.copiedBytes()
             + " bytes were written; "
             + range(report)
-            + behind;
+            + behind
+            + alsoNeeded(context.engine().encryption());
     return Outcome.warning(
         report.gap()
             ? told + "; the log since the backup before is gone, so that there is a gap before it"
             : told);
+  }
+
+  /** The keys of schemas are kept out of backups, so that DROP SCHEMA can destroy them. */
+  private static String alsoNeeded(@Nullable EncryptionState encryption) {
+    if (encryption == null || encryption.schemas().isEmpty()) {
+      return "";
+    }
+    return "; a restore needs the master key and a copy of this machine's folder "
+        + encryption.schemaKeysFolder()
+        + ", which has the keys of the schemas "
+        + String.join(", ", encryption.schemas());
   }
 
   /** A node that has lost the others is backed up all the same: it may be all that is left. */

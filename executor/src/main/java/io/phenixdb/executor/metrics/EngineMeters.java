@@ -12,9 +12,11 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.EncryptionState;
 import io.phenixdb.storage.engine.EngineMetrics;
+import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TierUsage;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -50,6 +52,16 @@ public final class EngineMeters {
               return state != null && state.complete() ? 1 : 0;
             })
         .description("1 when all files of the database are encrypted")
+        .register(registry);
+    Gauge.builder(
+            "phenix.vault.token",
+            engine,
+            source ->
+                source.encryption() instanceof EncryptionState state
+                    ? state.tokenSeconds()
+                    : Double.POSITIVE_INFINITY)
+        .description("How long the token for Vault is valid; infinite without one that expires")
+        .baseUnit("seconds")
         .register(registry);
     gauge(registry, engine, "phenix.delta.bytes", "Bytes in the delta", EngineMetrics::deltaBytes);
     gauge(
@@ -175,6 +187,9 @@ public final class EngineMeters {
             source -> !source.members().isEmpty() && source.mayWrite() ? 1 : 0)
         .description("1 where this node leads its cluster")
         .register(registry);
+    Gauge.builder("phenix.cluster.leaderless", engine, source -> isLeaderless(source) ? 1 : 0)
+        .description("1 while this node belongs to a cluster and knows no leader")
+        .register(registry);
     Gauge.builder(
             "phenix.cluster.lag",
             engine,
@@ -202,6 +217,12 @@ public final class EngineMeters {
             "phenix.cluster.repairs", engine, source -> source.health().fetchedFiles())
         .description("Damaged files that this node has replaced by those of other nodes")
         .register(registry);
+  }
+
+  private static boolean isLeaderless(StorageEngine engine) {
+    List<SharedLog.Member> members = engine.members();
+    return !members.isEmpty()
+        && members.stream().noneMatch(member -> member.role() == SharedLog.MemberRole.LEADER);
   }
 
   /** Registers the meters of what others read of tiers. */

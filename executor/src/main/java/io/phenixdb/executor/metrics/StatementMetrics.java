@@ -1,5 +1,6 @@
 package io.phenixdb.executor.metrics;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -28,6 +29,12 @@ public final class StatementMetrics {
       LatencyHistogram histogram = new LatencyHistogram(System::nanoTime);
       histograms[kind.ordinal()] = histogram;
       register(registry, kind.name().toLowerCase(Locale.ROOT), histogram);
+    }
+    // Prometheus sees no increase in a counter that first appears with the value 1.
+    for (SqlState state : SqlState.values()) {
+      if (state.code().startsWith("XX") || state.code().startsWith("53")) {
+        var unused = errors(state);
+      }
     }
   }
 
@@ -62,6 +69,10 @@ public final class StatementMetrics {
 
   /** Records a statement that failed. */
   public void failed(SqlState state) {
-    registry.counter("phenix.errors", "sqlstate", state.code()).increment();
+    errors(state).increment();
+  }
+
+  private Counter errors(SqlState state) {
+    return registry.counter("phenix.errors", "sqlstate", state.code());
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.replication;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +155,14 @@ final class SharedLogInMemory {
         return leader == null ? "" : leader.name;
       }
     }
+
+    @Override
+    public @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+      return null;
+    }
+
+    @Override
+    public void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer) {}
 
     @Override
     public boolean isMember() {

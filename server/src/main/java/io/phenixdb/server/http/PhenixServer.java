@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.server.limit.ClientRates;
+import io.phenixdb.server.monitoring.HealthChecks;
 import io.phenixdb.server.monitoring.ObservationHandler;
 import io.phenixdb.server.monitoring.ProcessMeters;
 import io.phenixdb.server.monitoring.RequestObserver;
@@ -142,7 +143,7 @@ public final class PhenixServer implements AutoCloseable {
             new CrossSiteHandler(() -> database.engine().catalog().access().isOpen()),
             new ConsoleFiles(),
             new ApiDescription(),
-            new ObservationHandler(prometheus, this::trouble, this::standstill),
+            new ObservationHandler(prometheus, new HealthChecks(database.engine())),
             new RequestLimitHandler(() -> settings.options().maxRequestBytes()),
             admission);
     StalledClientHandler stalled =
@@ -334,19 +335,6 @@ public final class PhenixServer implements AutoCloseable {
     return HttpConnection.getCurrentConnection() instanceof SteadyConnection link
         ? link.watch(connectionId)
         : () -> {};
-  }
-
-  /** Without the message: it names files, and anybody may ask. */
-  private @Nullable String standstill() {
-    return database.engine().health().standstill() instanceof DatabaseException why
-        ? "this node cannot follow its cluster (" + why.state().code() + "); its log says why"
-        : null;
-  }
-
-  private @Nullable String trouble() {
-    return database.engine().metrics().logFailed()
-        ? "a write of the commit log has failed: nothing commits until the server is started again"
-        : null;
   }
 
   /** The port that it listens on. */

@@ -2,6 +2,7 @@ package io.phenixdb.server.http;
 
 import io.phenixdb.jdbc.tls.CertificateFiles;
 import io.phenixdb.jdbc.tls.TlsContexts;
+import io.phenixdb.storage.crypt.PemIdentity;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ public record ServerTls(SSLContext context, boolean clientCertificates, @Nullabl
    * @param keyStore PKCS12 with key and certificates, or null for PEM files
    * @param keyStorePassword its password
    * @param certificate PEM certificates, the own one first, or null with a key store
-   * @param key PEM private key (PKCS8, not encrypted), or null with a key store
+   * @param key PEM private key (not encrypted), or null with a key store
    * @param clientAuthority certificates that clients' must be signed by, PEM or PKCS12 without a
    *     password; null when clients need none
    */
@@ -98,7 +100,12 @@ public record ServerTls(SSLContext context, boolean clientCertificates, @Nullabl
     if (certificate == null || key == null) {
       throw new IllegalArgumentException("TLS needs a certificate and a key");
     }
-    return CertificateFiles.identity(certificate, key, OWN);
+    PemIdentity identity = PemIdentity.read(certificate, key);
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry(
+        OWN, identity.key(), OWN.toCharArray(), identity.chain().toArray(Certificate[]::new));
+    return store;
   }
 
   private static DatabaseException unusable(String why, Exception cause) {

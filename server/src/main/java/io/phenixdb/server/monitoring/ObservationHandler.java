@@ -3,7 +3,6 @@ package io.phenixdb.server.monitoring;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Supplier;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
 import org.eclipse.jetty.http.HttpMethod;
@@ -20,23 +19,12 @@ public final class ObservationHandler extends AbstractHandler {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
   private final PrometheusMeterRegistry registry;
-  private final Supplier<@Nullable String> trouble;
-  private final Supplier<@Nullable String> standstill;
+  private final HealthChecks checks;
 
-  /**
-   * A handler of a server.
-   *
-   * @param trouble why the database cannot do its work until the process is started again, or null
-   * @param standstill why clients had better go to another server for now, or null; the process
-   *     looks after that by itself, and is alive
-   */
-  public ObservationHandler(
-      PrometheusMeterRegistry registry,
-      Supplier<@Nullable String> trouble,
-      Supplier<@Nullable String> standstill) {
-    this.standstill = standstill;
+  /** A handler of a server. */
+  public ObservationHandler(PrometheusMeterRegistry registry, HealthChecks checks) {
     this.registry = registry;
-    this.trouble = trouble;
+    this.checks = checks;
   }
 
   @Override
@@ -48,10 +36,9 @@ public final class ObservationHandler extends AbstractHandler {
     }
     switch (target) {
       case "/metrics" -> answer(base, response, PROMETHEUS_TEXT, registry.scrape());
-      case "/health/live" ->
-          health(base, response, standstill.get() == null ? trouble.get() : null);
-      case "/health", "/health/ready" ->
-          health(base, response, standstill.get() instanceof String why ? why : trouble.get());
+      case "/health/live" -> health(base, response, checks.notLive());
+      case "/health/ready" -> health(base, response, checks.notReady());
+      case "/health" -> health(base, response, checks.notHealthy());
       default -> {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         answer(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.Gauge;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -22,6 +23,7 @@ import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -31,11 +33,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -63,6 +68,14 @@ class ClusterConnectionTest {
     made.store("authority", "-ext", "bc:c");
     made.certificate("authority");
     made.signed("node", "authority", "-ext", "san=ip:127.0.0.1");
+    // In the traditional form, as cert-manager writes keys. In PKCS#8 it stands behind 25 bytes.
+    byte[] pkcs8 =
+        Base64.getMimeDecoder()
+            .decode(Files.readString(keys.resolve("node.key")).replaceAll("-----.*-----", ""));
+    String sec1 = Base64.getEncoder().encodeToString(Arrays.copyOfRange(pkcs8, 25, pkcs8.length));
+    Files.writeString(
+        keys.resolve("node.key"),
+        "-----BEGIN EC PRIVATE KEY-----\n" + sec1 + "\n-----END EC PRIVATE KEY-----\n");
   }
 
   @BeforeEach
@@ -186,8 +199,21 @@ class ClusterConnectionTest {
   }
 
   @Test
+  void aNodeWithoutALeaderIsNotReady() throws IOException {
+    databases.get(1).close();
+    databases.get(2).close();
+    Gauge leaderless = databases.getFirst().metrics().get("phenix.cluster.leaderless").gauge();
+    while (leaderless.value() == 0) {
+      LockSupport.parkNanos(10_000_000);
+    }
+    assertEquals(503, status("/health/ready"));
+    assertEquals(200, status("/health/live"));
+  }
+
+  @Test
   void aNodeIgnoresStrangersAndIsNotReadyWhileItCannotFollow() throws Exception {
     assertFalse(talksToStrangers());
+    databases.getFirst().engine().catchUp(0);
     assertEquals(200, status("/health/ready"));
     Objects.requireNonNull(Objects.requireNonNull(logs.get("n1")).recovery())
         .halt(new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, "of a later release"));

@@ -28,6 +28,7 @@ public final class Encryption {
   private final Disk stored;
   private final Disk disk;
   private final @Nullable FolderKeys keys;
+  private final @Nullable VaultToken token;
 
   /** What seals pieces of files that others write. */
   private final @Nullable LogSealing logSealing;
@@ -38,6 +39,7 @@ public final class Encryption {
     this.stored = stored;
     this.disk = keys == null ? stored : new SealedDisk(stored, keys.data());
     this.keys = keys;
+    this.token = keys == null ? null : MasterKeySources.token(keys.location());
     this.logSealing = keys == null ? null : new LogSealing(keys.data());
     this.journalSealing = keys == null ? null : new PieceSealing(keys.data(), "phenixdb journal");
   }
@@ -263,7 +265,21 @@ public final class Encryption {
             keys.location(),
             keys.file().keys().getLast().masterKey(),
             keys.file().complete(),
-            keys.data().schemas());
+            keys.data().schemas(),
+            keys.partsFolder(),
+            token == null ? Double.POSITIVE_INFINITY : token.secondsLeft());
+  }
+
+  /** Whether the master key is reached with a token that {@link #renewToken} keeps valid. */
+  public boolean hasToken() {
+    return token != null;
+  }
+
+  /** Renews the token for Vault when it is due; called every second by one thread. */
+  public void renewToken() {
+    if (token != null) {
+      token.renewIfDue();
+    }
   }
 
   /**

@@ -16,6 +16,7 @@ final class FolderKeys {
   private final Disk disk;
   private final Path folder;
   private final String location;
+  private final String partsFolder;
   private final DataKeys data;
   private volatile EncryptionFile file;
 
@@ -26,10 +27,19 @@ final class FolderKeys {
   private List<SchemaKey> replaced = List.of();
 
   private FolderKeys(
-      Disk disk, Path folder, String location, DataKeys data, EncryptionFile file, boolean isNew) {
+      Disk disk,
+      Path folder,
+      MasterKeys masterKeys,
+      DataKeys data,
+      EncryptionFile file,
+      boolean isNew) {
     this.disk = disk;
     this.folder = folder;
-    this.location = location;
+    this.location = masterKeys.location();
+    this.partsFolder =
+        masterKeys.parts() instanceof KeyParts parts
+            ? parts.folder().toAbsolutePath().toString()
+            : "";
     this.data = data;
     this.file = file;
     this.isNew = isNew;
@@ -41,7 +51,7 @@ final class FolderKeys {
     EncryptionFile file =
         new EncryptionFile(masterKeys.location(), List.of(masterKeys.wrap(key)), false);
     DataKeys data = new DataKeys(List.of(key));
-    return new FolderKeys(disk, folder, masterKeys.location(), data, file, true);
+    return new FolderKeys(disk, folder, masterKeys, data, file, true);
   }
 
   /**
@@ -68,7 +78,7 @@ final class FolderKeys {
     return new FolderKeys(
         disk,
         folder,
-        masterKeys.location(),
+        masterKeys,
         data,
         new EncryptionFile(file.masterKeys(), file.keys(), file.complete(), known, file.home()),
         false);
@@ -76,8 +86,13 @@ final class FolderKeys {
 
   /** Those of a backup that another machine has given. */
   static FolderKeys handedOver(
-      Disk disk, Path folder, DataKeys data, EncryptionFile file, List<SchemaKey> replaced) {
-    FolderKeys keys = new FolderKeys(disk, folder, file.masterKeys(), data, file, false);
+      Disk disk,
+      Path folder,
+      MasterKeys masterKeys,
+      DataKeys data,
+      EncryptionFile file,
+      List<SchemaKey> replaced) {
+    FolderKeys keys = new FolderKeys(disk, folder, masterKeys, data, file, false);
     keys.replaced = replaced;
     return keys;
   }
@@ -117,6 +132,11 @@ final class FolderKeys {
   /** Where the master keys are. */
   String location() {
     return location;
+  }
+
+  /** Where the parts of the keys of schemas are; empty where no folder is named. */
+  String partsFolder() {
+    return partsFolder;
   }
 
   DataKeys data() {

@@ -89,7 +89,8 @@ public final class KeyHandover {
             .toList();
     EncryptionFile here =
         new EncryptionFile(masterKeys.location(), file.keys(), file.complete(), known, null);
-    return new Encryption(disk, FolderKeys.handedOver(disk, backup, data, here, before));
+    return new Encryption(
+        disk, FolderKeys.handedOver(disk, backup, masterKeys, data, here, before));
   }
 
   private MasterKeys masterKeys(EncryptionFile file) {

@@ -6,12 +6,20 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Opens master keys by what {@code encryption_key} says. Stateless. */
 final class MasterKeySources {
   private static final Pattern ADDRESS = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):(//)?.*");
 
   private MasterKeySources() {}
+
+  /** The token that a location needs; null for a key file. */
+  static @Nullable VaultToken token(String location) {
+    return location.startsWith(VaultKeys.PREFIX)
+        ? new VaultToken((VaultKeys) open(location), System::nanoTime)
+        : null;
+  }
 
   /**
    * Opens them.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,32 @@ public final class SchemaKeys {
    * @throws DatabaseException when there can be no key: nothing has changed then
    */
   public @Nullable Runnable prepare(List<CatalogChange> changes) {
+    return prepare(changes, SchemaKeys::add);
+  }
+
+  /**
+   * The same for a commit of the leader, which a follower cannot refuse. When the master key is out
+   * of reach, a new schema shares the key of the database until the next opening.
+   */
+  public @Nullable Runnable prepareReplicated(List<CatalogChange> changes) {
+    return prepare(changes, SchemaKeys::addIfPossible);
+  }
+
+  private static boolean addIfPossible(FolderKeys of, String schema) {
+    try {
+      return add(of, schema);
+    } catch (DatabaseException e) {
+      LOGGER.warn(
+          "schema {} shares the key of the database until this node is restarted, and dropping it"
+              + " before will destroy none: {}",
+          schema,
+          e.getMessage());
+      return false;
+    }
+  }
+
+  private @Nullable Runnable prepare(
+      List<CatalogChange> changes, BiPredicate<FolderKeys, String> addKey) {
     FolderKeys of = keys;
     if (of == null) {
       return null;
@@ -69,7 +96,7 @@ public final class SchemaKeys {
         } else if (change instanceof CatalogChange.CreateSchema create
             && wantsKey(create.name())
             && (dropped.contains(create.name()) || !of.data().hasKey(create.name()))) {
-          var unused = add(of, create.name());
+          var unused = addKey.test(of, create.name());
         }
       }
     }

@@ -98,12 +98,37 @@ final class VaultKeys implements MasterKeys {
     }
   }
 
+  /**
+   * Extends the life of the token as far as Vault allows.
+   *
+   * @return seconds that it is valid from now on; 0 when it does not expire
+   */
+  long renewToken() {
+    Map<?, ?> token = call("auth/token/lookup-self", null, "data");
+    Object seconds =
+        Boolean.TRUE.equals(token.get("renewable"))
+            ? call("auth/token/renew-self", Map.of(), "auth").get("lease_duration")
+            : token.get("ttl");
+    return seconds instanceof Long known ? known : 0;
+  }
+
   private String ask(String verb, String name, String value, String wanted) {
+    Map<?, ?> data = call(engine + "/" + verb + "/" + key, Map.of(name, value), "data");
+    if (data.get(wanted) instanceof String found) {
+      return found;
+    }
+    throw refused("its answer has no " + wanted);
+  }
+
+  /** Sends a POST, or a GET without content; returns a member of the answer. */
+  private Map<?, ?> call(String path, @Nullable Map<String, Object> content, String member) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(server + "/v1/" + engine + "/" + verb + "/" + key))
+        HttpRequest.newBuilder(URI.create(server + "/v1/" + path))
             .timeout(PATIENCE)
-            .header("X-Vault-Token", token())
-            .POST(BodyPublishers.ofString(JsonText.write(Map.of(name, value))));
+            .header("X-Vault-Token", token());
+    if (content != null) {
+      request.POST(BodyPublishers.ofString(JsonText.write(content)));
+    }
     String namespace = environment.getOrDefault("VAULT_NAMESPACE", "");
     if (!namespace.isEmpty()) {
       request.header("X-Vault-Namespace", namespace);
@@ -112,8 +137,7 @@ final class VaultKeys implements MasterKeys {
     Object json = body(answer);
     if (answer.statusCode() == 200
         && json instanceof Map<?, ?> map
-        && map.get("data") instanceof Map<?, ?> data
-        && data.get(wanted) instanceof String found) {
+        && map.get(member) instanceof Map<?, ?> found) {
       return found;
     }
     Object errors = json instanceof Map<?, ?> map ? map.get("errors") : null;

@@ -7,7 +7,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
-import io.phenixdb.storage.effects.RowBoundaries;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.HeatClass;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.log.CommitLog;
@@ -32,9 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +57,6 @@ import org.jspecify.annotations.Nullable;
 final class Checkpointer {
   private static final long AGREEMENT_SECONDS = 10;
 
-  /** PLACE and ALIGN: what a shared log's part of the own log begins with. */
-  private static final int PLACE_RECORDS = 2;
-
   private final @Nullable DatabaseDirectory directory;
   private final DatabaseState state;
   private final CommitSequencer sequencer;
@@ -73,7 +69,9 @@ final class Checkpointer {
   private final @Nullable String databaseId;
 
   /** What the next checkpoint freezes where the log is shared. */
-  private final AtomicReference<@Nullable Cut> agreed = new AtomicReference<>();
+  private final AgreedCuts agreed;
+
+  private Consumer<RowMove> mover = move -> {};
 
   private @Nullable JournalFeeder journal;
   private boolean closing;
@@ -83,7 +81,7 @@ final class Checkpointer {
   private Set<FileName> listed = new HashSet<>();
 
   /** What a checkpoint notes in its first step. */
-  private record Header(
+  record Header(
       LogPosition applied,
       long timestamp,
       long nextObjectId,
@@ -91,7 +89,7 @@ final class Checkpointer {
       List<SequenceAdvance> sequences) {}
 
   /** What a checkpoint is made of: the rows below some ids, by table, and what was noted then. */
-  private record Cut(Header header, Map<Long, Long> boundaries) {}
+  record Cut(Header header, Map<Long, Long> boundaries) {}
 
   /** How a segment stands in the manifest, and its end marks by then. */
   private record Described(SegmentFiles files, long endCount) {}
@@ -113,7 +111,9 @@ final class Checkpointer {
       @Nullable IndexFiles indexFiles,
       LogRetention retention,
       int segmentRows,
-      Manifest opened) {
+      Manifest opened,
+      AgreedCuts agreed) {
+    this.agreed = agreed;
     this.directory = directory;
     this.state = state;
     this.sequencer = sequencer;
@@ -124,7 +124,8 @@ final class Checkpointer {
     this.retention = retention;
     this.segmentRows = segmentRows;
     this.databaseId = opened.databaseId();
-    sequencer.onAlignment(this::agree);
+    sequencer.onAlignment(
+        (position, rows) -> agreed.add(position, rows, state, transactions.nextObjectId()));
     this.generation = opened.generation();
     this.header =
         new Header(
@@ -213,13 +214,23 @@ final class Checkpointer {
 
   /** Whether the log holds something that the manifest does not. */
   synchronized boolean isBehind() {
-    long known = header.applied().index() + (log.isShared() ? PLACE_RECORDS : 0);
+    long known = header.applied().index() + (log.isShared() ? AgreedCuts.PLACE_RECORDS : 0);
     return directory != null && log.last().index() > known;
   }
 
   /** Whether another machine has seen to it that there is something to freeze. */
   boolean isDue() {
-    return agreed.get() != null;
+    return !agreed.all().isEmpty();
+  }
+
+  /** Names who carries out the moves between tiers that come through a shared log. */
+  synchronized void moveBy(Consumer<RowMove> other) {
+    mover = other;
+  }
+
+  /** Waits for moves between tiers that have just come through a shared log. */
+  void awaitMoves() {
+    agreed.awaitMoves();
   }
 
   /** The chunks so far are made final by this very call. */
@@ -233,23 +244,35 @@ final class Checkpointer {
     });
   }
 
-  /**
-   * Where several machines append to the log, one of them says in it which chunks are final; null
-   * when none has since the last checkpoint.
-   */
-  private @Nullable Cut agreedCut() {
+  /** Where several machines append to the log, the leader says in it which chunks are final. */
+  private void agreeOnCut() {
     if (log.role() == CommitLog.Role.LEADER && !closing) {
-      CompletableFuture<Void> applied = sequencer.alignChunks();
       // Without the others this does not come to an end; the next checkpoint takes it then.
-      var unused = applied.copy().completeOnTimeout(null, AGREEMENT_SECONDS, SECONDS).join();
+      var unused =
+          sequencer
+              .alignChunks(null)
+              .orTimeout(AGREEMENT_SECONDS, SECONDS)
+              .exceptionally(e -> null)
+              .join();
     }
-    return agreed.getAndSet(null);
   }
 
-  private void agree(LogPosition position, RowBoundaries rows) {
-    // The log behind it begins with the records that tell its place in the shared log.
-    LogPosition before = new LogPosition(position.epoch(), position.index() - PLACE_RECORDS);
-    agreed.set(new Cut(header(before), rows.nextRowIds()));
+  /** Freezes up to each cut that has come through a shared log, and carries out its move. */
+  synchronized void freezeAgreed() {
+    for (AgreedCuts.Agreed next : agreed.all()) {
+      RowMove move = next.move();
+      if (move != null && closing) {
+        return; // The next opening finds it in the log.
+      }
+      freeze(next.cut(), store -> true, purge());
+      try {
+        if (move != null) {
+          mover.accept(move);
+        }
+      } finally {
+        agreed.remove(next);
+      }
+    }
   }
 
   private Header header(LogPosition applied) {
@@ -263,11 +286,16 @@ final class Checkpointer {
   }
 
   private void freeze(Predicate<TableStore> wanted) {
-    long oldest = purge();
-    Cut cut = log.isShared() ? agreedCut() : cut();
-    if (cut == null) {
-      return;
+    if (log.isShared()) {
+      agreeOnCut();
+      freezeAgreed();
+    } else {
+      long oldest = purge();
+      freeze(cut(), wanted, oldest);
     }
+  }
+
+  private void freeze(Cut cut, Predicate<TableStore> wanted, long oldest) {
     header = cut.header();
     JournalFeeder feeder = journal;
     if (feeder != null) {

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.TransactionOutcome;
@@ -13,15 +14,23 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What an open database has to do with the other machines, if there are any. Thread-safe. */
 final class ClusterSeat {
-  private static final long CATCH_UP_SECONDS = 10;
+  private static final long CATCH_UP_MILLIS = 10_000;
+
+  /** A node is current when it has every commit that is older than this. */
+  private static final long CURRENT_MILLIS = 5_000;
+
+  /** Less than the timeout of a health probe. */
+  private static final long PROBE_MILLIS = 2_000;
 
   private final @Nullable SharedLog shared;
   private final CommitLog log;
   private final CommitSequencer sequencer;
+  private final Checkpointer checkpointer;
   private final TransactionSystem transactions;
 
   /** A moment of {@link System#nanoTime} up to which every acknowledged commit is here. */
@@ -30,6 +39,7 @@ final class ClusterSeat {
   ClusterSeat(StorageDatabase.Parts parts) {
     this.shared = parts.options().shared();
     this.log = parts.log();
+    this.checkpointer = parts.checkpointer();
     this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
   }
@@ -44,22 +54,46 @@ final class ClusterSeat {
 
   /** Asks the others, unless they were asked lately: no clocks of two machines are compared. */
   void catchUp(long staleMillis) {
+    if (!catchUp(staleMillis, CATCH_UP_MILLIS)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "this node does not reach most of the others, so it cannot tell the latest state; it tells"
+              + " what it has with read_consistency = local and max_staleness = 0");
+    }
+    if (shared != null && staleMillis == 0) {
+      checkpointer.awaitMoves();
+    }
+  }
+
+  /** Whether the cluster has a leader, and this node has caught up with it. */
+  boolean isCurrent() {
+    return (shared == null || !shared.leader().isEmpty()) && catchUp(CURRENT_MILLIS, PROBE_MILLIS);
+  }
+
+  private boolean catchUp(long staleMillis, long timeoutMillis) {
     long now = System.nanoTime();
     Long complete = completeAtNanos.get();
     if (shared == null
         || (complete != null && now - complete < TimeUnit.MILLISECONDS.toNanos(staleMillis))) {
-      return;
+      return true;
     }
     try {
-      shared.catchUp().orTimeout(CATCH_UP_SECONDS, TimeUnit.SECONDS).join();
+      shared.catchUp().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).join();
     } catch (CompletionException e) {
-      throw new DatabaseException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "this node does not reach most of the others, so it cannot tell the latest state; it tells"
-              + " what it has with read_consistency = local and max_staleness = 0",
-          e);
+      return false;
     }
     completeAtNanos.updateAndGet(was -> was != null && was - now > 0 ? was : Long.valueOf(now));
+    return true;
+  }
+
+  @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+    return shared == null ? null : shared.callLeader(receiver);
+  }
+
+  void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer) {
+    if (shared != null) {
+      shared.answerCalls(answerer);
+    }
   }
 
   List<SharedLog.Member> members() {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.codec.ZstdLibrary;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.crypt.PlainFileWork;
 import io.phenixdb.storage.delta.HotBudget;
@@ -164,6 +165,7 @@ public final class DatabaseFiles {
   public static StorageEngine open(StorageOptions options, DerivedIndexFactory factory, Disk disk) {
     Path path = options.directory();
     if (path == null) {
+      ZstdLibrary.prepare(null);
       CommitLog log = new MemoryCommitLog();
       HotBudget hot = new HotBudget(options.hotMemory().budgetBytes());
       DatabaseState state = new DatabaseState(log, factory, hot, new KeySpill(hot, null));
@@ -182,6 +184,7 @@ public final class DatabaseFiles {
               null,
               0,
               SharedPlace.NONE,
+              new AgreedCuts(),
               Encryption.none(new LocalDisk())));
     }
     return open(options, factory, path, encryption(options, path, disk));
@@ -192,6 +195,7 @@ public final class DatabaseFiles {
     Disk disk = encryption.disk();
     DatabaseDirectory directory = DatabaseDirectory.open(disk, path, options.create());
     try {
+      ZstdLibrary.prepare(options.readOnly() ? null : directory.path());
       encryption.requireCurrent(path);
       SettingsFile.Settings read =
           options.readOnly()
@@ -217,6 +221,7 @@ public final class DatabaseFiles {
       @Nullable KeyFiles keyFiles,
       long replayedBytes,
       SharedPlace place,
+      AgreedCuts agreed,
       Encryption encryption) {}
 
   private static Manifest empty() {
@@ -314,7 +319,19 @@ public final class DatabaseFiles {
       DatabaseState state = new DatabaseState(log, factory, hotBudget, spill);
       encryption.owners(new ObjectSchemas(() -> state.published().catalog()));
       state.restore(catalog, manifest.timestamp(), manifest.sequences(), stores);
-      LogReplay replay = new LogReplay(state);
+      AgreedCuts agreed = new AgreedCuts();
+      long nextObjectId = manifest.nextObjectId();
+      LogReplay replay =
+          new LogReplay(
+              state,
+              (position, rows) -> {
+                if (shared != null && rows.move() != null) {
+                  state
+                      .tables()
+                      .forEach(store -> store.alignRowIds(rows.nextRowId(store.tableId())));
+                  agreed.add(position, rows, state, Math.max(nextObjectId, state.nextObjectId()));
+                }
+              });
       replay.run(log, manifest.applied());
       if (!options.readOnly()) {
         deleteOrphans(manifest, depot, cold == null);
@@ -334,6 +351,7 @@ public final class DatabaseFiles {
               keyFiles,
               replay.bytes(),
               replay.place(),
+              agreed,
               encryption));
     } catch (RuntimeException | Error e) {
       log.close();
@@ -450,7 +468,8 @@ public final class DatabaseFiles {
             indexFiles,
             retention,
             options.segmentRows(),
-            opened.manifest());
+            opened.manifest(),
+            opened.agreed());
     JournalFeeder journal = journal(options, opened, retention);
     if (journal != null) {
       checkpointer.follow(journal);

@@ -6,6 +6,7 @@ import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.EffectsCodec;
+import io.phenixdb.storage.effects.RowBoundaries;
 import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -35,6 +36,9 @@ final class LogDecoder implements CommitLog.LogConsumer {
     void commit(CommitEffects effects);
 
     void sequence(SequenceAdvance advance);
+
+    /** An ALIGN record; only a node of a cluster needs it. */
+    default void alignment(LogPosition position, RowBoundaries rows) {}
   }
 
   /**
@@ -84,7 +88,7 @@ final class LogDecoder implements CommitLog.LogConsumer {
       }
       case SEQUENCE -> target.sequence(EffectsCodec.decodeSequence(content));
       case PLACE -> begun = SharedPlace.of(content);
-      case ALIGN -> {} // The next manifest needs it, and nothing before.
+      case ALIGN -> target.alignment(position, RowBoundaries.of(content));
       case PREPARE, ABORT ->
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.effects.RowBoundaries;
 import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,16 +29,14 @@ final class LogReplay {
   private static final int AHEAD_BATCHES = 8;
 
   private final DatabaseState state;
+  private final BiConsumer<LogPosition, RowBoundaries> alignments;
   private final BlockingQueue<Batch> queue = new ArrayBlockingQueue<>(AHEAD_BATCHES);
   private volatile boolean cancelled;
   private long bytes;
   private SharedPlace place = SharedPlace.NONE;
 
-  /** Something to apply: a commit or a sequence's position. */
-  private record Item(@Nullable CommitEffects effects, @Nullable SequenceAdvance advance) {}
-
   /** The last one has {@code end} set, and the failure that ended it, if any. */
-  private record Batch(List<Item> items, boolean end, @Nullable Throwable failure) {}
+  private record Batch(List<Runnable> items, boolean end, @Nullable Throwable failure) {}
 
   /** Ends the reading thread when applying has failed. */
   private static final class Cancelled extends RuntimeException {
@@ -47,8 +47,14 @@ final class LogReplay {
     }
   }
 
-  LogReplay(DatabaseState state) {
+  /**
+   * A replay.
+   *
+   * @param alignments told of each ALIGN record, when everything before it is applied
+   */
+  LogReplay(DatabaseState state, BiConsumer<LogPosition, RowBoundaries> alignments) {
     this.state = state;
+    this.alignments = alignments;
   }
 
   /** Bytes of the payloads that were replayed. */
@@ -104,13 +110,7 @@ final class LogReplay {
     Batch batch;
     do {
       batch = take();
-      for (Item item : batch.items()) {
-        if (item.effects() != null) {
-          state.apply(item.effects());
-        } else if (item.advance() != null) {
-          state.restoreSequence(item.advance());
-        }
-      }
+      batch.items().forEach(Runnable::run);
     } while (!batch.end());
     Throwable failure = batch.failure();
     if (failure instanceof RuntimeException e) {
@@ -155,20 +155,25 @@ final class LogReplay {
 
   /** Gathers what was decoded; confined to the reading thread. */
   private final class Producer implements LogDecoder.Target {
-    private List<Item> items = new ArrayList<>();
+    private List<Runnable> items = new ArrayList<>();
     private long bytes;
 
     @Override
     public void commit(CommitEffects effects) {
-      add(new Item(effects, null));
+      add(() -> state.apply(effects));
     }
 
     @Override
     public void sequence(SequenceAdvance advance) {
-      add(new Item(null, advance));
+      add(() -> state.restoreSequence(advance));
     }
 
-    private void add(Item item) {
+    @Override
+    public void alignment(LogPosition position, RowBoundaries rows) {
+      add(() -> alignments.accept(position, rows));
+    }
+
+    private void add(Runnable item) {
       items.add(item);
       if (items.size() >= BATCH_ITEMS || bytes >= BATCH_BYTES) {
         put(new Batch(items, false, null));

@@ -97,7 +97,10 @@ final class OnlineBackup {
   private BackupReport write(
       DatabaseDirectory source, Disk stored, Path folder, BackupProgress progress) {
     Path home = source.path().toAbsolutePath().normalize();
-    if (folder.toAbsolutePath().normalize().startsWith(home)) {
+    Path target = folder.toAbsolutePath().normalize();
+    // A node prepares copies for other nodes in the folder of its cluster.
+    boolean forNode = log.isShared() && target.startsWith(home.resolve(DatabaseDirectory.OUTGOING));
+    if (target.startsWith(home) && !forNode) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
           folder + " lies inside the database directory; choose a folder outside of it");

@@ -27,7 +27,8 @@ final class RenewedEngine implements InvocationHandler {
   private static final long LOOK_NANOS = 5_000_000;
 
   /** Methods that tell an engine of something for as long as it is open. */
-  private static final Set<String> LASTING = Set.of("whenLeading", "policiesAreAppliedBy");
+  private static final Set<String> LASTING =
+      Set.of("whenLeading", "policiesAreAppliedBy", "answerCalls");
 
   private final List<Call> lasting = new CopyOnWriteArrayList<>();
   private final EngineSettings settings;

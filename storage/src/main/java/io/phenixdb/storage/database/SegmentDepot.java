@@ -247,6 +247,13 @@ final class SegmentDepot {
         tier.place(), Path.of(tier.location()).resolve("phenixdb-" + tier.name() + "-" + unique));
   }
 
+  /** The same on a node that has not run the CREATE TIER itself. */
+  void prepareIfAbsent(TierDefinition tier) {
+    if (places == null || !places.has(tier.place())) {
+      prepare(tier);
+    }
+  }
+
   /** Begins a segment; the caller closes the writer. */
   SegmentWriter writer(TableDefinition table, int[] columnIds, DataType[] types, Tier tier)
       throws IOException {

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.crypt.PlainFileWork;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.ArrangingWait;
 import io.phenixdb.storage.engine.BackupProgress;
 import io.phenixdb.storage.engine.BackupReport;
@@ -20,6 +21,7 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RemoteUsage;
@@ -50,6 +52,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -69,14 +72,15 @@ final class StorageDatabase implements StorageEngine {
   private static final long HEAT_PAUSE_MILLIS = 10_000;
   private static final long KEYS_PAUSE_MILLIS = 60_000;
   private static final long REMOTE_PAUSE_MILLIS = 2_000;
+  private static final long TOKEN_PAUSE_MILLIS = 1_000;
 
   private final Parts parts;
-  private volatile LongSupplier policies = () -> 0;
+
   private final DatabaseState state;
   private final CommitSequencer sequencer;
   private final TransactionSystem transactions;
   private final Checkpointer checkpointer;
-  private final TierMover tierMover;
+  private final Tiering tiering;
   private final @Nullable RemoteUpkeep remote;
   private final SegmentCompaction compaction;
   private final HeatWatch heatWatch;
@@ -119,9 +123,7 @@ final class StorageDatabase implements StorageEngine {
     this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
     this.checkpointer = parts.checkpointer();
-    this.tierMover =
-        new TierMover(
-            state, transactions, checkpointer, options.segmentRows(), options.clock(), moves);
+    this.tiering = new Tiering(parts, moves);
     RemotePlaces places = parts.depot().places();
     this.remote = places == null || options.readOnly() ? null : new RemoteUpkeep(state, places);
     if (writesFiles() && options.hotMemory().overflow() == Overflow.FREEZE) {
@@ -175,6 +177,21 @@ final class StorageDatabase implements StorageEngine {
   @Override
   public void catchUp(long staleMillis) {
     cluster.catchUp(staleMillis);
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return cluster.isCurrent();
+  }
+
+  @Override
+  public @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+    return cluster.callLeader(receiver);
+  }
+
+  @Override
+  public void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer) {
+    cluster.answerCalls(answerer);
   }
 
   @Override
@@ -250,8 +267,11 @@ final class StorageDatabase implements StorageEngine {
               }
             });
       }
+      if (parts.encryption().hasToken()) {
+        background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
+      }
       background.repeat("heat", HEAT_PAUSE_MILLIS, this::followHeat);
-      background.repeat("tiers", POLICY_PAUSE_MILLIS, this::applyPolicies);
+      background.repeat("tiers", POLICY_PAUSE_MILLIS, tiering::applyPolicies);
       background.repeat("keys", KEYS_PAUSE_MILLIS, this::saveKeys);
       if (remote != null) {
         background.repeat("remote-tiers", REMOTE_PAUSE_MILLIS, remote::run);
@@ -337,7 +357,7 @@ final class StorageDatabase implements StorageEngine {
       String reason,
       LongConsumer progress) {
     checkWritable();
-    long moved = tierMover.move(table.id(), rowIds, target, reason, progress);
+    long moved = tiering.move(new RowMove(table.id(), rowIds, target, reason), progress);
     storeRemotely();
     return moved;
   }
@@ -350,35 +370,18 @@ final class StorageDatabase implements StorageEngine {
 
   @Override
   public void requireEmptyTier(String name) {
-    for (TableDefinition table : state.published().catalog().storedTables()) {
-      TableStore store = state.table(table.id());
-      if (store != null
-          && store.segments().stream()
-              .anyMatch(segment -> segment.place().name().equalsIgnoreCase(name))) {
-        throw new DatabaseException(
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "tier "
-                + name
-                + " holds rows of table "
-                + table.name()
-                + "; move them with ALTER TABLE ... SET TIER first");
-      }
-    }
+    tiering.requireEmpty(name);
   }
 
   @Override
   public long applyTierPolicies() {
     checkWritable();
-    return applyPolicies();
-  }
-
-  private long applyPolicies() {
-    return tierMover.applyPolicies() + (mayWrite() ? policies.getAsLong() : 0);
+    return tiering.applyPolicies();
   }
 
   @Override
   public void policiesAreAppliedBy(LongSupplier other) {
-    policies = other;
+    tiering.policiesAreAppliedBy(other);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.ColumnRange;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.ScanRequest;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Moves rows between tiers by rewriting the segments that hold them, by hand or as the TIERING
@@ -66,12 +68,22 @@ final class TierMover {
     this.moves = moves;
   }
 
-  /**
-   * Moves rows; see {@link io.phenixdb.storage.engine.StorageEngine#moveTo}.
-   *
-   * @param reason for the log of moves, as a sentence
-   */
-  long move(long tableId, RowIdSet rowIds, TierPlace target, String reason, LongConsumer progress) {
+  /** Moves rows; see {@link io.phenixdb.storage.engine.StorageEngine#moveTo}. */
+  long move(RowMove move, LongConsumer progress) {
+    synchronized (checkpointer) {
+      TableStore store = state.table(move.tableId());
+      if (store != null && touchesDelta(store, move.rowIds(), move.target().tier())) {
+        checkpointer.freezeTable(store);
+      }
+      return moveFrozen(move, progress);
+    }
+  }
+
+  /** Moves those of the rows that are in segments. */
+  long moveFrozen(RowMove move, LongConsumer progress) {
+    long tableId = move.tableId();
+    RowIdSet rowIds = move.rowIds();
+    TierPlace target = move.target();
     synchronized (checkpointer) {
       MoveSums sums = new MoveSums(target);
       TableStore store = state.table(tableId);
@@ -80,9 +92,7 @@ final class TierMover {
         throw new DatabaseException(
             SqlState.UNDEFINED_TABLE, "the table with id " + tableId + " does not exist");
       }
-      if (touchesDelta(store, rowIds, target.tier())) {
-        checkpointer.freezeTable(store);
-      }
+
       List<Segment> whole = wholeInFile(store, rowIds, target.tier());
       long moved = 0;
       for (Segment segment : whole) {
@@ -111,7 +121,7 @@ final class TierMover {
         moved += moveBatch(store, table, batch, rowIds, sums);
         progress.accept(moved);
       }
-      sums.tell(moves, clock.millis(), tableId, reason);
+      sums.tell(moves, clock.millis(), tableId, move.reason());
       return moved;
     }
   }
@@ -184,28 +194,29 @@ final class TierMover {
   }
 
   /** Applies the TIERING clauses of all tables; returns rows moved or deleted. */
-  long applyPolicies() {
+  long applyPolicies(ToLongFunction<RowMove> mover) {
     long changed = 0;
     for (TableDefinition table : state.published().catalog().storedTables()) {
       TieringDefinition tiering = table.tiering();
       if (tiering != null) {
-        changed += applyPolicy(table, tiering);
+        changed += applyPolicy(table, tiering, mover);
       }
     }
     return changed;
   }
 
-  private long applyPolicy(TableDefinition table, TieringDefinition tiering) {
+  private long applyPolicy(
+      TableDefinition table, TieringDefinition tiering, ToLongFunction<RowMove> mover) {
     Map<Tier, RowIdSet> moves = new EnumMap<>(Tier.class);
     long changed = deleteAndCollect(table, tiering, moves);
     for (Map.Entry<Tier, RowIdSet> entry : moves.entrySet()) {
       changed +=
-          move(
-              table.id(),
-              entry.getValue(),
-              TierPlace.of(entry.getKey()),
-              "their age, by the TIERING clause of the table",
-              rows -> {});
+          mover.applyAsLong(
+              new RowMove(
+                  table.id(),
+                  entry.getValue(),
+                  TierPlace.of(entry.getKey()),
+                  "their age, by the TIERING clause of the table"));
     }
     return changed;
   }

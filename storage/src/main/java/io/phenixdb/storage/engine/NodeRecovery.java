@@ -14,10 +14,15 @@ public interface NodeRecovery {
    * @param standstill why it is given no entries any more; null while it is
    * @param renewals how often it has taken part again after that
    * @param fetchedFiles files that it has got from others in place of damaged ones
+   * @param failedOpenings how often in a row its database, closed for a renewal, did not open again
    */
-  record Health(@Nullable DatabaseException standstill, long renewals, long fetchedFiles) {
+  record Health(
+      @Nullable DatabaseException standstill,
+      long renewals,
+      long fetchedFiles,
+      int failedOpenings) {
     /** Of a machine to which nothing has happened. */
-    public static final Health WELL = new Health(null, 0, 0);
+    public static final Health WELL = new Health(null, 0, 0, 0);
   }
 
   /** How this machine is. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,12 @@ public interface SharedLog extends AutoCloseable {
 
   /** Who leads, as users know it, or an empty text while that is open. */
   String leader();
+
+  /** Opens a channel to the leader; null while no other machine is known to lead. */
+  @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver);
+
+  /** Names who answers the channels that other machines open. */
+  void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer);
 
   /** How far each of the others is; none where another one leads. */
   List<Progress> progress();
@@ -148,6 +155,9 @@ public interface SharedLog extends AutoCloseable {
 
     /** This machine does not lead any more. */
     void follow();
+
+    /** The index of the last entry that the database has applied; -1 for none. */
+    long appliedIndex();
 
     /**
      * Makes safe what was given.

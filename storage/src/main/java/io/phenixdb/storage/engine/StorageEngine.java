@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,12 @@ public interface StorageEngine extends AutoCloseable {
    */
   void catchUp(long staleMillis);
 
+  /**
+   * Whether the cluster has a leader and this node has applied every commit that is older than five
+   * seconds; true without a cluster. Waits up to two seconds for the other nodes.
+   */
+  boolean isCurrent();
+
   /** Whether this machine follows its cluster, and what it took to keep it so. */
   NodeRecovery.Health health();
 
@@ -76,6 +83,12 @@ public interface StorageEngine extends AutoCloseable {
 
   /** The machines that keep the database, by their order; none when this is the only one. */
   List<SharedLog.Member> members();
+
+  /** Opens a channel to the leader of the cluster; null while no other machine is known to lead. */
+  @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver);
+
+  /** Names who answers the channels that other machines of the cluster open. */
+  void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer);
 
   /** How far each other machine is; none where this one does not lead. */
   List<SharedLog.Progress> progress();

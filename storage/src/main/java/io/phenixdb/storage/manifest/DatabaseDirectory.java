@@ -24,6 +24,9 @@ public final class DatabaseDirectory implements AutoCloseable {
   /** Where a node of a cluster has what it shares with others. */
   public static final String CLUSTER = "cluster";
 
+  /** Where a node prepares copies of the database for other nodes. */
+  public static final String OUTGOING = CLUSTER + "/outgoing";
+
   private static final String LOCK = "LOCK";
   private static final String README = "README.txt";
 

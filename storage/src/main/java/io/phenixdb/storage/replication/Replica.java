@@ -221,6 +221,11 @@ public final class Replica implements SharedLog.Reader {
     return gifts.files().apply(content);
   }
 
+  @Override
+  public long appliedIndex() {
+    return applied.logId() == shared.id() ? applied.index() : -1;
+  }
+
   /** What this machine has of the shared log. */
   public SharedPlace applied() {
     return applied;

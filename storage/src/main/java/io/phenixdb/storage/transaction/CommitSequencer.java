@@ -13,6 +13,7 @@ import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.EffectsCodec;
 import io.phenixdb.storage.effects.InsertedRows;
 import io.phenixdb.storage.effects.RowBoundaries;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
@@ -144,7 +145,8 @@ public final class CommitSequencer {
   long commit(EngineTransaction transaction, CommitWait wait) {
     long start = System.nanoTime();
     makeRoom(transaction.writeSet());
-    Runnable afterwards = prepareKeys(transaction.writeSet().catalogChanges());
+    List<CatalogChange> changes = transaction.writeSet().catalogChanges();
+    Runnable afterwards = changes.isEmpty() ? null : schemaKeys.prepare(changes);
     InFlight flight;
     try {
       sequencerLock.lock();
@@ -170,9 +172,9 @@ public final class CommitSequencer {
     return flight.timestamp;
   }
 
-  /** Before a commit is logged; returns what {@link SchemaKeys#prepare} does. */
+  /** Before the leader's commit is logged here; returns what {@link SchemaKeys#prepare} does. */
   public @Nullable Runnable prepareKeys(List<CatalogChange> changes) {
-    return changes.isEmpty() ? null : schemaKeys.prepare(changes);
+    return changes.isEmpty() ? null : schemaKeys.prepareReplicated(changes);
   }
 
   /** Of many rows at once the keys would double tables that could have been moved into files. */
@@ -488,16 +490,17 @@ public final class CommitSequencer {
    * Lets the next row of each table begin a new chunk, here and on every machine that reads the
    * log.
    *
-   * @return completes once that is so here, or never will be
+   * @param move rows that every machine then moves to a tier, or null
+   * @return completes once that is so here; fails when it never will be
    */
-  public CompletableFuture<Void> alignChunks() {
+  public CompletableFuture<?> alignChunks(@Nullable RowMove move) {
     sequencerLock.lock();
     try {
       Map<Long, Long> nextRowIds = new HashMap<>();
       for (TableStore store : state.tables()) {
         nextRowIds.put(store.tableId(), store.alignRowIds());
       }
-      RowBoundaries boundaries = new RowBoundaries(nextRowIds);
+      RowBoundaries boundaries = new RowBoundaries(nextRowIds, move);
       InFlight flight =
           new InFlight(
               0,
@@ -506,7 +509,7 @@ public final class CommitSequencer {
               log.enqueue(List.of(boundaries.toRecord()), Durability.ON),
               HeapRoom.NOTHING);
       add(flight);
-      return flight.done;
+      return flight.done.thenCompose(applied -> flight.future);
     } finally {
       sequencerLock.unlock();
     }
@@ -515,7 +518,7 @@ public final class CommitSequencer {
   /** Chunks before some rows are final; called by whoever applies. */
   public void aligned(LogPosition position, RowBoundaries boundaries) {
     for (TableStore store : state.tables()) {
-      store.alignRowIds(boundaries.nextRowIds().getOrDefault(store.tableId(), 0L));
+      store.alignRowIds(boundaries.nextRowId(store.tableId()));
     }
     alignments.accept(position, boundaries);
   }

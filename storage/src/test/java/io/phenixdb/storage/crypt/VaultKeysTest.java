@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,11 +34,15 @@ class VaultKeysTest {
   private HttpServer server;
   private int version = 1;
   private boolean isSealed;
+  private volatile long nowSeconds;
+  private volatile long expirySeconds = 600;
+  private volatile boolean renewable = true;
 
   @BeforeEach
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/v1/infra/transit/", this::answer);
+    server.createContext("/v1/auth/token/", this::answerForToken);
     server.start();
   }
 
@@ -74,6 +79,39 @@ class VaultKeysTest {
     exchange.sendResponseHeaders(status, bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
+  }
+
+  private void answerForToken(HttpExchange exchange) throws IOException {
+    if (nowSeconds >= expirySeconds) {
+      answer(exchange, 403, Map.of("errors", List.of("permission denied", "invalid token")));
+    } else if (exchange.getRequestURI().getPath().endsWith("/renew-self")) {
+      expirySeconds = nowSeconds + 600;
+      answer(exchange, 200, Map.of("auth", Map.of("lease_duration", 600L)));
+    } else {
+      answer(
+          exchange,
+          200,
+          Map.of("data", Map.of("ttl", expirySeconds - nowSeconds, "renewable", renewable)));
+    }
+  }
+
+  private double secondsLeftAfter(VaultToken token, long seconds) {
+    for (long end = nowSeconds + seconds; nowSeconds < end; nowSeconds += 10) {
+      token.renewIfDue();
+    }
+    return token.secondsLeft();
+  }
+
+  @Test
+  void aTokenIsRenewedForAsLongAsVaultAllows() {
+    VaultToken token =
+        new VaultToken(
+            new VaultKeys(address("shop"), TOKEN), () -> TimeUnit.SECONDS.toNanos(nowSeconds));
+    assertEquals(400, secondsLeftAfter(token, 2_000));
+    assertEquals(2_400, expirySeconds);
+    renewable = false;
+    assertEquals(100, secondsLeftAfter(token, 300));
+    assertEquals(0, secondsLeftAfter(token, 200));
   }
 
   private String address(String key) {

@@ -1,0 +1,111 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.storage.engine.NodeChannel;
+import java.io.ByteArrayOutputStream;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One side of a {@link NodeChannel} over a gRPC stream in both directions. A message travels in
+ * pieces, each behind a byte that tells whether more follow. Thread-safe.
+ */
+final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
+  private static final int PIECE_BYTES = 1 << 20;
+  private static final byte LAST = 0;
+  private static final byte MORE = 1;
+
+  private final BooleanSupplier isWanted;
+  private final AtomicBoolean ended = new AtomicBoolean();
+
+  /** The pieces of the next message; gRPC calls one method at a time. */
+  private ByteArrayOutputStream arriving = new ByteArrayOutputStream();
+
+  private volatile @Nullable Receiver receiver;
+
+  /** Guarded by this object; null once closed. */
+  private @Nullable StreamObserver<byte[]> out;
+
+  /**
+   * A channel that is not connected yet.
+   *
+   * @param isWanted whether the other side is still the right one
+   */
+  StreamChannel(BooleanSupplier isWanted) {
+    this.isWanted = isWanted;
+  }
+
+  /** Names who is given what arrives; called before anything can. */
+  void receiveWith(Receiver to) {
+    receiver = to;
+  }
+
+  /** Names the stream to the other side. */
+  synchronized void sendTo(StreamObserver<byte[]> stream) {
+    out = stream;
+  }
+
+  @Override
+  public synchronized void send(byte[] message) {
+    int from = 0;
+    for (boolean more = true; more && out != null && !ended.get(); ) {
+      int length = Math.min(PIECE_BYTES, message.length - from);
+      byte[] piece = new byte[1 + length];
+      System.arraycopy(message, from, piece, 1, length);
+      from += length;
+      more = from < message.length;
+      piece[0] = more ? MORE : LAST;
+      out.onNext(piece);
+    }
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return !ended.get() && isWanted.getAsBoolean();
+  }
+
+  @Override
+  public void close() {
+    end("it was closed");
+  }
+
+  @Override
+  public void onNext(byte[] piece) {
+    arriving.write(piece, 1, piece.length - 1);
+    if (piece[0] == LAST) {
+      byte[] message = arriving.toByteArray();
+      arriving = new ByteArrayOutputStream();
+      Objects.requireNonNull(receiver).receive(message);
+    }
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    end(
+        status.getCode() == Status.Code.UNIMPLEMENTED
+            ? "it runs a release without write forwarding"
+            : status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), ""));
+  }
+
+  @Override
+  public void onCompleted() {
+    end("the other node has closed the channel");
+  }
+
+  private void end(String reason) {
+    if (ended.getAndSet(true)) {
+      return;
+    }
+    synchronized (this) {
+      if (out != null) {
+        out.onCompleted();
+        out = null;
+      }
+    }
+    Objects.requireNonNull(receiver).end(reason);
+  }
+}

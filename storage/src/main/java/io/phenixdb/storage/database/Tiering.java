@@ -1,0 +1,80 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.TableStore;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves between tiers as statements and policies ask for them, on one machine or a cluster.
+ * Thread-safe.
+ */
+final class Tiering {
+  private final StorageDatabase.Parts parts;
+  private final TierMover mover;
+  private final @Nullable SharedMoves shared;
+  private volatile LongSupplier policies = () -> 0;
+
+  Tiering(StorageDatabase.Parts parts, MoveLog moves) {
+    this.parts = parts;
+    StorageOptions options = parts.options();
+    this.mover =
+        new TierMover(
+            parts.state(),
+            parts.transactions(),
+            parts.checkpointer(),
+            options.segmentRows(),
+            options.clock(),
+            moves);
+    this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen) : null;
+  }
+
+  /** As {@link StorageEngine#moveTo}. */
+  long move(RowMove move, LongConsumer progress) {
+    return shared == null ? mover.move(move, progress) : shared.moveEverywhere(move, progress);
+  }
+
+  void policiesAreAppliedBy(LongSupplier other) {
+    policies = other;
+  }
+
+  /** As {@link StorageEngine#applyTierPolicies}. */
+  long applyPolicies() {
+    if (shared != null) {
+      shared.retry();
+    }
+    return mover.applyPolicies(this::moveByAge) + (mayWrite() ? policies.getAsLong() : 0);
+  }
+
+  private boolean mayWrite() {
+    return !parts.options().readOnly() && parts.log().notLeading() == null;
+  }
+
+  /** Followers go by the age too: their leader may be of a release that replicates no moves. */
+  private long moveByAge(RowMove move) {
+    return mayWrite() ? move(move, rows -> {}) : mover.move(move, rows -> {});
+  }
+
+  /** Refuses with 2BP01 while rows lie in a tier of one's own. */
+  void requireEmpty(String name) {
+    for (TableDefinition table : parts.state().published().catalog().storedTables()) {
+      TableStore store = parts.state().table(table.id());
+      if (store != null
+          && store.segments().stream()
+              .anyMatch(segment -> segment.place().name().equalsIgnoreCase(name))) {
+        throw new DatabaseException(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "tier "
+                + name
+                + " holds rows of table "
+                + table.name()
+                + "; move them with ALTER TABLE ... SET TIER first");
+      }
+    }
+  }
+}
