@@ -14,6 +14,7 @@ import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
 import io.phenixdb.executor.embedding.EmbeddingBacklog;
+import io.phenixdb.executor.forwarding.ForwardedSession;
 import io.phenixdb.executor.metrics.EngineMeters;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -101,7 +102,8 @@ public final class EmbeddedDatabase implements Database {
     this.engine = engine;
     this.meters = new CompositeMeterRegistry();
     meters.add(new SimpleMeterRegistry());
-    SessionRegistry registry = new SessionRegistry();
+    SessionRegistry registry =
+        options.storage().shared() == null ? new SessionRegistry() : SessionRegistry.ofNode();
     ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine);
     this.temporaryFolder =
@@ -161,6 +163,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindAccesses(meters, engine);
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
+    engine.answerCalls(channel -> new ForwardedSession(this, channel));
     if (options.storage().background()) {
       mirrors.start();
       if (TextEmbedder.isInstalled()) {

@@ -169,6 +169,14 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return preparer.withCasts(plan, casts, catalog(), schema, transactions.open(), own);
   }
 
+  SessionOptions options() {
+    return options;
+  }
+
+  boolean hasTemporaryTables() {
+    return catalog().schemas().contains(temporaryTables.schema());
+  }
+
   StatementRecorder recorder() {
     return recorder;
   }

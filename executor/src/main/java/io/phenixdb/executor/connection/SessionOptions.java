@@ -11,6 +11,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +144,33 @@ final class SessionOptions {
     boolean none =
         SettingDefinition.isOfApplication(name) && settings.own(SettingDefinition.of(name)) == null;
     return none ? "" : get(name);
+  }
+
+  /** The settings that another session needs to behave as this one does between transactions. */
+  Map<String, String> chosen() {
+    Map<String, String> chosen = settings.own();
+    for (String name :
+        List.of(
+            SettingDefinition.SEARCH_PATH,
+            SettingDefinition.AUTOCOMMIT,
+            SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
+            SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY)) {
+      chosen.put(name, get(name));
+    }
+    if (ownDurability) {
+      chosen.put(SettingDefinition.SYNCHRONOUS_COMMIT, synchronousCommit());
+    }
+    return chosen;
+  }
+
+  /** Sets one of the values that {@link #chosen} gave in another session. */
+  void adopt(String name, String canonical) {
+    apply(own(name), canonical);
+  }
+
+  /** Whether PREPARE has named a statement. */
+  boolean hasNamedStatements() {
+    return !preparer.namedStatements().isEmpty();
   }
 
   /** Changes a setting or the role; null for the default. */

@@ -43,6 +43,11 @@ final class SessionSettings {
     own.keySet().removeIf(SettingDefinition::isOfApplication);
   }
 
+  /** A copy of all that the session has SET. */
+  Map<String, String> own() {
+    return new TreeMap<>(own);
+  }
+
   /** The value that the session has SET, or null. */
   @Nullable String own(SettingDefinition setting) {
     return own.get(setting.name());

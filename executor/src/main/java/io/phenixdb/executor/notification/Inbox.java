@@ -40,6 +40,12 @@ public final class Inbox {
     }
   }
 
+  /** Adds what another node has received for this session. */
+  public void deliver(List<Notification> notifications) {
+    notifications.forEach(this::put);
+    arrived();
+  }
+
   void arrived() {
     onArrival.run();
   }

@@ -2,7 +2,9 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,6 +19,23 @@ public final class SequenceValues {
   synchronized void taken(long sequenceId, long value) {
     values.put(sequenceId, value);
     lastSequence = sequenceId;
+  }
+
+  /** The value that was taken last from a sequence. */
+  public record Taken(long sequenceId, long value) {}
+
+  /** All values, the one of {@code lastval} last. */
+  public synchronized List<Taken> all() {
+    return values.entrySet().stream()
+        .map(entry -> new Taken(entry.getKey(), entry.getValue()))
+        .sorted(Comparator.comparing(taken -> taken.sequenceId() == lastSequence))
+        .toList();
+  }
+
+  /** Puts what {@link #all} gave in another session in place of the own values. */
+  public synchronized void replace(List<Taken> others) {
+    forget();
+    others.forEach(other -> taken(other.sequenceId(), other.value()));
   }
 
   /** As if no value had been taken. */

@@ -29,6 +29,11 @@ public final class NamedStatements {
     }
   }
 
+  /** Whether there is none. */
+  public boolean isEmpty() {
+    return statements.isEmpty();
+  }
+
   /** Forgets a statement, or all for null; 26000 when there is none of the name. */
   public void remove(@Nullable String name) {
     if (name == null) {

@@ -4,6 +4,7 @@ import io.phenixdb.executor.notification.Channels;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,25 @@ public final class SessionRegistry {
   private final Channels channels = new Channels();
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
-  private final AtomicLong lastId = new AtomicLong();
+  private final AtomicLong lastId;
   private final IdleTransactions idleTransactions = new IdleTransactions(this);
+
+  /** A registry whose sessions are numbered from 1. */
+  public SessionRegistry() {
+    this(0);
+  }
+
+  private SessionRegistry(long lastId) {
+    this.lastId = new AtomicLong(lastId);
+  }
+
+  /**
+   * A registry for a node of a cluster, whose numbers begin at random. Temporary schemas are named
+   * by them and replicated, so a session must not have the number of one on the leader.
+   */
+  public static SessionRegistry ofNode() {
+    return new SessionRegistry(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2));
+  }
 
   /** What sessions tell each other. */
   public Channels channels() {

@@ -1,5 +1,7 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.executor.forwarding.ForwardingDatabase;
+import io.phenixdb.executor.session.Database;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.replication.ClusterOptions;
@@ -43,10 +45,7 @@ final class ClusterFlags {
       description = "PEM file with this node's certificate, for the other nodes")
   private @Nullable Path certificate;
 
-  @Option(
-      names = "--cluster-key",
-      paramLabel = "FILE",
-      description = "PEM file with its key (PKCS8)")
+  @Option(names = "--cluster-key", paramLabel = "FILE", description = "PEM file with its key")
   private @Nullable Path key;
 
   @Option(
@@ -77,6 +76,17 @@ final class ClusterFlags {
               + " copies the database (default: ${DEFAULT-VALUE})")
   private int keptEntries;
 
+  @Option(
+      names = "--forward-writes",
+      description =
+          "pass writes on to the leader while this node follows, instead of refusing them")
+  private boolean forwardWrites;
+
+  /** The database as the clients of this server see it. */
+  Database forClients(Database node) {
+    return forwardWrites ? new ForwardingDatabase(node) : node;
+  }
+
   /**
    * The storage of this node, once it has a database or is to create one; the same when there is no
    * cluster.
@@ -84,7 +94,7 @@ final class ClusterFlags {
    * @throws IllegalArgumentException when options are missing
    */
   StorageOptions join(StorageOptions alone) {
-    if (nodeId == null && peers == null) {
+    if (nodeId == null && peers == null && !forwardWrites) {
       return alone;
     }
     if (nodeId == null || peers == null) {

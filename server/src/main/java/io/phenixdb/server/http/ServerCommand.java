@@ -121,7 +121,7 @@ public final class ServerCommand implements Callable<Integer> {
       description = "PEM file with the certificate chain, together with --tls-key")
   private @Nullable Path certificate;
 
-  @Option(names = "--tls-key", paramLabel = "FILE", description = "PEM file with the key (PKCS8)")
+  @Option(names = "--tls-key", paramLabel = "FILE", description = "PEM file with the key")
   private @Nullable Path key;
 
   @Option(
@@ -253,7 +253,7 @@ public final class ServerCommand implements Callable<Integer> {
   private void serve(ServerOptions options, PrintWriter out) throws InterruptedException {
     Thread hook = Thread.ofPlatform().name("phenix-stop").unstarted(this::stopAndWait);
     try (StopSignals signals = new StopSignals(this::stop);
-        Database database = opener.apply(databaseOptions());
+        Database database = cluster.forClients(opener.apply(databaseOptions()));
         PhenixServer server = PhenixServer.start(database, options, this::source)) {
       log.follow(database, source("log_statements"));
       Runtime.getRuntime().addShutdownHook(hook);

@@ -1,0 +1,53 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.planner.command.Command;
+
+/** Whether a statement that comes outside of a transaction belongs on the leader of a cluster. */
+public enum LeaderNeed {
+  /** Any node can run it. */
+  NONE,
+  /** It begins a transaction that may write later; another node can run one that only reads. */
+  PREFERRED,
+  /** It changes the database, or what the sessions of the leader share. */
+  REQUIRED;
+
+  /** The need of a statement that a session without an open transaction has prepared. */
+  public static LeaderNeed of(EmbeddedSession session, PreparedStatement statement) {
+    PreparedPlan plan = ((EmbeddedStatement) statement).openPlan();
+    if (plan == null) {
+      return NONE;
+    }
+    boolean mayWrite = !session.readOnly();
+    LeaderNeed otherwise = mayWrite && !session.autoCommit() ? PREFERRED : NONE;
+    if (plan.writes()) {
+      return mayWrite ? REQUIRED : NONE;
+    }
+    return switch (plan.planned()) {
+      case Command.Begin begin ->
+          (begin.readOnly() == null ? mayWrite : !begin.readOnly()) ? PREFERRED : NONE;
+      case Command.Savepoint ignored -> mayWrite ? PREFERRED : NONE;
+      case Command.Commit ignored -> NONE;
+      case Command.Rollback ignored -> NONE;
+      case Command.Listen ignored -> REQUIRED;
+      case Command.Notify ignored -> REQUIRED;
+      case Command.SetTier ignored -> REQUIRED;
+      case Command.ChangeNodes ignored -> REQUIRED;
+      case Command.PrepareNamed ignored -> REQUIRED; // A later EXECUTE may come in a transaction.
+      default ->
+          plan.body() instanceof PreparedPlan.QueryBody query && query.effective()
+              ? REQUIRED
+              : otherwise;
+    };
+  }
+
+  /**
+   * Whether a session has what its {@link SessionState} does not carry to another node: temporary
+   * tables, statements named by PREPARE, or channels that it listens to.
+   */
+  public static boolean isBoundToNode(EmbeddedSession session) {
+    return session.hasTemporaryTables()
+        || session.options().hasNamedStatements()
+        || !session.channels().listening().isEmpty();
+  }
+}

@@ -1,0 +1,61 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.operator.SequenceValues;
+import io.phenixdb.executor.setting.SettingDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What a session has besides its transaction, and another session can take over.
+ *
+ * @param role in whose name statements run
+ * @param settings by name, in their canonical form
+ * @param sequences for {@code currval} and {@code lastval}
+ */
+public record SessionState(
+    String role, Map<String, String> settings, List<SequenceValues.Taken> sequences) {
+  public SessionState {
+    settings = Map.copyOf(settings);
+    sequences = List.copyOf(sequences);
+  }
+
+  /** The state of a session. */
+  public static SessionState of(EmbeddedSession session) {
+    return new SessionState(
+        session.role(), session.options().chosen(), session.view().sequences().all());
+  }
+
+  /**
+   * Gives it to a session of the same user that has no open transaction. Each change is checked as
+   * if the user had asked for it.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException as SET does; the session may have a part of
+   *     the state then, and must not run statements before another call has succeeded
+   */
+  public void applyTo(EmbeddedSession session) {
+    Map<String, String> before = session.options().chosen();
+    if (!Objects.equals(
+        before.get(SettingDefinition.REPLICATION_ROLE),
+        settings.get(SettingDefinition.REPLICATION_ROLE))) {
+      session.setRole(null); // The user may have had the right to it before SET ROLE.
+    }
+    before.keySet().stream()
+        .filter(name -> !settings.containsKey(name))
+        .forEach(session::resetOption);
+    settings.forEach((name, value) -> {
+      if (value.equals(before.get(name))) {
+        return;
+      }
+      if (name.equals(SettingDefinition.SEARCH_PATH)) {
+        session.setSchema(value);
+      } else {
+        session.options().adopt(name, value);
+      }
+    });
+    if (!role.equals(session.role())) {
+      session.setRole(role.equals(session.user()) ? null : role);
+    }
+    session.view().sequences().replace(sequences);
+  }
+}

@@ -1,0 +1,14 @@
+/**
+ * Write forwarding: a session on a follower of a cluster runs its writing transactions on the
+ * leader.
+ *
+ * <p>{@link io.phenixdb.executor.forwarding.ForwardingDatabase} gives such sessions. Each has a
+ * local session for reads and, from its first write on, a {@link
+ * io.phenixdb.executor.forwarding.ForwardedSession} of the same user on the leader. Between
+ * transactions role, settings and sequence values travel from the one to the other.
+ * docs/formats/shared-log.md describes the messages.
+ */
+@NullMarked
+package io.phenixdb.executor.forwarding;
+
+import org.jspecify.annotations.NullMarked;
