@@ -73,6 +73,12 @@ final class TortureCommand implements Callable<Integer> {
       description = "a folder for databases (default: the project's .phenix/torture)")
   private @Nullable Path directory;
 
+  @Option(
+      names = "--upgrade-from",
+      paramLabel = "DIR",
+      description = "with cluster: run rolling upgrades from the release in this folder")
+  private @Nullable Path release;
+
   @Override
   public Integer call() throws IOException {
     // Faults are expected here: what the engine says about them is no news.
@@ -85,8 +91,13 @@ final class TortureCommand implements Callable<Integer> {
       err.println("phenix: torture knows storage, sql and cluster, not '" + part + "'");
       return 2;
     }
+    if (release != null && chosenPart != Part.CLUSTER) {
+      err.println("phenix: --upgrade-from goes with the part cluster");
+      return 2;
+    }
     long end = System.nanoTime() + (long) (minutes * 60e9);
-    List<Campaign> all = Campaigns.of(chosenPart, () -> single == null && System.nanoTime() > end);
+    List<Campaign> all =
+        Campaigns.of(chosenPart, () -> single == null && System.nanoTime() > end, release);
     List<Campaign> campaigns =
         all.stream().filter(campaign -> only.isEmpty() || only.contains(campaign.name())).toList();
     if (campaigns.isEmpty()) {
@@ -177,7 +188,11 @@ final class TortureCommand implements Callable<Integer> {
           .forEach(line -> err.println(campaign.name() + ": " + line));
       err.printf(
           "run it again: ./phenix torture %s--only %s --case %d%n",
-          part.equals("all") ? "" : part + " ", campaign.name(), caseSeed);
+          part.equals("all")
+              ? ""
+              : part + (release == null ? " " : " --upgrade-from " + release + " "),
+          campaign.name(),
+          caseSeed);
       err.flush();
     }
   }

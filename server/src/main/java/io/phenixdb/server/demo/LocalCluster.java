@@ -28,8 +28,9 @@ public final class LocalCluster implements AutoCloseable {
    * @param port for clients
    * @param peerAddress host and port for the other nodes
    * @param flags for its JVM, after those of this one
+   * @param classPath of its JVM
    */
-  public record Place(int port, String peerAddress, List<String> flags) {}
+  public record Place(int port, String peerAddress, List<String> flags, String classPath) {}
 
   private LocalCluster() {}
 
@@ -45,7 +46,12 @@ public final class LocalCluster implements AutoCloseable {
     List<Integer> ports = freePorts(2 * NODES);
     List<Place> places = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
-      places.add(new Place(ports.get(i), "127.0.0.1:" + ports.get(NODES + i), flags));
+      places.add(
+          new Place(
+              ports.get(i),
+              "127.0.0.1:" + ports.get(NODES + i),
+              flags,
+              NodeProcess.ownClassPath()));
     }
     return startAt(folder, places, options);
   }
@@ -64,7 +70,8 @@ public final class LocalCluster implements AutoCloseable {
     try {
       for (Place place : places) {
         String id = Integer.toString(cluster.nodes.size() + 1);
-        cluster.nodes.add(new NodeProcess(id, folder, place.port(), place.flags(), all));
+        cluster.nodes.add(
+            new NodeProcess(id, folder, place.port(), place.flags(), all, place.classPath()));
       }
       for (NodeProcess node : cluster.nodes) {
         node.awaitServing();

@@ -23,7 +23,8 @@ public final class NodeProcess {
   private Process process;
   private CompletableFuture<String> serving;
 
-  NodeProcess(String id, Path folder, int port, List<String> flags, List<String> options)
+  NodeProcess(
+      String id, Path folder, int port, List<String> flags, List<String> options, String classPath)
       throws IOException {
     this.id = id;
     this.address = "127.0.0.1:" + port;
@@ -32,14 +33,23 @@ public final class NodeProcess {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.addAll(flags);
-    // The second is what tests run with.
-    String classPath = System.getProperty("java.class.path");
-    command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath)));
+    command.addAll(List.of("-cp", classPath));
     command.addAll(List.of(MAIN, "server", "--data", data(folder, id).toString()));
     command.addAll(List.of("--port", Integer.toString(port), "--node-id", id));
     command.addAll(options);
     this.process = launch();
     this.serving = firstLine(process);
+  }
+
+  /** The class path of this JVM. */
+  public static String ownClassPath() {
+    // The first is what tests run with.
+    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+  }
+
+  /** Has it start with other classes from now on, such as those of another release. */
+  public void useClassPath(String classPath) {
+    command.set(command.lastIndexOf("-cp") + 1, classPath);
   }
 
   /** The directory of a node's database in the folder of a cluster. */

@@ -1,6 +1,7 @@
 package io.phenixdb.torture.cluster;
 
 import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;
 import java.util.Random;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 final class Breaker {
   private static final long[] MOST_SKEW_MILLIS = {2_000, 600_000, 86_400_000};
   private static final int MOST_SYNC_MILLIS = 1_500;
+  private static final int STALL_MILLIS = ClusterOptions.DEFAULT_ELECTION_MILLIS;
 
   private final Laboratory laboratory;
   private final Random random;
@@ -36,6 +38,17 @@ final class Breaker {
     return switch (fault) {
       case KILLED, DOWN_LONG -> kill(node);
       case SEVERAL_KILLED -> random.nextBoolean() ? kill(node, other) : kill(all);
+      case POWER_CUT -> {
+        Mending restart = kill(all);
+        for (int each : all) {
+          TornWrite.inflict(laboratory.data(each), random);
+        }
+        yield restart;
+      }
+      case DEPOSED -> {
+        stall(others);
+        yield separate(alone, others);
+      }
       case STOPPED -> {
         process.stop();
         yield () -> laboratory.restart(node);
@@ -68,6 +81,18 @@ final class Breaker {
       laboratory.node(node).kill();
     }
     return () -> laboratory.restart(nodes);
+  }
+
+  /** For longer than the leader's lease, and less than it takes to step down. */
+  private void stall(int[] nodes) throws IOException, InterruptedException {
+    for (int node : nodes) {
+      laboratory.node(node).signal("STOP");
+    }
+    Thread.sleep(STALL_MILLIS);
+    for (int node : nodes) {
+      laboratory.node(node).signal("CONT");
+    }
+    Thread.sleep(STALL_MILLIS);
   }
 
   private Mending separate(int[] some, int[] others) {

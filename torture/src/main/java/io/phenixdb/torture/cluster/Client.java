@@ -2,6 +2,7 @@ package io.phenixdb.torture.cluster;
 
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.storage.catalog.Tier;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Client {
   private static final String TIMEOUTS = "?connectTimeout=3000&socketTimeout=30000";
-  static final long PATIENCE_NANOS = 180_000_000_000L;
+  static final long PATIENCE_NANOS = 300_000_000_000L;
   static final int PAUSE_MILLIS = 300;
 
   /** More than a file of each of a node's logs takes. */
@@ -30,7 +32,8 @@ final class Client {
       List.of(
           "SELECT k, v FROM lists ORDER BY k",
           "SELECT id, content FROM ballast ORDER BY id",
-          "SELECT id, mark FROM progress");
+          "SELECT id, mark FROM progress",
+          "SELECT id, TIER_OF(m) FROM tenant.moved AS m ORDER BY id");
 
   private final LocalCluster cluster;
   private final AtomicLong marks = new AtomicLong();
@@ -55,6 +58,11 @@ final class Client {
               "CREATE TABLE IF NOT EXISTS progress (id INT PRIMARY KEY, mark BIGINT)");
           statement.execute(
               "CREATE TABLE IF NOT EXISTS ballast (id INT PRIMARY KEY, content TEXT)");
+          statement.execute("CREATE SCHEMA IF NOT EXISTS tenant");
+          statement.execute("CREATE TABLE IF NOT EXISTS tenant.moved (id INT PRIMARY KEY)");
+          statement.execute(
+              "INSERT INTO tenant.moved SELECT n FROM generate_series(1, 500) AS g(n)"
+                  + " ON CONFLICT DO NOTHING");
           statement.execute("INSERT INTO progress VALUES (1, 0) ON CONFLICT DO NOTHING");
           return statement.execute("INSERT INTO ballast VALUES (1, '') ON CONFLICT DO NOTHING");
         });
@@ -131,6 +139,18 @@ final class Client {
     }
   }
 
+  /** Moves some rows to a tier. */
+  void moveRows(Random random) throws SQLException, InterruptedException {
+    Tier tier = Tier.values()[random.nextInt(Tier.values().length)];
+    moveRows(tier, "id % " + random.nextInt(2, 9) + " = 1");
+  }
+
+  /** Moves the rows to a tier that meet a condition. */
+  void moveRows(Tier tier, String condition) throws SQLException, InterruptedException {
+    String move = "ALTER TABLE tenant.moved SET TIER " + tier + " WHERE " + condition;
+    atLeader("rows are moved", statement -> statement.execute(move));
+  }
+
   /** Commits, and returns when every node has that. */
   void awaitAll() throws SQLException, InterruptedException {
     long mark = commit(1);
@@ -154,6 +174,7 @@ final class Client {
   }
 
   private static String hash(Statement statement) throws SQLException {
+    statement.execute("CHECKPOINT"); // Ends moves between tiers that are under way.
     try (ResultSet problems = statement.executeQuery("CHECK DATABASE")) {
       if (problems.next()) {
         throw new IllegalStateException("CHECK DATABASE says: " + problems.getString(2));

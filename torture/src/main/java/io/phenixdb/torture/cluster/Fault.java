@@ -31,17 +31,24 @@ enum Fault {
   /** It and another one; now and then all three. */
   SEVERAL_KILLED,
   /** No node hears another one. */
-  ALL_CUT_OFF;
+  ALL_CUT_OFF,
+  /** All nodes lose power, and the last write to the Raft log of each is torn. */
+  POWER_CUT,
+  /**
+   * The others stand still until its lease is over and a read has to be confirmed; then it is cut
+   * off, with no commit in between.
+   */
+  DEPOSED;
 
   /** Whether most nodes are well and reach each other, so that they must go on committing. */
   boolean leavesMajority() {
-    return this != SEVERAL_KILLED && this != ALL_CUT_OFF;
+    return this != SEVERAL_KILLED && this != ALL_CUT_OFF && this != POWER_CUT;
   }
 
   /** Whether it ends after some seconds, whatever the other nodes do. */
   boolean isBrief() {
     return switch (this) {
-      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED -> false;
+      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED, POWER_CUT, DEPOSED -> false;
       default -> true;
     };
   }

@@ -26,14 +26,27 @@ final class Laboratory implements AutoCloseable {
 
   private static final int LOG_LINES = 40;
 
+  private final Path folder;
   private final Network network;
   private final List<Machine> machines = new ArrayList<>();
   private final LocalCluster cluster;
   private final List<String> events = Collections.synchronizedList(new ArrayList<>());
 
+  /**
+   * What the nodes are started with.
+   *
+   * @param encrypted whether they have a master key
+   */
+  record Setup(boolean encrypted, String classPath) {
+    /** With the classes of this JVM. */
+    Setup(boolean encrypted) {
+      this(encrypted, NodeProcess.ownClassPath());
+    }
+  }
+
   /** Starts everything in a folder; returns when all nodes accept connections. */
-  Laboratory(Path work) throws IOException, InterruptedException {
-    Path folder = work.toAbsolutePath();
+  Laboratory(Path work, Setup setup) throws IOException, InterruptedException {
+    this.folder = work.toAbsolutePath();
     List<Integer> ports = LocalCluster.freePorts(2 * NODES);
     this.network = new Network(folder, ports.subList(NODES, 2 * NODES));
     try {
@@ -43,9 +56,16 @@ final class Laboratory implements AutoCloseable {
         machines.add(new Machine(folder.resolve("machine" + id), NodeProcess.data(folder, id)));
         List<String> flags = new ArrayList<>(JVM_FLAGS);
         flags.addAll(List.of(machines.getLast().flag(), network.flag(node)));
-        places.add(new LocalCluster.Place(ports.get(node), network.address(node), flags));
+        places.add(
+            new LocalCluster.Place(
+                ports.get(node), network.address(node), flags, setup.classPath()));
       }
-      List<String> options = List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES));
+      List<String> options =
+          new ArrayList<>(List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES)));
+      if (setup.encrypted()) {
+        Path key = Files.writeString(folder.resolve("master.key"), "5a".repeat(32));
+        options.addAll(List.of("--encryption-key", key.toString()));
+      }
       this.cluster = LocalCluster.startAt(folder, places, options);
     } catch (IOException | InterruptedException | RuntimeException e) {
       network.close();
@@ -59,6 +79,11 @@ final class Laboratory implements AutoCloseable {
 
   NodeProcess node(int node) {
     return cluster.nodes().get(node);
+  }
+
+  /** The directory of a node's database. */
+  Path data(int node) {
+    return NodeProcess.data(folder, node(node).id());
   }
 
   Machine machine(int node) {

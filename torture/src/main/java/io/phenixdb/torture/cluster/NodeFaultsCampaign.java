@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * A {@link Trial} with each {@link Fault} once, in any order, more often of the leader than of
- * another node. Required besides: while one node is ill the others commit, and afterwards it
- * follows them.
+ * A {@link Trial} with each {@link Fault} on an encrypted cluster, in any order, more often of the
+ * leader than of another node. Required besides: while one node is ill the others commit, and
+ * afterwards it follows them.
  */
 public final class NodeFaultsCampaign implements Campaign {
   private static final int MOST_FAULT_MILLIS = 3_000;
@@ -40,6 +40,7 @@ public final class NodeFaultsCampaign implements Campaign {
   public void run(long seed, Path work, Tally tally) throws Exception {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     Collections.shuffle(faults, new Random(seed));
+    faults.addFirst(Fault.POWER_CUT); // So that a case that is cut short has one, too.
     run(seed, faults, work, tally);
   }
 
@@ -47,6 +48,7 @@ public final class NodeFaultsCampaign implements Campaign {
   void run(long seed, List<Fault> faults, Path work, Tally tally) throws Exception {
     Trial.run(
         seed,
+        new Laboratory.Setup(true),
         work,
         tally,
         trial -> {
@@ -64,10 +66,14 @@ public final class NodeFaultsCampaign implements Campaign {
     Random random = trial.random();
     Client client = trial.client();
     int any = random.nextInt(Laboratory.NODES);
-    int node = random.nextBoolean() ? client.leader() : any;
+    int node = random.nextBoolean() || fault == Fault.DEPOSED ? client.leader() : any;
     long waits = trial.laboratory().timesLogged(WAITS_FOR_ROOM);
+    client.moveRows(random);
+    trial.history().holdWriters(fault == Fault.DEPOSED);
+    trial.history().hurryReaders(fault == Fault.DEPOSED);
     trial.history().hurry();
     Breaker.Mending mending = new Breaker(trial.laboratory(), random).inflict(fault, node);
+    trial.history().holdWriters(false);
     Thread.sleep(
         fault == Fault.FROZEN_LONG ? LONG_FREEZE_MILLIS : random.nextInt(MOST_FAULT_MILLIS));
     if (fault == Fault.FULL_DISK) {
@@ -79,7 +85,9 @@ public final class NodeFaultsCampaign implements Campaign {
     }
     if (fault.leavesMajority()) {
       client.commit(1);
+      client.moveRows(random);
     }
+    trial.history().hurryReaders(false);
     trial.history().hurry();
     trial.laboratory().note("mended");
     mending.run();

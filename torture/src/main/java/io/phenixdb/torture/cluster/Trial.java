@@ -16,8 +16,9 @@ import java.util.Random;
  * <ul>
  *   <li>every node follows again, without anybody's help;
  *   <li>no anomaly that the isolation level excludes, and no acknowledged append lost;
- *   <li>no linearizable read that lacks an append which was acknowledged before it;
- *   <li>the same hash of all rows on each node, whose files are whole.
+ *   <li>no linearizable read that lacks an append which was acknowledged, or read, before it;
+ *   <li>the same hash of all rows, and of the tiers of moved rows, on each node, whose files are
+ *       whole.
  * </ul>
  */
 record Trial(Laboratory laboratory, Client client, ListHistory history, Random random) {
@@ -28,10 +29,11 @@ record Trial(Laboratory laboratory, Client client, ListHistory history, Random r
     void inflict(Trial trial) throws Exception;
   }
 
-  static void run(long seed, Path work, Tally tally, Faults faults) throws Exception {
+  static void run(long seed, Laboratory.Setup setup, Path work, Tally tally, Faults faults)
+      throws Exception {
     Random random = new Random(seed);
     Level level = random.nextBoolean() ? Level.SNAPSHOT : Level.SERIALIZABLE;
-    try (Laboratory laboratory = new Laboratory(work)) {
+    try (Laboratory laboratory = new Laboratory(work, setup)) {
       long failedBefore = tally.failed();
       ListHistory history = new ListHistory(laboratory.cluster().url(), level, seed);
       try {
@@ -39,6 +41,7 @@ record Trial(Laboratory laboratory, Client client, ListHistory history, Random r
         trial.begin();
         faults.inflict(trial);
         trial.judge(tally);
+        tally.count(setup.encrypted() ? "cases encrypted" : "cases plain");
       } catch (Exception e) {
         tally.fail("STUCK", "seed " + seed + ": " + e);
       } finally {
@@ -71,6 +74,7 @@ record Trial(Laboratory laboratory, Client client, ListHistory history, Random r
     }
     // What shows that the faults were felt.
     tally.count("leaders elected", laboratory.timesLogged("this node leads the cluster"));
+    tally.count("torn writes removed", laboratory.timesLogged("removed a torn write"));
     tally.count("databases copied", laboratory.timesLogged("has been copied"));
     tally.count("databases renewed", laboratory.timesLogged("takes part again"));
   }

@@ -30,6 +30,7 @@ public final class ListHistory {
   private static final int MOST_PROBLEMS = 5;
   private static final long PAUSE_NANOS = 700_000_000;
   private static final long HURRY_NANOS = 400_000_000;
+  private static final long HELD_NANOS = 20_000_000;
 
   private final String url;
   private final Level level;
@@ -39,6 +40,9 @@ public final class ListHistory {
 
   /** By key, the append that was acknowledged last. */
   private final Map<Integer, Append> acknowledged = new ConcurrentHashMap<>();
+
+  /** By key, the last append that a finished read has seen, at whatever node. */
+  private final Map<Integer, Append> seenByReads = new ConcurrentHashMap<>();
 
   /** What was seen to be wrong at once. */
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
@@ -50,6 +54,8 @@ public final class ListHistory {
   private final List<Thread> threads = new ArrayList<>();
   private volatile long hurriedUntil = System.nanoTime();
   private volatile boolean ended;
+  private volatile boolean writersHeld;
+  private volatile boolean readersHurried;
 
   /** The life of one connection. */
   private interface Session {
@@ -110,6 +116,9 @@ public final class ListHistory {
     if (seen.outcome() != Outcome.UNKNOWN) {
       pause();
     }
+    while (writersHeld && !ended) {
+      LockSupport.parkNanos(HELD_NANOS);
+    }
   }
 
   private void pause() {
@@ -121,7 +130,8 @@ public final class ListHistory {
   private void readAt(String node) throws SQLException {
     try (ListReader reader = new ListReader(node)) {
       for (boolean linearizable = false; !ended; linearizable = !linearizable) {
-        List<Append> before = List.copyOf(acknowledged.values());
+        List<Append> before = new ArrayList<>(acknowledged.values());
+        before.addAll(seenByReads.values());
         List<Operation> reads = reader.read(linearizable);
         readsAtNodes.add(
             new ObservedTransaction(lastReadId.decrementAndGet(), Outcome.COMMITTED, reads));
@@ -131,7 +141,16 @@ public final class ListHistory {
               .forEach(
                   append -> problems.add("a linearizable read at " + node + " lacks " + append));
         }
-        pause();
+        for (Operation seen : reads) {
+          if (seen instanceof Read(int key, List<Long> values) && !values.isEmpty()) {
+            seenByReads.put(key, new Append(key, values.getLast()));
+          }
+        }
+        if (readersHurried) {
+          LockSupport.parkNanos(HELD_NANOS);
+        } else {
+          pause();
+        }
       }
     }
   }
@@ -153,6 +172,16 @@ public final class ListHistory {
     hurriedUntil = System.nanoTime() + HURRY_NANOS;
     threads.forEach(LockSupport::unpark);
     LockSupport.parkNanos(HURRY_NANOS / 2);
+  }
+
+  /** Holds the writing sessions after their current transactions, or lets them go on. */
+  public void holdWriters(boolean held) {
+    writersHeld = held;
+  }
+
+  /** Has the reading sessions work almost without a pause, or as usual. */
+  public void hurryReaders(boolean hurried) {
+    readersHurried = hurried;
   }
 
   /** Has the sessions end, whenever they do. */

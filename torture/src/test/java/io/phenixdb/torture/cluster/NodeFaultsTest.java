@@ -17,10 +17,12 @@ class NodeFaultsTest {
   void aClusterWhoseNodesFailLosesNothingElse() throws Exception {
     assumeTrue(Network.isPossible(), "this machine has one loopback address only");
     Tally tally = new Tally();
-    List<Fault> faults = List.of(Fault.CLOCK_SKEW, Fault.DEAF, Fault.FULL_DISK, Fault.KILLED);
+    List<Fault> faults =
+        List.of(Fault.CLOCK_SKEW, Fault.DEAF, Fault.FULL_DISK, Fault.KILLED, Fault.POWER_CUT);
     new NodeFaultsCampaign(() -> false).run(2, faults, work, tally);
     assertEquals(List.of(), tally.failures());
     assertEquals(1, tally.counts().get("equal hashes"));
     assertTrue(tally.counts().getOrDefault("databases renewed", 0L) > 0, "the disk was never full");
+    assertTrue(tally.counts().getOrDefault("torn writes removed", 0L) > 0, "no log was torn");
   }
 }
