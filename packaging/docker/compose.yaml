@@ -18,7 +18,7 @@ services:
     stop_grace_period: 60s
     restart: unless-stopped
     read_only: true
-    tmpfs: [/tmp]
+    tmpfs: ["/tmp:exec"] # Native libraries are unpacked there; Docker's default is noexec.
     healthcheck:
       test: ["CMD", "curl", "--fail", "--silent", "--insecure", "https://127.0.0.1:8765/health/ready"]
       interval: 10s

@@ -37,7 +37,7 @@ spec:
   serviceName: phenixdb-nodes
   replicas: 3 # For another number: ALTER DATABASE ADD NODE or DROP NODE.
   podManagementPolicy: Parallel # The first start needs all of them.
-  minReadySeconds: 20 # An update goes on to the next pod when this one has caught up.
+  minReadySeconds: 20 # A pod is ready when it has a leader and has caught up with it.
   selector:
     matchLabels: {app: phenixdb-cluster}
   template:
@@ -112,6 +112,7 @@ spec:
           readinessProbe:
             httpGet: {path: /health/ready, port: https, scheme: HTTPS}
             periodSeconds: 5
+            timeoutSeconds: 4 # The node asks the others whether it has caught up.
           resources:
             requests: {cpu: "1", memory: 4Gi}
             limits: {memory: 4Gi}

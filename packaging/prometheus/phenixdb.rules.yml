@@ -54,6 +54,28 @@ groups:
         annotations:
           summary: "{{ $value }} other nodes do not answer {{ $labels.instance }}, which leads the cluster"
           description: sys.replication says which. Without most of the nodes nothing can be written.
+      - alert: PhenixClusterHasNoLeader
+        # Averaged, because a node without a quorum may know a leader for moments.
+        expr: avg_over_time(phenix_cluster_leaderless[2m]) > 0.5
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader of its cluster"
+          description: If the other nodes say the same, nothing can be written. Most of them must run and reach each other.
+      - alert: PhenixNodeCannotFollow
+        expr: phenix_cluster_standstill == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has left its cluster and has not come back"
+          description: The server's log says why.
+      - alert: PhenixVaultTokenExpires
+        expr: phenix_vault_token_seconds < 60 or (phenix_vault_token_seconds < 86400 and delta(phenix_vault_token_seconds[2h]) < -7000)
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the token of {{ $labels.instance }} for Vault is not renewed, and ends in {{ $value | humanizeDuration }}"
+          description: Give the server a new token. Without one it cannot create schemas or open its database again.
       - alert: PhenixWritersWait
         expr: phenix_transactions_waiting > 10
         for: 5m

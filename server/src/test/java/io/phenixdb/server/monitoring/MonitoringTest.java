@@ -11,10 +11,12 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,7 +32,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +119,26 @@ class MonitoringTest {
       }
     }
     assertTrue(alerts > 5, "alerts: " + alerts);
+  }
+
+  @Test
+  void theCounterOfDamagedReadsExistsBeforeTheFirst() throws Exception {
+    assertTrue(get("/metrics", "").body().contains("phenix_errors_total{sqlstate=\"XX001\"} 0"));
+  }
+
+  @Test
+  @Tag("long")
+  void theAlertsFireInPrometheus() throws InterruptedException {
+    try {
+      Process promtool =
+          new ProcessBuilder("promtool", "test", "rules", "src/test/resources/alerts.test.yml")
+              .redirectErrorStream(true)
+              .start();
+      String told = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertEquals(0, promtool.waitFor(), told);
+    } catch (IOException e) {
+      Assumptions.abort("there is no promtool");
+    }
   }
 
   /** The metrics of an expression; each is exposed with the labels that it asks for. */
