@@ -42,6 +42,7 @@ class ArchitectureTest {
           List.of("function"),
           List.of("resolve"),
           List.of("routine"),
+          List.of("parameter"),
           List.of("validate"),
           List.of("rewrite.call"),
           List.of("rewrite"),

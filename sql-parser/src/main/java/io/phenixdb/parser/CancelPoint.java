@@ -8,7 +8,6 @@ import java.util.function.Supplier;
  */
 public final class CancelPoint {
   private static final ScopedValue<Runnable> CHECK = ScopedValue.newInstance();
-  private static final Runnable NEVER = () -> {};
 
   private CancelPoint() {}
 
@@ -23,7 +22,7 @@ public final class CancelPoint {
 
   /** The check of this thread's work, for handing on to another thread. */
   public static Runnable current() {
-    return CHECK.orElse(NEVER);
+    return CHECK.isBound() ? CHECK.get() : () -> {};
   }
 
   /** Throws when the work of this thread has to stop. */

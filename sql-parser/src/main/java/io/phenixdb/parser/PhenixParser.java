@@ -22,13 +22,11 @@ public final class PhenixParser {
   /** The longest text, in bytes of UTF-8. */
   public static final int MAX_LENGTH_BYTES = 16 << 20;
 
-  private static final Function<SqlDynamicParam, SqlNode> AS_WRITTEN = parameter -> parameter;
-
   private PhenixParser() {}
 
   /** Parses one statement; a semicolon may follow it, and the rows of a COPY FROM STDIN. */
   public static SqlNode parseStatement(String sql) {
-    return parseStatement(sql, AS_WRITTEN);
+    return parseStatement(sql, SqlNode.class::cast);
   }
 
   /**
@@ -80,7 +78,7 @@ public final class PhenixParser {
     List<ParsedStatement> statements = new ArrayList<>();
     for (StatementScanner.Piece piece : StatementScanner.split(PostgresSpellings.normalized(sql))) {
       try {
-        SqlNode node = parseOne(piece.text(), AS_WRITTEN);
+        SqlNode node = parseOne(piece.text(), SqlNode.class::cast);
         statements.add(
             new ParsedStatement(piece.text(), node, piece.firstLine(), piece.firstColumn()));
       } catch (ParseError e) {
@@ -95,7 +93,7 @@ public final class PhenixParser {
     checkLength(sql);
     StatementScanner.check(sql);
     requireText(sql, "an expression");
-    return parse(sql, Goal.EXPRESSION, AS_WRITTEN);
+    return parse(sql, Goal.EXPRESSION, SqlNode.class::cast);
   }
 
   /** Parses a query, for example the text of a view. */
@@ -103,7 +101,7 @@ public final class PhenixParser {
     checkLength(sql);
     StatementScanner.check(sql);
     requireText(sql, "a query");
-    return parse(sql, Goal.QUERY, AS_WRITTEN);
+    return parse(sql, Goal.QUERY, SqlNode.class::cast);
   }
 
   private static SqlNode parse(

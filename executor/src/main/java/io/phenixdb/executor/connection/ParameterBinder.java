@@ -98,7 +98,7 @@ final class ParameterBinder {
       case ARGUMENT ->
           (isMoment(type) && isMoment(inferred))
               || (isInteger(inferred) && type.isNumeric() && !isInteger(type));
-      case OPERAND ->
+      case OPERAND, FACTOR ->
           type.kind() != inferred.kind()
               && (type.isNumeric() ? inferred.isNumeric() : isMoment(type) && isMoment(inferred));
     };

@@ -110,7 +110,7 @@ record PreparedPlan(
   }
 
   /** Whether it reads files, whose columns are looked at before each run. */
-  private boolean readsFiles() {
+  boolean readsFiles() {
     return switch (body) {
       case QueryBody query -> query.files();
       case ModificationBody modification -> modification.files();

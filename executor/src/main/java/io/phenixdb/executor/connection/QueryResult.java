@@ -63,7 +63,7 @@ final class QueryResult implements Result, TransactionBound {
 
   @Override
   public List<String> warnings() {
-    return List.of();
+    return statement.warnings();
   }
 
   /**

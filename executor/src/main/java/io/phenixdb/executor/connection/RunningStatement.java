@@ -6,12 +6,18 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.physical.FileReads;
+import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +29,7 @@ final class RunningStatement {
   private final SessionServices services;
   private final SessionView view;
   private final StatementActivity activity;
+  private List<String> warnings = List.of();
   private final Collection<StatementActivity> running;
   private final PreparedPlan plan;
   private final StatementRecorder recorder;
@@ -56,6 +63,27 @@ final class RunningStatement {
 
   StatementUnit unit() {
     return unit;
+  }
+
+  /** Notes the warnings of the files that the statement, or a part of it, reads. */
+  void warnOfFiles(PlannedStatement planned) {
+    PhysicalPlan reading =
+        switch (planned) {
+          case PlannedStatement.Query query -> query.plan();
+          case PlannedStatement.Modification modification -> modification.plan();
+          case Command.CopyTo copy -> copy.query().plan();
+          default -> null;
+        };
+    if (reading != null) {
+      warnings =
+          Stream.concat(warnings.stream(), FileReads.warnings(reading).stream())
+              .distinct()
+              .toList();
+    }
+  }
+
+  List<String> warnings() {
+    return warnings;
   }
 
   StatementActivity activity() {

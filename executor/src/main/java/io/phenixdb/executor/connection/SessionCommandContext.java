@@ -76,7 +76,9 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public PlannedStatement plan(String sql) {
-    return preparer.planPart(sql, session.schema(), transaction(), false);
+    PlannedStatement part = preparer.planPart(sql, session.schema(), transaction(), false);
+    statement.warnOfFiles(part);
+    return part;
   }
 
   @Override

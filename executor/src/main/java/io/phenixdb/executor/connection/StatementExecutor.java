@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of one session. Confined to the session. */
@@ -192,6 +193,9 @@ final class StatementExecutor {
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
       @Nullable Object[] parameters = parameters(plan, values);
+      if (plan.readsFiles() || plan.body() instanceof CommandBody) {
+        statement.warnOfFiles(plan.planned());
+      }
       return switch (plan.body()) {
         case QueryBody query -> {
           QueryResult rows =
@@ -211,7 +215,7 @@ final class StatementExecutor {
               result.updateCount(),
               plan.columns(),
               result.returning(),
-              List.of(),
+              statement.warnings(),
               limits.maxRows());
         }
         case ExplainBody explain ->
@@ -249,7 +253,7 @@ final class StatementExecutor {
         outcome.updateCount(),
         plan.columns(),
         outcome.rows(),
-        outcome.warnings(),
+        Stream.concat(statement.warnings().stream(), outcome.warnings().stream()).toList(),
         limits.maxRows());
   }
 

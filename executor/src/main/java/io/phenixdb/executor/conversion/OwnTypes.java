@@ -85,7 +85,7 @@ public final class OwnTypes {
   }
 
   private static @Nullable DataType ofNumber(Number value, DataType inferred, ParameterUse use) {
-    boolean operand = use == ParameterUse.OPERAND;
+    boolean operand = use.isOperand();
     if (value instanceof Double || value instanceof Float) {
       DataType own = value instanceof Double ? DataType.DOUBLE : DataType.REAL;
       double number = value.doubleValue();
@@ -105,10 +105,12 @@ public final class OwnTypes {
       boolean rounded = operand && exact.precision() > 15;
       return rounded ? typeOf(value, exact) : null;
     }
+    // Remote clients send every integer as a Long, so the class alone widens nothing but a product.
     boolean sameArithmetic =
         whole
             && inferred.kind() != TypeKind.DECIMAL
-            && typeOf(value, exact).kind().compareTo(inferred.kind()) <= 0;
+            && (use != ParameterUse.FACTOR
+                || typeOf(value, exact).kind().compareTo(inferred.kind()) <= 0);
     return holds(inferred, exact) && (!operand || sameArithmetic) ? null : typeOf(value, exact);
   }
 
@@ -169,12 +171,12 @@ public final class OwnTypes {
           default -> null;
         };
     if (value instanceof TemporalAmount) {
-      return use == ParameterUse.OPERAND ? own : null;
+      return use.isOperand() ? own : null;
     }
     if (inferred.kind() == TypeKind.DATE) {
       boolean midnight =
           value instanceof LocalDateTime local && local.toLocalTime().equals(LocalTime.MIDNIGHT);
-      return midnight && use != ParameterUse.OPERAND ? null : own;
+      return midnight && !use.isOperand() ? null : own;
     }
     // A column's precision rounds what is stored in it, not what it is compared with.
     return new DataType(inferred.kind(), DataType.TIMESTAMP.precision(), 0, null, null);

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,8 @@ import java.util.List;
 record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
 
   /**
-   * Looks at the header, if there is one, and passes it. A first record that has exactly the names
-   * of the columns is one unless the statement says otherwise.
+   * Looks at the header, if there is one, and passes it. Without the option HEADER the first record
+   * is a row, unless it has exactly the names of the columns and could not be one.
    */
   static FieldPlaces of(RecordReader records, Command.CopyFrom copy, boolean tabbed, String name) {
     FileOptions options = copy.options();
@@ -42,7 +43,7 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
     List<String> expected = usual.names();
     boolean same = equal(names, expected);
     if (!header) {
-      if (!same) {
+      if (!same || usual.holdsTextsAlone()) {
         records.again();
       }
       return usual;
@@ -118,6 +119,13 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
       equal = names.get(i).equalsIgnoreCase(columns.get(i));
     }
     return equal;
+  }
+
+  private boolean holdsTextsAlone() {
+    return columns.stream()
+        .map(i -> copy.table().columns().get(i).type().kind())
+        .allMatch(kind ->
+            kind == TypeKind.CHAR || kind == TypeKind.VARCHAR || kind == TypeKind.VARBINARY);
   }
 
   private List<String> names() {

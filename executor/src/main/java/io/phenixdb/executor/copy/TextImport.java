@@ -18,6 +18,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.setting.ClientEncodings;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
@@ -32,6 +34,8 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +84,14 @@ final class TextImport {
     return outcome();
   }
 
-  /** Inserts the records of a text that a client sends. */
+  /**
+   * Inserts the records of a text that a client sends, in its encoding unless an option names one.
+   */
   Outcome run(InputStream data) {
-    try (Reader text = new TextInput(data, Encodings.of(options))) {
+    Charset client =
+        ClientEncodings.charset(context.session().option(SettingDefinition.CLIENT_ENCODING));
+    boolean told = options.has(FileOption.ENCODING) || client.equals(StandardCharsets.UTF_8);
+    try (Reader text = new TextInput(data, told ? Encodings.of(options) : client)) {
       insertAll(text, "the data", null);
     } catch (UnreadableTextException e) {
       throw new DatabaseException(SqlState.BAD_COPY_FILE_FORMAT, "the data: " + e.getMessage(), e);
@@ -130,10 +139,13 @@ final class TextImport {
       return reader;
     }
     CsvDialect dialect = CsvDialect.of(options);
-    if (!options.has(FileOption.DELIMITER) && skippedLines == 0) {
+    if (!options.has(FileOption.DELIMITER) && skippedLines == 0 && copy.columns().size() > 1) {
       dialect = dialect.withDelimiter(HeaderLine.delimiter(text, copy.table(), ','));
     }
     CsvReader reader = new CsvReader(text, dialect, copy.columns().size() > 1, name);
+    if (copy.file() == null) {
+      reader.endAtMarker();
+    }
     reader.skipLines(skippedLines);
     return reader;
   }

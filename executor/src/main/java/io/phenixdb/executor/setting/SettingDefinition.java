@@ -31,6 +31,7 @@ public record SettingDefinition(
   public static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout";
   public static final String SYNCHRONOUS_COMMIT = "synchronous_commit";
   public static final String TIME_ZONE = "timezone";
+  public static final String CLIENT_ENCODING = "client_encoding";
   public static final String SEARCH_PATH = "search_path";
   public static final String CATALOG_NAMES = "catalog_names";
 
@@ -70,7 +71,7 @@ public record SettingDefinition(
           "time zone", TIME_ZONE,
           "schema", SEARCH_PATH,
           "current_schema", SEARCH_PATH,
-          "names", "client_encoding");
+          "names", CLIENT_ENCODING);
 
   private static final Set<String> WITH_SYSTEM_VALUE =
       Set.of(
@@ -262,7 +263,11 @@ public record SettingDefinition(
   /** What tools set on connecting: accepted where the only value that we have is asked for. */
   private static Stream<SettingDefinition> acceptedSettings() {
     return Stream.of(
-        accepted("client_encoding", "UTF8", "Always UTF8.", "utf8", "utf-8", "unicode"),
+        new SettingDefinition(
+            CLIENT_ENCODING,
+            "UTF8",
+            "The encoding of texts on PostgreSQL's port and in scripts of the console.",
+            SettingDefinition::encoding),
         accepted("server_encoding", "UTF8", "Always UTF8.", "utf8", "utf-8"),
         accepted("standard_conforming_strings", "on", "Always on.", "on", "true", "1"),
         accepted("integer_datetimes", "on", "Always on.", "on", "true", "1"),
@@ -355,6 +360,14 @@ public record SettingDefinition(
       throw invalid(TIME_ZONE, given, "a zone such as Europe/Berlin, UTC or +02:00");
     }
     return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+  }
+
+  private static String encoding(String given) {
+    String name = ClientEncodings.canonical(given);
+    if (name == null) {
+      throw invalid(CLIENT_ENCODING, given, "an encoding such as UTF8, LATIN1 or WIN1252");
+    }
+    return name;
   }
 
   private static String isolation(String given) {

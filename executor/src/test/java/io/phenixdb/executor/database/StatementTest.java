@@ -73,8 +73,10 @@ class StatementTest {
       assertState(SqlState.UNDEFINED_PARAMETER, () -> select.execute(List.of(), 0, 0));
       assertState(SqlState.UNDEFINED_PARAMETER, () -> select.execute(List.of(1, 2), 0, 0));
       assertState(SqlState.INVALID_TEXT_REPRESENTATION, () -> select.execute(List.of("x"), 0, 0));
+      assertEquals(List.of(), drain(select.execute(List.of(1L << 40), 0, 0)));
       assertState(
-          SqlState.NUMERIC_VALUE_OUT_OF_RANGE, () -> select.execute(List.of(1L << 40), 0, 0));
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          () -> run(session, "INSERT INTO n (x) VALUES (?)", 1L << 40));
       try (Result result = select.execute(List.of("7"), 0, 0)) {
         assertEquals(List.of(List.of("t7")), drain(result));
       }

@@ -23,6 +23,7 @@ class SettingDefinitionTest {
     "synchronous_commit, Group, group",
     "autocommit, false, off",
     "client_encoding, utf-8, UTF8",
+    "client_encoding, iso-8859-1, LATIN1",
     "default_transaction_isolation, READ UNCOMMITTED, read committed",
     "transaction_isolation, Serializable, serializable",
     "datestyle, 'ISO, DMY', 'ISO, DMY'"
@@ -39,7 +40,7 @@ class SettingDefinitionTest {
     "time_zone, Atlantis",
     "synchronous_commit, maybe",
     "autocommit, perhaps",
-    "client_encoding, latin1",
+    "client_encoding, ebcdic",
     "standard_conforming_strings, off",
     "transaction_isolation, chaos"
   })

@@ -16,4 +16,9 @@ public interface FileTable {
 
   /** An estimate of the number of rows. */
   double rows();
+
+  /** Sentences about records that are left out. */
+  default List<String> warnings() {
+    return List.of();
+  }
 }

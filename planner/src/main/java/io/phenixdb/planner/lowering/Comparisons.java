@@ -13,8 +13,6 @@ import org.apache.calcite.rex.RexNode;
 
 /** Comparisons with both operands in one type. */
 final class Comparisons {
-  private static final List<TypeKind> MOMENTS =
-      List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_TZ);
 
   private Comparisons() {}
 
@@ -67,36 +65,6 @@ final class Comparisons {
       throw new NotNativeException("a comparison of " + left + " and " + right);
     }
     return TypeMapping.expressionType(least);
-  }
-
-  /** A type that holds the values of two types of numbers, moments or texts; else the first one. */
-  static DataType holdingBoth(DataType first, DataType second) {
-    if (first.equals(second)) {
-      return first;
-    }
-    if (first.isNumeric() && second.isNumeric()) {
-      if (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE) {
-        boolean wide = first.kind() == TypeKind.DOUBLE || second.kind() == TypeKind.DOUBLE;
-        return wide ? DataType.DOUBLE : DataType.REAL;
-      }
-      if (isInteger(first) && isInteger(second)) {
-        return first.kind().compareTo(second.kind()) >= 0 ? first : second;
-      }
-      int scale = Math.max(first.scale(), second.scale());
-      int whole = Math.max(wholeDigits(first), wholeDigits(second));
-      return DataType.decimal(Math.min(whole + scale, DataType.MAX_DECIMAL_PRECISION), scale);
-    }
-    int moment = Math.max(MOMENTS.indexOf(first.kind()), MOMENTS.indexOf(second.kind()));
-    if (moment > 0 && MOMENTS.contains(first.kind()) && MOMENTS.contains(second.kind())) {
-      return moment == 1 ? DataType.TIMESTAMP : DataType.TIMESTAMP_TZ;
-    }
-    return first.isCharacter() && first.kind() != TypeKind.JSON ? DataType.VARCHAR : first;
-  }
-
-  private static int wholeDigits(DataType type) {
-    return type.kind() == TypeKind.DECIMAL
-        ? type.precision() - type.scale()
-        : type.kind() == TypeKind.BIGINT ? 19 : 10;
   }
 
   private static boolean isInteger(DataType type) {

@@ -7,6 +7,7 @@ import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.NativeFunction;
+import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -106,13 +107,20 @@ final class Conversions {
         : new Expression.Call(ArrayFunction.ARRAY_PREPEND, likeElements(parts, 1), type);
   }
 
+  /** The type in which elements are compared with values; an array of REAL stays one. */
+  private static DataType holdingBoth(DataType element, DataType value) {
+    boolean real = element.equals(DataType.REAL) && !value.equals(DataType.DOUBLE);
+    DataType wider = real ? null : WiderTypes.of(element, value);
+    return wider == null ? element : wider;
+  }
+
   /** An array in a type that also holds the value that is looked for, and that value. */
   private static List<Expression> searched(List<Expression> arguments) {
     Expression array = arguments.getFirst();
     DataType component = array.type().component();
     List<Expression> widened = new ArrayList<>(arguments);
     if (component != null) {
-      DataType both = Comparisons.holdingBoth(component, arguments.get(1).type());
+      DataType both = holdingBoth(component, arguments.get(1).type());
       widened.set(0, RexLowering.cast(array, DataType.array(both), false));
     }
     return widened;
@@ -145,7 +153,7 @@ final class Conversions {
         function != ArrayFunction.ARRAY_CONCAT
                 && first.component() != null
                 && second.component() != null
-            ? DataType.array(Comparisons.holdingBoth(first.component(), second.component()))
+            ? DataType.array(holdingBoth(first.component(), second.component()))
             : either;
     List<Expression> converted =
         arguments.stream().map(argument -> RexLowering.cast(argument, common, false)).toList();

@@ -105,7 +105,8 @@ public final class ParameterUses {
       case IN, NOT_IN, BETWEEN, SOME, ALL, LIKE -> ParameterUse.COMPARED;
       case ROW, AS, ARRAY_VALUE_CONSTRUCTOR -> outer;
       case ORDER_BY, WINDOW, PRECEDING, FOLLOWING -> ParameterUse.ASSIGNED;
-      case PLUS, MINUS, TIMES, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->
+      case TIMES -> ParameterUse.FACTOR;
+      case PLUS, MINUS, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->
           ParameterUse.OPERAND;
       case CAST, SAFE_CAST ->
           call.operand(1) instanceof SqlDataTypeSpec type && ConversionCall.hasAnyDecimal(type)

@@ -1,16 +1,14 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.storage.file.TextInput;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs scripts on a console, statement by statement. Confined to one thread. */
@@ -33,12 +31,13 @@ final class ScriptRunner {
 
   /** Runs a text; returns whether all of it succeeded. */
   boolean runText(String text) throws IOException {
-    return run(new StringReader(text), "");
+    return run(new StringReader(text), "", statement -> {});
   }
 
   /** Runs what a stream brings, as it comes. */
   boolean runStream(InputStream stream, String source) throws IOException {
-    return run(new TextInput(stream), source);
+    ScriptEncoding encoding = new ScriptEncoding(stream);
+    return run(encoding.text(), source, encoding::follow);
   }
 
   /** Runs a file, of which nothing is run when a byte in it is no text. */
@@ -48,13 +47,13 @@ final class ScriptRunner {
       return refused("'" + file + "' is no file that can be read");
     }
     if (Files.isRegularFile(path)) {
-      try (Reader text = new TextInput(Files.newInputStream(path))) {
-        text.transferTo(Writer.nullWriter());
+      try (InputStream in = Files.newInputStream(path)) {
+        new ScriptEncoding(in).check();
       } catch (CharacterCodingException e) {
         return refused(file + ": " + e.getMessage() + "; nothing of it was run");
       }
     }
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+    try (InputStream in = Files.newInputStream(path)) {
       return runStream(in, file);
     }
   }
@@ -70,7 +69,8 @@ final class ScriptRunner {
     return false;
   }
 
-  private boolean run(Reader script, String source) throws IOException {
+  private boolean run(Reader script, String source, Consumer<ScriptReader.Statement> read)
+      throws IOException {
     ScriptReader statements = new ScriptReader();
     ScriptLines lines = new ScriptLines(script);
     DumpLoader dump = null;
@@ -82,6 +82,7 @@ final class ScriptRunner {
           dumps = dump;
         }
         for (ScriptReader.Statement statement : statements.feed(line)) {
+          read.accept(statement);
           succeeded &= dump == null ? console.run(statement, source) : dump.run(statement, source);
           if (!succeeded && !goOn || console.isQuit()) {
             return succeeded;

@@ -64,19 +64,11 @@ final class StartUp {
         .parameters()
         .forEach((name, value) -> {
           if (!NO_SETTINGS.contains(name)) {
-            set(session, name, value);
+            session.setOption(name, value);
           }
         });
     for (List<String> option : options(opening.parameters().getOrDefault("options", ""))) {
-      set(session, option.getFirst().replace('-', '_'), option.getLast());
-    }
-  }
-
-  private static void set(Session session, String name, String value) {
-    // Clients without an encoding of their own pass bytes on as they are: UTF-8.
-    boolean bytes = name.equals("client_encoding") && value.equalsIgnoreCase("SQL_ASCII");
-    if (!bytes) {
-      session.setOption(name, value);
+      session.setOption(option.getFirst().replace('-', '_'), option.getLast());
     }
   }
 

@@ -22,7 +22,8 @@ public final class TextInput extends Reader {
 
   private final InputStream in;
   private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).flip();
-  private final CharsetDecoder decoder;
+  private final boolean told;
+  private CharsetDecoder decoder;
   private final char[] pair = new char[2];
   private boolean secondWaits;
   private boolean ended;
@@ -65,6 +66,17 @@ public final class TextInput extends Reader {
     }
     Charset marked = marked();
     this.decoder = (charset == null || marked != null ? found(marked) : charset).newDecoder();
+    this.told = marked != null || !found(null).equals(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Reads the bytes that are not decoded yet in another encoding, unless the first bytes have told
+   * the encoding.
+   */
+  public void switchTo(Charset charset) {
+    if (!told) {
+      decoder = charset.newDecoder();
+    }
   }
 
   private Charset found(@Nullable Charset marked) {

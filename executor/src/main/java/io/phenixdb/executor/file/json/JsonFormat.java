@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JSON: an array of objects, or objects one behind the other (JSON Lines). A member is a column; a
@@ -83,16 +84,20 @@ public final class JsonFormat implements FileFormat {
             : List.copyOf(members.keySet());
     List<String> names = ColumnNames.of(written);
     List<FileColumn> columns = new ArrayList<>();
+    List<JsonRows.Member> read = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       JsonGuess guess = members.getOrDefault(written.get(i), new JsonGuess());
-      columns.add(new FileColumn(names.get(i), type(request, written.get(i), guess)));
+      DataType asked = type(request, written.get(i));
+      columns.add(new FileColumn(names.get(i), asked == null ? guess.type() : asked));
+      read.add(
+          new JsonRows.Member(written.get(i), asked == null, asked == null ? guess.order() : null));
     }
     return new RowTable(
         name(),
         files,
         columns,
         all ? rows : 10.0 * rows,
-        (file, fields, zone) -> new JsonRows(files.get(file), request.options(), written, zone));
+        (file, fields, zone) -> new JsonRows(files.get(file), request.options(), read, zone));
   }
 
   @Override
@@ -113,11 +118,12 @@ public final class JsonFormat implements FileFormat {
     }
   }
 
-  private static DataType type(FileRequest request, String name, JsonGuess guess) {
+  /** The type that the statement gives a member, or null. */
+  private static @Nullable DataType type(FileRequest request, String name) {
     return request.types().stream()
         .filter(column -> column.name().equalsIgnoreCase(name))
         .findFirst()
         .map(FileColumn::type)
-        .orElseGet(guess::type);
+        .orElse(null);
   }
 }

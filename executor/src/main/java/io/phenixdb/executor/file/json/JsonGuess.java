@@ -1,6 +1,7 @@
 package io.phenixdb.executor.file.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.phenixdb.executor.file.text.MomentStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -49,7 +50,7 @@ final class JsonGuess {
       return DataType.JSON;
     }
     if (elements != null) {
-      DataType element = elements.type();
+      DataType element = elements.order() == null ? elements.type() : DataType.VARCHAR;
       return element.equals(DataType.JSON)
           ? DataType.JSON
           // Exact fractions of a vector would be slow, and one type for all is wanted.
@@ -61,6 +62,11 @@ final class JsonGuess {
     return truth ? DataType.BOOLEAN : number ? numbers.type('.') : textType();
   }
 
+  /** The order of day and month in a column of dates like {@code 31.01.2024}, else null. */
+  @Nullable MomentStyle order() {
+    return text && !type().isCharacter() ? texts.order() : null;
+  }
+
   /** Texts are dates when nobody could read them otherwise; numbers in quotes stay texts. */
   private DataType textType() {
     DataType type = texts.type('.');
@@ -69,6 +75,6 @@ final class JsonGuess {
           case DATE, TIMESTAMP, TIMESTAMP_TZ -> true;
           default -> false;
         };
-    return moment && texts.order() == null ? type : DataType.VARCHAR;
+    return moment && texts.unclearDate() == null ? type : DataType.VARCHAR;
   }
 }

@@ -27,6 +27,7 @@ final class JsonRecords implements AutoCloseable {
       JsonMapper.builder()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
           .nodeFactory(JsonNodeFactory.withExactBigDecimals(true))
           .build()
           .readerFor(JsonNode.class);

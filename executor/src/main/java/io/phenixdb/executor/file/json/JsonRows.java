@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.file.text.FoundTypes;
+import io.phenixdb.executor.file.text.MomentStyle;
+import io.phenixdb.executor.file.text.TypeGuess;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -19,16 +22,20 @@ import org.jspecify.annotations.Nullable;
 final class JsonRows implements FileRows {
   private final SourceFile file;
   private final JsonRecords records;
-  private final List<String> members;
+  private final List<Member> members;
   private final JavaValues values;
   private @Nullable JsonNode record;
 
   /**
-   * Opens a file.
+   * A column as the file has it.
    *
-   * @param members the names that the columns have in the file
+   * @param found whether its type was found from the first rows
+   * @param order of day and month in its dates, or null for those of ISO 8601
    */
-  JsonRows(SourceFile file, FileOptions options, List<String> members, ZoneId zone) {
+  record Member(String name, boolean found, @Nullable MomentStyle order) {}
+
+  /** Opens a file. */
+  JsonRows(SourceFile file, FileOptions options, List<Member> members, ZoneId zone) {
     this.file = file;
     this.records = new JsonRecords(file, options);
     this.members = members;
@@ -43,11 +50,12 @@ final class JsonRows implements FileRows {
 
   @Override
   public void append(int field, ColumnBuilder column) {
-    String member = members.get(field);
+    String member = members.get(field).name();
     JsonNode row = Objects.requireNonNull(record);
     JsonNode node = row.isObject() ? row.get(member) : member.equals(JsonFormat.VALUE) ? row : null;
     try {
-      BoxedValues.append(column, values.toLayout(value(node, column.type()), column.type()));
+      BoxedValues.append(
+          column, values.toLayout(value(node, column.type(), members.get(field)), column.type()));
     } catch (DatabaseException e) {
       throw new DatabaseException(
           e.state(),
@@ -67,7 +75,7 @@ final class JsonRows implements FileRows {
   }
 
   /** A value as a Java object that fits a type, or null. */
-  private static @Nullable Object value(@Nullable JsonNode node, DataType type) {
+  private static @Nullable Object value(@Nullable JsonNode node, DataType type, Member member) {
     if (node == null || node.isNull()) {
       return null;
     }
@@ -77,11 +85,20 @@ final class JsonRows implements FileRows {
     if (node.isArray() && type.component() != null) {
       Object[] elements = new Object[node.size()];
       for (int i = 0; i < elements.length; i++) {
-        elements[i] = value(node.get(i), Objects.requireNonNull(type.component()));
+        elements[i] = value(node.get(i), Objects.requireNonNull(type.component()), member);
       }
       return elements;
     }
-    return node.isValueNode() ? node.asText() : node.toString();
+    String text = node.isValueNode() ? node.asText() : node.toString();
+    if (!member.found() || type.isCharacter()) {
+      return text;
+    }
+    if (node.isTextual() && TypeGuess.isMissing(text)) {
+      return null;
+    }
+    String plain = member.order() == null ? text : member.order().iso(text);
+    FoundTypes.requireUnchanged(plain, type);
+    return plain;
   }
 
   @Override

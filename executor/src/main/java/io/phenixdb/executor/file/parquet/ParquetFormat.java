@@ -13,9 +13,11 @@ import io.phenixdb.planner.file.FileColumn;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.planner.file.FileRequest;
+import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.kernel.VectorModule;
+import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -55,7 +57,10 @@ public final class ParquetFormat implements FileFormat {
         List<String> found = ColumnNames.of(fields.stream().map(SchemaNode::name).toList());
         for (int i = 0; i < fields.size(); i++) {
           String name = found.get(i);
-          columns.putIfAbsent(name, column(name, fields.get(i), request));
+          columns.merge(
+              name,
+              column(name, fields.get(i), request),
+              (known, next) -> widened(known, next, file));
         }
         names.add(found);
         rows += reader.getFileMetaData().numRows();
@@ -76,6 +81,19 @@ public final class ParquetFormat implements FileFormat {
                 table.stream().map(column -> names.get(file).indexOf(column.name())).toList(),
                 fields,
                 zone));
+  }
+
+  /** A column that holds the values of the files so far and those of one more. */
+  private static FileColumn widened(FileColumn known, FileColumn next, SourceFile file) {
+    DataType type = WiderTypes.of(known.type(), next.type());
+    boolean text = known.type().equals(DataType.VARCHAR) || next.type().equals(DataType.VARCHAR);
+    if (type == null && !text) {
+      throw new DatabaseException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "column %s is %s in %s and %s in the files before it; set types {'%s': 'VARCHAR'}"
+              .formatted(known.name(), next.type(), file.name(), known.type(), known.name()));
+    }
+    return new FileColumn(known.name(), type == null ? DataType.VARCHAR : type);
   }
 
   private static FileColumn column(String name, SchemaNode field, FileRequest request) {

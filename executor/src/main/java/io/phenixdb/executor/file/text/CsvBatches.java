@@ -73,7 +73,7 @@ public final class CsvBatches implements RecordBatchSource {
 
   @Override
   public @Nullable Batch next() {
-    if (ready.isEmpty() && batchesAlone == 0 && context.parallelism() > 1) {
+    if (ready.isEmpty() && batchesAlone == 0 && context.parallelism() > 1 && !reader.hasEnded()) {
       readAhead();
     }
     Rows rows = ready.poll();

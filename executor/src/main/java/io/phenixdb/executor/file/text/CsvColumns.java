@@ -39,19 +39,20 @@ final class CsvColumns {
   private long sampledRows;
 
   CsvColumns(List<CsvPart> parts, FileRequest request) {
-    this.parts = parts;
+    this.parts = new ArrayList<>(parts);
     this.request = request;
     this.options = request.options();
   }
 
   /** The files as one table. */
   CsvTable table() {
-    for (CsvPart part : parts) {
+    for (int i = 0; i < parts.size(); i++) {
+      CsvPart part = parts.get(i);
       List<String> found = names(part);
       found.forEach(name -> guesses.computeIfAbsent(name, key -> newGuess()));
       names.add(found);
       if (!options.flag(FileOption.ALL_VARCHAR, false)) {
-        sample(part, found);
+        parts.set(i, sample(part, found));
       }
     }
     requireSameColumns();
@@ -64,7 +65,7 @@ final class CsvColumns {
     }
     long bytes = parts.stream().mapToLong(part -> part.file().contentBytes()).sum();
     double rows = sampledRows * Math.max(1.0, (double) bytes / Math.max(1, sampledCharacters));
-    return new CsvTable(parts, names, columns, options, rows);
+    return new CsvTable(List.copyOf(parts), names, columns, options, rows);
   }
 
   private TypeGuess newGuess() {
@@ -91,26 +92,32 @@ final class CsvColumns {
     return ColumnNames.of(all);
   }
 
-  private void sample(CsvPart part, List<String> columns) {
+  /** Looks at the first records; gives the file without those that are no rows. */
+  private CsvPart sample(CsvPart part, List<String> columns) {
     long rows = options.number(FileOption.SAMPLE_SIZE, 0);
     long most = Math.max(LEAST_CHARACTERS, SAMPLE_CHARACTERS / parts.size());
     List<TypeGuess> fields = columns.stream().map(guesses::get).toList();
     long characters = 0;
     long read = 0;
+    MarginRecords margins = new MarginRecords(part, fields);
+    boolean whole;
     try (CsvReader reader = part.open(options)) {
       while ((rows == 0 ? characters < most : rows < 0 || read < rows) && next(reader)) {
         TextRecord record = reader.record();
+        boolean held = margins.holds(record);
         for (int i = 0; i < record.size(); i++) {
-          if (i < fields.size() && !reader.isNull(i)) {
+          if (!held && i < fields.size() && !reader.isNull(i)) {
             fields.get(i).add(record, i);
           }
           characters += record.length(i) + 1;
         }
         read++;
       }
+      whole = !next(reader);
     }
     sampledCharacters += characters;
     sampledRows += read;
+    return margins.finish(whole, options);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.file.text;
 
 import java.io.Reader;
+import java.util.Set;
 
 /**
  * Reads the records of a CSV file.
@@ -14,6 +15,17 @@ public final class CsvReader implements RecordReader {
   private final boolean skipsEmptyLines;
   private boolean complete;
   private boolean again;
+  private EndMarker endMarker = EndMarker.DATA;
+  private boolean ended;
+  private Set<Long> leftOut = Set.of();
+
+  /** What a line {@code \.} means. */
+  private enum EndMarker {
+    DATA,
+    END,
+    /** In a part of a text: only the reader of the whole text can end it. */
+    ERROR
+  }
 
   /**
    * A reader.
@@ -29,7 +41,24 @@ public final class CsvReader implements RecordReader {
 
   /** A reader like this one of another text. */
   CsvReader of(Reader other) {
-    return new CsvReader(other, dialect, skipsEmptyLines, "a part of the text");
+    CsvReader part = new CsvReader(other, dialect, skipsEmptyLines, "a part of the text");
+    part.endMarker = endMarker == EndMarker.DATA ? EndMarker.DATA : EndMarker.ERROR;
+    return part;
+  }
+
+  /** Lets a line {@code \.} end the records, as psql ends those that stand in a script. */
+  public void endAtMarker() {
+    endMarker = EndMarker.END;
+  }
+
+  /** Whether such a line has been read. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Passes over the records that begin on some lines. */
+  void leaveOut(Set<Long> lines) {
+    leftOut = lines;
   }
 
   CsvDialect dialect() {
@@ -85,13 +114,28 @@ public final class CsvReader implements RecordReader {
         record.beginRecord();
       }
       complete = false;
-      if (record.peek() < 0) {
+      if (ended || record.peek() < 0) {
         return false;
       }
       readRecord();
       complete = true;
-    } while (skipsEmptyLines && record.isBlankLine());
+      ended = isEndMarker();
+    } while (ended
+        || (skipsEmptyLines && record.isBlankLine())
+        || (!leftOut.isEmpty() && leftOut.contains(record.line())));
     return true;
+  }
+
+  private boolean isEndMarker() {
+    boolean marker =
+        endMarker != EndMarker.DATA
+            && record.size() == 1
+            && !record.isQuoted(0)
+            && record.equals(0, "\\.");
+    if (marker && endMarker == EndMarker.ERROR) {
+      throw record.bad("ends the data");
+    }
+    return marker;
   }
 
   private void readRecord() {

@@ -41,6 +41,11 @@ record CsvTable(
   }
 
   @Override
+  public List<String> warnings() {
+    return parts.stream().flatMap(CsvPart::warnings).toList();
+  }
+
+  @Override
   public FileCursor read(int[] fields, ZoneId zone) {
     for (int field : fields) {
       requireClear(textColumns.get(field));

@@ -46,6 +46,8 @@ final class FieldHint {
   }
 
   private static String missing(String text) {
-    return TypeGuess.MISSING.contains(text) ? "; for a missing value set null '" + text + "'" : "";
+    return !text.isBlank() && TypeGuess.isMissing(text)
+        ? "; for a missing value set null '" + text + "'"
+        : "";
   }
 }

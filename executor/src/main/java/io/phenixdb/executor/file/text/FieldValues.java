@@ -3,10 +3,8 @@ package io.phenixdb.executor.file.text;
 import io.phenixdb.executor.value.TextValues;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
-import java.math.BigDecimal;
 import java.time.ZoneId;
 
 /** Turns the fields of one column into values. Immutable. */
@@ -53,16 +51,21 @@ public final class FieldValues {
       record.appendTo(out, field);
       return;
     }
-    if (plain && values.appendPlain(record.view(field), out)) {
+    CharSequence view = record.view(field);
+    if (plain
+        && (!column.found() || FoundTypes.isSafe(view, column.type()))
+        && values.appendPlain(view, out)) {
       return;
     }
     String written = record.text(field);
-    if (column.found() && (written.isBlank() || TypeGuess.MISSING.contains(written))) {
+    if (column.found() && TypeGuess.isMissing(written)) {
       out.appendNull();
       return;
     }
     String value = plain ? written : column.style().plain(written, column.type());
-    requireExact(value);
+    if (column.found()) {
+      FoundTypes.requireUnchanged(value, column.type());
+    }
     values.append(value, out);
   }
 
@@ -72,23 +75,5 @@ public final class FieldValues {
       case ALWAYS -> reader.isNull(field) || reader.isNullText(field);
       case NEVER -> false;
     };
-  }
-
-  /** A type that was found from some rows must not round the others. */
-  private void requireExact(String value) {
-    DataType type = column.type();
-    int point = type.kind() == TypeKind.DECIMAL && column.found() ? value.indexOf('.') : -1;
-    if (point < 0 || value.length() - 1 - point <= type.scale()) {
-      return;
-    }
-    try {
-      if (new BigDecimal(value.strip()).stripTrailingZeros().scale() > type.scale()) {
-        throw new DatabaseException(
-            SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-            "'" + value + "' has more digits behind the point than " + type);
-      }
-    } catch (NumberFormatException e) {
-      return; // the cast words it
-    }
   }
 }

@@ -162,7 +162,7 @@ public final class MomentStyle {
    *
    * @throws DatabaseException 22007 when it is written in another way
    */
-  String iso(String text) {
+  public String iso(String text) {
     return order == null ? formatted(text.strip()) : ordered(text.strip(), order);
   }
 

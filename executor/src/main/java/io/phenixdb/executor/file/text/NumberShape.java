@@ -1,5 +1,7 @@
 package io.phenixdb.executor.file.text;
 
+import java.text.Normalizer;
+
 /**
  * How a number is written, as far as its text alone tells. Points and commas may part thousands or
  * begin the fraction; other columns of the file may tell which.
@@ -72,6 +74,29 @@ enum NumberShape {
     }
     boolean thousands = length - last == 4 && last > start && last - start <= 3 && !zeroFirst;
     return thousands ? (comma ? COMMA_OR_THOUSANDS : POINT_OR_THOUSANDS) : (comma ? COMMA : POINT);
+  }
+
+  /**
+   * A text with a minus before it in place of the accountants' {@code (3.5)} and {@code 3.5-}, and
+   * with ASCII digits for full-width ones.
+   */
+  static String usual(String text) {
+    int last = text.length() - 1;
+    if (last < 0 || last > MOST_CHARACTERS) {
+      return text;
+    }
+    String narrow =
+        text.charAt(last) >= '\uFF00' ? Normalizer.normalize(text, Normalizer.Form.NFKC) : text;
+    if (narrow.startsWith("(") && narrow.endsWith(")")) {
+      return "-" + narrow.substring(1, narrow.length() - 1);
+    }
+    return narrow.endsWith("-") ? "-" + narrow.substring(0, narrow.length() - 1) : narrow;
+  }
+
+  /** Whether a number is digits around an E alone, as article codes like {@code 12E3} are. */
+  static boolean mayBeCode(String number) {
+    int letter = Math.max(number.indexOf('E'), number.indexOf('e'));
+    return letter > 0 && number.chars().filter(c -> c < '0' || c > '9').count() == 1;
   }
 
   /** Blanks, no-break and thin ones too, and apostrophes. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TypeGuess {
   /** What programs write for a missing value in columns that hold no texts. */
-  static final Set<String> MISSING =
+  private static final Set<String> MISSING =
       Set.of("NA", "N/A", "n/a", "#N/A", "NULL", "null", "Null", "None", "\\N", "-");
 
   private static final Pattern NUMBERED_DATE =
@@ -31,6 +31,9 @@ public final class TypeGuess {
 
   /** More digits behind the point come from binary fractions. */
   private static final int MOST_EXACT_SCALE = 9;
+
+  /** No program writes more for a DOUBLE. */
+  private static final int MOST_DOUBLE_DIGITS = 17;
 
   /** What a text is, or all texts so far are. */
   enum Kind {
@@ -62,6 +65,17 @@ public final class TypeGuess {
   private boolean commaUnclear;
   private boolean grouped;
   private @Nullable String unclearNumber;
+  private int significantDigits;
+
+  /** Whether there was a text like {@code 12E3}, and one that only a number looks like. */
+  private boolean numberOrCode;
+
+  private boolean surelyNumber;
+
+  /** Whether there was a text like {@code (3)} or {@code 3-}, and a usual number or a fraction. */
+  private boolean oddSign;
+
+  private boolean plainNumber;
 
   // Dates
   private boolean numbered;
@@ -84,10 +98,15 @@ public final class TypeGuess {
     this.styled = styled;
   }
 
+  /** Whether a text means NULL in a column that holds no texts. */
+  public static boolean isMissing(String text) {
+    return text.isBlank() || MISSING.contains(text.strip());
+  }
+
   /** Takes one more text into account. */
   public void add(String text) {
     String trimmed = text.strip();
-    if (trimmed.isEmpty() || MISSING.contains(trimmed)) {
+    if (isMissing(trimmed)) {
       return;
     }
     styled.forEach(moments -> moments.add(trimmed));
@@ -118,7 +137,8 @@ public final class TypeGuess {
     }
     boolean oneLetter = kind == Kind.LETTER && !(trueSeen && falseSeen);
     boolean mixedDates = (kind == Kind.DATE || kind == Kind.TIMESTAMP) && !dayFirst && !monthFirst;
-    return oneLetter || mixedDates ? Kind.TEXT : kind;
+    boolean codes = (numberOrCode && !surelyNumber) || (oddSign && !plainNumber);
+    return oneLetter || mixedDates || (codes && isNumber()) ? Kind.TEXT : kind;
   }
 
   /** Whether fractions begin with a comma, as far as this column tells. */
@@ -131,7 +151,12 @@ public final class TypeGuess {
     return pointFraction && isNumber();
   }
 
-  private boolean isNumber() {
+  /** Whether there were texts, all of them numbers, dates, times or truth values. */
+  boolean isTyped() {
+    return !isEmpty() && kind() != Kind.TEXT;
+  }
+
+  boolean isNumber() {
     return kind == Kind.WHOLE || kind == Kind.FRACTION || kind == Kind.FLOATING;
   }
 
@@ -141,7 +166,7 @@ public final class TypeGuess {
   }
 
   /** A date whose month could be its day, or null. */
-  @Nullable String unclearDate() {
+  public @Nullable String unclearDate() {
     boolean date = kind() == Kind.DATE || kind() == Kind.TIMESTAMP;
     return date && numbered && ((dayFirst && monthFirst) || shortYear) ? unclearDate : null;
   }
@@ -181,7 +206,8 @@ public final class TypeGuess {
               ? DataType.decimal(DataType.MAX_DECIMAL_PRECISION, 0)
               : DataType.VARCHAR;
     }
-    if (places > MOST_EXACT_SCALE || digits + places > DataType.MAX_DECIMAL_PRECISION) {
+    boolean binary = places > MOST_EXACT_SCALE && significantDigits <= MOST_DOUBLE_DIGITS;
+    if (binary || digits + places > DataType.MAX_DECIMAL_PRECISION) {
       return DataType.DOUBLE;
     }
     return digits + places <= DataType.MAX_LONG_DECIMAL_PRECISION
@@ -205,9 +231,17 @@ public final class TypeGuess {
   }
 
   private Kind kindOf(String text) {
-    NumberShape shape = NumberShape.of(text);
+    String number = NumberShape.usual(text);
+    NumberShape shape = NumberShape.of(number);
     if (shape != NumberShape.NONE) {
-      return ofNumber(text, shape);
+      boolean usual = number.equals(text);
+      boolean code = NumberShape.mayBeCode(number);
+      grouped |= !usual;
+      oddSign |= !usual;
+      plainNumber |= usual || shape != NumberShape.WHOLE || !number.startsWith("-");
+      numberOrCode |= code;
+      surelyNumber |= !code && (shape != NumberShape.WHOLE || number.startsWith("-"));
+      return ofNumber(number, shape);
     }
     char first = text.charAt(0);
     if (first == 't' || first == 'f' || first == 'T' || first == 'F') {
@@ -228,6 +262,7 @@ public final class TypeGuess {
     int mark = Math.max(text.lastIndexOf('.'), text.lastIndexOf(','));
     int digits = digits(text, 0, mark < 0 ? text.length() : mark);
     int places = mark < 0 ? 0 : text.length() - 1 - mark;
+    significantDigits = Math.max(significantDigits, significantDigits(text));
     boolean severalMarks = mark >= 0 && text.indexOf(text.charAt(mark)) < mark;
     switch (shape) {
       case POINT -> pointFraction = true;
@@ -256,12 +291,25 @@ public final class TypeGuess {
     return mark < 0 || severalMarks ? Kind.WHOLE : Kind.FRACTION;
   }
 
+  private static int significantDigits(String text) {
+    int first = 0;
+    while (first < text.length() && (text.charAt(first) < '1' || text.charAt(first) > '9')) {
+      first++;
+    }
+    return digits(text, first, text.length());
+  }
+
   private static int digits(String text, int start, int end) {
     int digits = 0;
     for (int i = start; i < end; i++) {
       digits += Character.isDigit(text.charAt(i)) ? 1 : 0;
     }
     return digits;
+  }
+
+  /** Whether the text of a moment ends with a zone. */
+  static boolean hasZone(String text) {
+    return text.length() <= MOST_DATE_CHARACTERS && ZONED.matcher(text).matches();
   }
 
   private Kind ofMoment(String text) {
@@ -275,7 +323,7 @@ public final class TypeGuess {
     if (!text.chars().anyMatch(Character::isDigit) || digits(text, 0, text.length()) < 5) {
       return Kind.TEXT;
     }
-    boolean zoned = ZONED.matcher(text).matches();
+    boolean zoned = hasZone(text);
     boolean timed = text.indexOf(':') > 0;
     DataType type = zoned ? DataType.TIMESTAMP_TZ : timed ? DataType.TIMESTAMP : DataType.DATE;
     try {

@@ -55,7 +55,8 @@ public record ValueStyle(
    */
   String plain(String text, DataType type) {
     return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL -> number(text.strip(), type);
+      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL ->
+          number(NumberShape.usual(text.strip()), type);
       case DATE -> dates == null ? text : dates.iso(text);
       case TIMESTAMP, TIMESTAMP_TZ -> timestamps == null ? text : timestamps.iso(text);
       default -> text;
@@ -84,7 +85,7 @@ public record ValueStyle(
         plain.append(c);
       } else if (c == '\u2212') {
         plain.append('-');
-      } else if (!grouped) {
+      } else if (!grouped || !(c == '.' || c == ',' || NumberShape.isThousandsMark(c))) {
         return text;
       }
     }

@@ -8,6 +8,7 @@ import io.phenixdb.planner.file.FileColumn;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.planner.file.FileRequest;
+import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,12 +30,13 @@ import java.util.regex.Pattern;
 public final class NpyFormat implements FileFormat {
   private static final long MAGIC = 0x934E554D5059L;
   private static final int MAGIC_BYTES = 6;
+  private static final int UNSIGNED_LONG_DIGITS = 20;
   private static final int MOST_HEADER_BYTES = 1 << 16;
   private static final Pattern TYPE =
       Pattern.compile("'descr':\\s*'([<>|=])(f(?!1)|[iu])([1248])'");
   private static final Pattern ORDER = Pattern.compile("'fortran_order':\\s*(True|False)");
   private static final Pattern SHAPE =
-      Pattern.compile("'shape':\\s*\\(\\s*(\\d+)\\s*,\\s*(?:(\\d+)\\s*,?\\s*)?\\)");
+      Pattern.compile("'shape':\\s*\\(\\s*(\\d{1,18})\\s*,\\s*(?:([1-9]\\d{0,7})\\s*,?\\s*)?\\)");
 
   /**
    * What stands before the numbers.
@@ -54,41 +57,64 @@ public final class NpyFormat implements FileFormat {
 
   @Override
   public Set<FileOption> options() {
-    return Set.of(FileOption.COMPRESSION);
+    return Set.of(FileOption.COMPRESSION, FileOption.TYPES);
   }
 
   @Override
   public ReadableFile open(List<SourceFile> files, FileRequest request) {
     long rows = 0;
     Header first = null;
+    DataType type = null;
     for (SourceFile file : files) {
       Header header = header(file, request.options());
       first = first == null ? header : first;
       if (header.columns() != first.columns()) {
         throw bad(file, "has rows of another length than the file before it");
       }
+      DataType own = type(header, request);
+      boolean mixed = type != null && type.equals(DataType.DOUBLE) != own.equals(DataType.DOUBLE);
+      type = type == null ? own : WiderTypes.of(type, own);
+      if (mixed || type == null) {
+        throw bad(file, "and the file before it mix integers with floating-point numbers");
+      }
       rows += header.rows();
     }
-    Header header = java.util.Objects.requireNonNull(first);
-    boolean single = header.columns() == 0;
-    DataType type =
-        !single
-            ? DataType.vector(header.columns(), VectorElement.FLOAT32)
-            : header.layout().isFloating() ? DataType.DOUBLE : DataType.BIGINT;
+    boolean single = Objects.requireNonNull(first).columns() == 0;
     return new RowTable(
         name(),
         files,
         List.of(
             new FileColumn("id", DataType.BIGINT),
-            new FileColumn(single ? "value" : "vector", type)),
+            new FileColumn(single ? "value" : "vector", Objects.requireNonNull(type))),
         rows,
         (file, fields, zone) -> rows(files.get(file), request.options()));
+  }
+
+  /** The type of a file's rows. Integers of two dimensions are arrays where that is asked for. */
+  private static DataType type(Header header, FileRequest request) {
+    NumberLayout layout = header.layout();
+    DataType integers = DataType.array(DataType.BIGINT);
+    boolean asked = request.types().contains(new FileColumn("vector", integers));
+    boolean possible = header.columns() > 0 && !layout.isFloating();
+    if (request.options().has(FileOption.TYPES)
+        && !(asked && possible && request.types().size() == 1)) {
+      throw FileOptions.bad(
+          FileOption.TYPES, "can only be {'vector': 'BIGINT[]'}, for integers of two dimensions");
+    }
+    if (header.columns() > 0) {
+      return asked && possible
+          ? integers
+          : DataType.vector(header.columns(), VectorElement.FLOAT32);
+    }
+    return layout.isFloating()
+        ? DataType.DOUBLE
+        : layout.isUnsignedLong() ? DataType.decimal(UNSIGNED_LONG_DIGITS, 0) : DataType.BIGINT;
   }
 
   private static VectorRows rows(SourceFile file, FileOptions options) {
     DataInputStream in = VecsFormat.stream(file, options);
     Header header = header(file, in);
-    return new VectorRows(file, in, header.layout(), Math.max(1, header.columns()), false);
+    return new VectorRows(file, in, header.layout(), Math.max(1, header.columns()), header.rows());
   }
 
   private static Header header(SourceFile file, FileOptions options) {

@@ -15,15 +15,22 @@ record NumberLayout(char kind, int bytes, ByteOrder order) {
     return kind == 'f';
   }
 
-  /** The next number of a buffer in this order; exact up to 53 bits. */
-  double read(ByteBuffer numbers) {
-    if (kind == 'f') {
-      return switch (bytes) {
-        case 2 -> Float.float16ToFloat(numbers.getShort());
-        case 4 -> numbers.getFloat();
-        default -> numbers.getDouble();
-      };
-    }
+  /** Whether the numbers may be too large for a long. */
+  boolean isUnsignedLong() {
+    return kind == 'u' && bytes == Long.BYTES;
+  }
+
+  /** The next floating-point number of a buffer in this order. */
+  double readFloating(ByteBuffer numbers) {
+    return switch (bytes) {
+      case 2 -> Float.float16ToFloat(numbers.getShort());
+      case 4 -> numbers.getFloat();
+      default -> numbers.getDouble();
+    };
+  }
+
+  /** The next integer of a buffer in this order; the bits of an unsigned long. */
+  long readInteger(ByteBuffer numbers) {
     boolean signed = kind == 'i';
     return switch (bytes) {
       case 1 -> signed ? numbers.get() : numbers.get() & 0xFF;

@@ -77,7 +77,7 @@ public final class VecsFormat implements FileFormat {
                 stream(files.get(file), request.options()),
                 layout,
                 dimension,
-                true));
+                VectorRows.COUNTED));
   }
 
   private static int dimension(SourceFile file, FileOptions options) {

@@ -2,23 +2,32 @@ package io.phenixdb.executor.file.vector;
 
 import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.VectorValues;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.TypeKind;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of numbers that lie one behind the other: an id from 0, then a vector or one number. */
 final class VectorRows implements FileRows {
+  /** Any number of rows, each of which begins with its dimension. */
+  static final long COUNTED = -1;
+
   private final SourceFile file;
   private final DataInputStream in;
   private final NumberLayout layout;
   private final int dimension;
   private final boolean counted;
+  private final long rows;
   private final byte[] bytes;
   private final float[] vector;
   private long id = -1;
@@ -27,15 +36,15 @@ final class VectorRows implements FileRows {
    * Rows of a stream.
    *
    * @param in owned by the rows
-   * @param counted whether each row begins with its dimension
+   * @param rows how many the header announces; {@link #COUNTED} without a header
    */
-  VectorRows(
-      SourceFile file, DataInputStream in, NumberLayout layout, int dimension, boolean counted) {
+  VectorRows(SourceFile file, DataInputStream in, NumberLayout layout, int dimension, long rows) {
     this.file = file;
     this.in = in;
     this.layout = layout;
     this.dimension = dimension;
-    this.counted = counted;
+    this.counted = rows == COUNTED;
+    this.rows = rows;
     this.bytes = new byte[Math.multiplyExact(dimension, layout.bytes())];
     this.vector = new float[dimension];
   }
@@ -44,6 +53,11 @@ final class VectorRows implements FileRows {
   public boolean next() {
     try {
       int first = in.read();
+      if (!counted && (first < 0) != (id + 1 == rows)) {
+        throw bad(
+            (first < 0 ? "is missing" : "is one too many") + ": the header announces " + rows,
+            null);
+      }
       if (first < 0) {
         return false;
       }
@@ -83,21 +97,53 @@ final class VectorRows implements FileRows {
     }
     ByteBuffer numbers = ByteBuffer.wrap(bytes).order(layout.order());
     switch (column.type().layout()) {
-      case LONG -> column.appendLong((long) layout.read(numbers));
-      case DOUBLE -> column.appendDouble(layout.read(numbers));
+      case LONG, BYTES -> appendInteger(numbers, column);
+      case DOUBLE -> column.appendDouble(layout.readFloating(numbers));
       case ARRAY -> {
         for (int i = 0; i < dimension; i++) {
-          column.elements().appendLong((long) layout.read(numbers));
+          appendInteger(numbers, column.elements());
         }
         column.endArray();
       }
       default -> {
         for (int i = 0; i < dimension; i++) {
-          vector[i] = VectorValues.component((float) layout.read(numbers), column.type());
+          vector[i] = VectorValues.component(component(numbers), column.type());
         }
         column.appendVector(vector, 0);
       }
     }
+  }
+
+  private void appendInteger(ByteBuffer numbers, ColumnBuilder column) {
+    long value = layout.readInteger(numbers);
+    if (column.type().kind() == TypeKind.DECIMAL) {
+      String digits = layout.isUnsignedLong() ? Long.toUnsignedString(value) : Long.toString(value);
+      BoxedValues.append(column, Decimals.box(new BigDecimal(digits), column.type()));
+    } else if (value < 0 && layout.isUnsignedLong()) {
+      throw Errors.outOfRange(Long.toUnsignedString(value), column.type());
+    } else {
+      column.appendLong(value);
+    }
+  }
+
+  /** The next number as a component of a vector, which must not round an integer. */
+  private float component(ByteBuffer numbers) {
+    if (layout.isFloating()) {
+      return (float) layout.readFloating(numbers);
+    }
+    long value = layout.readInteger(numbers);
+    if ((long) (float) value != value
+        || value == Long.MAX_VALUE
+        || (value < 0 && layout.isUnsignedLong())) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "vector "
+              + (id + 1)
+              + " of "
+              + file.name()
+              + " has an integer that a VECTOR would round; set types {'vector': 'BIGINT[]'}");
+    }
+    return (float) value;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -17,6 +18,7 @@ public final class ClientMessage {
   private final byte[] bytes;
   private final int end;
   private int position;
+  private Charset charset = StandardCharsets.UTF_8;
 
   /**
    * A body.
@@ -29,6 +31,12 @@ public final class ClientMessage {
     this.bytes = bytes;
     this.position = start;
     this.end = end;
+  }
+
+  /** Lets its texts be read in an encoding; they are UTF-8 otherwise. */
+  public ClientMessage in(Charset encoding) {
+    charset = encoding;
+    return this;
   }
 
   /** What kind of message it is. */
@@ -96,7 +104,7 @@ public final class ClientMessage {
   /** The next bytes as a message of their own, not copied. */
   public ClientMessage part(int count) {
     int from = advance(count);
-    return new ClientMessage(type, bytes, from, from + count);
+    return new ClientMessage(type, bytes, from, from + count).in(charset);
   }
 
   /** A text that ends with a zero byte. */
@@ -115,11 +123,11 @@ public final class ClientMessage {
   /**
    * A text of a number of bytes.
    *
-   * @throws DatabaseException 22021 for what is no UTF-8
+   * @throws DatabaseException 22021 for bytes that its encoding does not have
    */
   public String text(int count) {
     int from = advance(count);
-    String text = new String(bytes, from, count, StandardCharsets.UTF_8);
+    String text = new String(bytes, from, count, charset);
     if (text.indexOf('\uFFFD') >= 0 || text.indexOf('\0') >= 0) {
       requireText(from, count);
     }
@@ -128,14 +136,15 @@ public final class ClientMessage {
 
   private void requireText(int from, int count) {
     try {
-      CharBuffer exact =
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, count));
+      CharBuffer exact = charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, count));
       if (exact.toString().indexOf('\0') < 0) {
         return;
       }
     } catch (CharacterCodingException e) {
       throw new DatabaseException(
-          SqlState.CHARACTER_NOT_IN_REPERTOIRE, "the text is no UTF-8, the only encoding here", e);
+          SqlState.CHARACTER_NOT_IN_REPERTOIRE,
+          "the text is not valid " + charset + "; set client_encoding to its encoding",
+          e);
     }
     throw new DatabaseException(
         SqlState.CHARACTER_NOT_IN_REPERTOIRE, "a text cannot hold a zero byte");

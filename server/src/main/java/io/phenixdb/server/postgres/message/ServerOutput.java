@@ -1,10 +1,15 @@
 package io.phenixdb.server.postgres.message;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a server's messages. They are gathered and go out when {@link #flush} is called or there
@@ -22,6 +27,7 @@ public final class ServerOutput {
   private byte[] buffer = new byte[BUFFER_BYTES];
   private int length;
   private int start;
+  private @Nullable CharsetEncoder encoder;
   private volatile long waitsSinceNanos = NOT_WAITING;
 
   /** Writes to a stream, which the caller closes. */
@@ -32,6 +38,16 @@ public final class ServerOutput {
   /** Since when the client takes no bytes, as {@link System#nanoTime} has it, or 0. */
   public long waitsSinceNanos() {
     return waitsSinceNanos;
+  }
+
+  /** Writes texts in an encoding from now on; they are UTF-8 at first. */
+  public void encodeIn(Charset charset) {
+    encoder = charset.equals(StandardCharsets.UTF_8) ? null : charset.newEncoder();
+  }
+
+  /** The encoding of the client's texts. */
+  public Charset charset() {
+    return encoder == null ? StandardCharsets.UTF_8 : encoder.charset();
   }
 
   /** Begins a message. */
@@ -122,14 +138,23 @@ public final class ServerOutput {
     return this;
   }
 
-  /** A text without an end of its own. */
+  /**
+   * A text in UTF-8 without an end of its own; 22P05 when the client's encoding lacks a character.
+   */
+  public ServerOutput utf8(byte[] bytes, int from, int count) {
+    return encoder == null
+        ? bytes(bytes, from, count)
+        : text(new String(bytes, from, count, StandardCharsets.UTF_8));
+  }
+
+  /** A text without an end of its own; 22P05 when the client's encoding lacks a character. */
   public ServerOutput text(String text) {
     int count = text.length();
     reserve(count);
     for (int i = 0; i < count; i++) {
       char c = text.charAt(i);
       if (c >= 0x80) {
-        byte[] rest = text.substring(i).getBytes(StandardCharsets.UTF_8);
+        byte[] rest = encoded(text.substring(i));
         length += i;
         return bytes(rest, 0, rest.length);
       }
@@ -139,10 +164,24 @@ public final class ServerOutput {
     return this;
   }
 
-  /** A text that ends with a zero byte; one in its middle ends it. */
+  private byte[] encoded(String text) {
+    if (encoder != null && !encoder.canEncode(text)) {
+      abandon();
+      throw new DatabaseException(
+          SqlState.UNTRANSLATABLE_CHARACTER,
+          "a text has a character that " + charset() + " lacks; set client_encoding to UTF8");
+    }
+    return text.getBytes(charset());
+  }
+
+  /**
+   * A name or a message that ends with a zero byte; one in its middle ends it. Characters that the
+   * client's encoding lacks become question marks.
+   */
   public ServerOutput string(String text) {
     int zero = text.indexOf('\0');
-    return text(zero < 0 ? text : text.substring(0, zero)).int8(0);
+    String whole = zero < 0 ? text : text.substring(0, zero);
+    return text(encoder == null ? whole : new String(whole.getBytes(charset()), charset())).int8(0);
   }
 
   /** A whole number in decimal digits. */

@@ -115,7 +115,7 @@ public final class ClientSession implements AutoCloseable {
         session.beginRequest();
         rules.admission().run();
       }
-      handle(message);
+      handle(message.in(out.charset()));
     } catch (UncheckedIOException e) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {

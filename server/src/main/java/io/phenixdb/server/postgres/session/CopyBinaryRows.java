@@ -15,6 +15,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,10 +28,12 @@ final class CopyBinaryRows implements BatchCursor {
   private final DataInputStream in;
   private final List<DataType> types;
   private final ValueConversion values;
+  private final Charset charset;
   private boolean begun;
   private boolean ended;
 
-  CopyBinaryRows(InputStream in, List<DataType> types, ValueConversion values) {
+  CopyBinaryRows(InputStream in, List<DataType> types, ValueConversion values, Charset charset) {
+    this.charset = charset;
     this.in = new DataInputStream(in);
     this.types = types;
     this.values = values;
@@ -72,7 +75,9 @@ final class CopyBinaryRows implements BatchCursor {
 
   /** The values of the next row, or null behind the last. */
   private @Nullable List<@Nullable Object> readRow() throws IOException {
-    int fields = in.readShort();
+    // Some clients end the data between two rows, without the trailer.
+    int high = in.read();
+    int fields = high < 0 ? LAST : (short) (high << 8 | in.readUnsignedByte());
     if (fields == LAST) {
       ended = true;
       return null;
@@ -93,7 +98,7 @@ final class CopyBinaryRows implements BatchCursor {
     if (bytes.length < length) {
       throw new EOFException();
     }
-    return ParameterValue.ofBinary(new ClientMessage('d', bytes, 0, length), oid);
+    return ParameterValue.ofBinary(new ClientMessage('d', bytes, 0, length).in(charset), oid);
   }
 
   private Batch batch(List<List<@Nullable Object>> rows) {

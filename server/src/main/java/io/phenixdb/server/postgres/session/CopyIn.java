@@ -43,7 +43,7 @@ final class CopyIn implements CopySource {
 
   @Override
   public BatchCursor binary(List<DataType> types) {
-    return new CopyBinaryRows(ask(types.size(), 1), types, values);
+    return new CopyBinaryRows(ask(types.size(), 1), types, values, out.charset());
   }
 
   /** Another statement begins; what an earlier one has left unread is passed over elsewhere. */

@@ -1,6 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.setting.ClientEncodings;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import java.time.ZoneId;
@@ -20,10 +21,14 @@ final class SettingReports {
           "default_transaction_read_only",
           SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY,
           "TimeZone",
-          SettingDefinition.TIME_ZONE);
+          SettingDefinition.TIME_ZONE,
+          "client_encoding",
+          SettingDefinition.CLIENT_ENCODING);
 
   private final Session session;
   private final Map<String, String> told = new LinkedHashMap<>();
+
+  private String encoding = "UTF8";
 
   SettingReports(Session session) {
     this.session = session;
@@ -33,7 +38,7 @@ final class SettingReports {
   void begin(ServerOutput out, boolean superuser) {
     tell(out, "server_version", session.option("server_version"));
     tell(out, "server_encoding", "UTF8");
-    tell(out, "client_encoding", "UTF8");
+
     tell(out, "DateStyle", "ISO, YMD");
     tell(out, "IntervalStyle", "postgres");
     tell(out, "integer_datetimes", "on");
@@ -50,12 +55,22 @@ final class SettingReports {
 
   /** Tells what has changed since the last time. */
   void tellChanges(ServerOutput out) {
+    followEncoding(out);
     CHANGING.forEach((name, ours) -> {
       String value = session.option(ours);
       if (!value.equals(told.put(name, value))) {
         tell(out, name, value);
       }
     });
+  }
+
+  /** Takes up the session's client_encoding. */
+  void followEncoding(ServerOutput out) {
+    String name = session.option(SettingDefinition.CLIENT_ENCODING);
+    if (!name.equals(encoding)) {
+      encoding = name;
+      out.encodeIn(ClientEncodings.charset(name));
+    }
   }
 
   /** The zone in which moments are shown. */

@@ -99,6 +99,7 @@ final class StatementRunner {
       return;
     }
     block.succeeded(tag);
+    settings.followEncoding(out);
     complete(told(tag, Math.max(changed, rows)));
   }
 

@@ -24,8 +24,9 @@ final class BinaryForms {
 
   static ValueForm of(DataType type) {
     return switch (type.kind()) {
-      case NULL, CHAR, VARCHAR, VARBINARY, UUID -> BinaryForms::bytes;
-      case JSON -> type.equals(DataType.JSONB) ? BinaryForms::jsonb : BinaryForms::bytes;
+      case NULL, VARBINARY, UUID -> BinaryForms::bytes;
+      case CHAR, VARCHAR -> BinaryForms::text;
+      case JSON -> type.equals(DataType.JSONB) ? BinaryForms::jsonb : BinaryForms::text;
       case BOOLEAN -> (out, column, row) -> out.int8((int) integer(column, row));
       case TINYINT, SMALLINT -> (out, column, row) -> out.int16((int) integer(column, row));
       case INTEGER -> (out, column, row) -> out.int32((int) integer(column, row));
@@ -69,8 +70,20 @@ final class BinaryForms {
     }
   }
 
+  /** A text in the client's encoding. */
+  static void text(ServerOutput out, ColumnVector column, int row) {
+    BytesColumn values = (BytesColumn) column;
+    var dictionary = values.dictionary();
+    if (dictionary != null) {
+      int code = values.codes()[row];
+      out.utf8(dictionary.bytes(), dictionary.start(code), dictionary.length(code));
+    } else {
+      out.utf8(values.bytes(), values.start(row), values.length(row));
+    }
+  }
+
   private static void jsonb(ServerOutput out, ColumnVector column, int row) {
-    bytes(out.int8(JSONB_VERSION), column, row);
+    text(out.int8(JSONB_VERSION), column, row);
   }
 
   private static void dayTime(ServerOutput out, ColumnVector column, int row) {

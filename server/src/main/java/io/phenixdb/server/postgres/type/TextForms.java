@@ -24,7 +24,7 @@ final class TextForms {
 
   static ValueForm of(DataType type, ZoneId zone) {
     return switch (type.kind()) {
-      case NULL, CHAR, VARCHAR, JSON -> BinaryForms::bytes;
+      case NULL, CHAR, VARCHAR, JSON -> BinaryForms::text;
       case BOOLEAN ->
           (out, column, row) -> out.int8(BinaryForms.integer(column, row) != 0 ? 't' : 'f');
       case TINYINT, SMALLINT, INTEGER, BIGINT ->

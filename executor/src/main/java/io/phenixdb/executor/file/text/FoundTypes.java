@@ -1,0 +1,105 @@
+package io.phenixdb.executor.file.text;
+
+import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Guards a type that was found from the first rows of a file: a later value that a cast would
+ * accept, but change, is an error. Stateless.
+ */
+public final class FoundTypes {
+  private static final int DATE_CHARACTERS = "2024-01-31".length();
+  private static final Set<String> TRUTHS = Set.of("true", "false", "t", "f");
+
+  private FoundTypes() {}
+
+  /** Whether a text in the form of SQL needs no {@link #requireUnchanged}. Quick, may miss some. */
+  static boolean isSafe(CharSequence text, DataType type) {
+    int length = text.length();
+    return switch (type.kind()) {
+      case BIGINT, DECIMAL, DOUBLE -> !isCode(text);
+      case DATE -> length <= DATE_CHARACTERS;
+      case TIMESTAMP -> length < 6 || isClock(text, length - 6);
+      case BOOLEAN -> length == 4 || length == 5;
+      default -> true;
+    };
+  }
+
+  /** Whether a number has a zero before it, or is a telephone's. */
+  private static boolean isCode(CharSequence text) {
+    int length = text.length();
+    char first = length < 2 ? ' ' : text.charAt(0);
+    if (first == '+' && length > 7) {
+      return NumberShape.of(text) == NumberShape.NONE;
+    }
+    int at = first == '-' || first == '+' ? 1 : 0;
+    return at + 1 < length && text.charAt(at) == '0' && Character.isDigit(text.charAt(at + 1));
+  }
+
+  /** Whether the end of a text has nothing of a zone: only digits, colons and points. */
+  private static boolean isClock(CharSequence text, int from) {
+    for (int i = from; i < text.length(); i++) {
+      if (text.charAt(i) < '.' || text.charAt(i) > ':') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Requires that a type keeps all that a text in the form of SQL says.
+   *
+   * @throws DatabaseException 22003 for digits, 22007 for a time or zone and 22P02 for anything
+   *     else that would be lost
+   */
+  public static void requireUnchanged(String written, DataType type) {
+    String text = written.strip();
+    switch (type.kind()) {
+      case BIGINT, DECIMAL, DOUBLE -> requireNumber(text, type);
+      case DATE -> {
+        if (text.indexOf(':') > 0 && micros(text) % DateTimes.MICROS_PER_DAY != 0) {
+          throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its time", type);
+        }
+      }
+      case TIMESTAMP -> {
+        if (TypeGuess.hasZone(text)) {
+          throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its zone", type);
+        }
+      }
+      case BOOLEAN -> {
+        if (!TRUTHS.contains(text.toLowerCase(Locale.ROOT))) {
+          throw Errors.badText(text, type);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private static void requireNumber(String text, DataType type) {
+    if (isCode(text) || (type.kind() != TypeKind.DOUBLE && NumberShape.mayBeCode(text))) {
+      throw lost(SqlState.INVALID_TEXT_REPRESENTATION, text, "its spelling", type);
+    }
+    if (type.kind() == TypeKind.DECIMAL
+        && CastText.parseDecimal(text, type).stripTrailingZeros().scale() > type.scale()) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "'" + text + "' has more digits behind the point than " + type);
+    }
+  }
+
+  private static long micros(String text) {
+    return (Long) CastText.parse(text, DataType.TIMESTAMP, ZoneOffset.UTC);
+  }
+
+  private static DatabaseException lost(SqlState state, String text, String what, DataType type) {
+    return new DatabaseException(state, "'" + text + "' would lose " + what + " as a " + type);
+  }
+}
