@@ -3,6 +3,8 @@
  * share, over Apache Ratis; {@link io.phenixdb.cluster.RaftProvider} brings a machine to where it
  * can take part, with a copy of another one's database if it has none. What the entries mean is the
  * business of {@code io.phenixdb.storage.replication}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.cluster;

@@ -1,4 +1,8 @@
-/** The server, console, launcher and demo of PhenixDB. Uses the executor. */
+/**
+ * The server, console, launcher and demo of PhenixDB. Uses the executor.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.server;
 

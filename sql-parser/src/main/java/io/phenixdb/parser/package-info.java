@@ -16,6 +16,8 @@
  * SqlSelect}, {@code SqlOrderBy}, {@code SqlWith}, VALUES or set operation is a query, {@link
  * io.phenixdb.parser.dml} holds what changes rows, all else is a {@link
  * io.phenixdb.parser.tree.Statement}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser;

@@ -1,4 +1,8 @@
-/** Hash aggregation, distinct and set operations. Uses {@code operator} and {@code hash}. */
+/**
+ * Hash aggregation, distinct and set operations. Uses {@code operator} and {@code hash}.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.aggregate;
 

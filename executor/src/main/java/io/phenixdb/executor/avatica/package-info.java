@@ -4,6 +4,8 @@
  * columns in place, and behind the server, which sends them as blocks ({@link
  * io.phenixdb.executor.avatica.FrameService}) or, to a stock Avatica client, as rows of objects.
  * Uses {@code session} and the driver's {@code spi}, {@code value} and {@code wire}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.avatica;

@@ -1,6 +1,8 @@
 /**
  * Expansion, paths and graph algorithms as operators. Uses {@code operator} and storage's graph
  * readers.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.graph;

@@ -1,4 +1,8 @@
-/** Join operators: hash, nested loop and key lookup. Uses {@code operator} and {@code hash}. */
+/**
+ * Join operators: hash, nested loop and key lookup. Uses {@code operator} and {@code hash}.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.join;
 

@@ -3,6 +3,8 @@
  * this database never depend on them. {@code TierMirrors} looks after all of them, {@code
  * TableMirror} after that of one table; {@code iceberg} says what the files that tell of the others
  * hold.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.mirror;

@@ -1,4 +1,8 @@
-/** INSERT, UPDATE, DELETE and MERGE. Uses {@code operator} and storage's transactions. */
+/**
+ * INSERT, UPDATE, DELETE and MERGE. Uses {@code operator} and storage's transactions.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.modify;
 

@@ -1,4 +1,8 @@
-/** Sorting and top-k. Uses {@code operator} and {@code value}. */
+/**
+ * Sorting and top-k. Uses {@code operator} and {@code value}.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.sort;
 

@@ -1,6 +1,8 @@
 /**
  * Nearest-neighbour and range search as operators. Uses {@code operator} and storage's vector
  * readers.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.vector;

@@ -1,4 +1,8 @@
-/** Models that turn texts into vectors, for the SQL function EMBED. */
+/**
+ * Models that turn texts into vectors, for the SQL function EMBED.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.embeddings;
 

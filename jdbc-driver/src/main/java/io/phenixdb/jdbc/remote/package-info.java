@@ -1,4 +1,8 @@
-/** The client of a PhenixDB server: frames over HTTP. Uses {@code wire}. */
+/**
+ * The client of a PhenixDB server: frames over HTTP. Uses {@code wire}.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.jdbc.remote;
 

@@ -1,4 +1,8 @@
-/** JDBC URLs and connection properties. Uses {@code error}. */
+/**
+ * JDBC URLs and connection properties. Uses {@code error}.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.jdbc.url;
 

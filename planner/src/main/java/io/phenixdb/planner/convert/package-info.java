@@ -1,4 +1,8 @@
-/** From syntax trees to logical plans: one statement's validator, converter and cluster. */
+/**
+ * From syntax trees to logical plans: one statement's validator, converter and cluster.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.convert;
 

@@ -4,6 +4,8 @@
  * every name and id resolved leaves. {@link io.phenixdb.planner.ddl.CommandPlanner} knows which
  * class of the packages below plans what. They use {@code resolve}, {@code query} and the parser's
  * tree.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.ddl;

@@ -1,4 +1,8 @@
-/** INSERT, UPDATE, DELETE and MERGE: each becomes a query for the rows that it writes. */
+/**
+ * INSERT, UPDATE, DELETE and MERGE: each becomes a query for the rows that it writes.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.dml;
 

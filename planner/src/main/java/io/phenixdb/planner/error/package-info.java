@@ -1,4 +1,8 @@
-/** Errors that name the place in the statement. */
+/**
+ * Errors that name the place in the statement.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.error;
 

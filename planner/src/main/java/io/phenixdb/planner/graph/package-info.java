@@ -5,6 +5,8 @@
  * of the parser.
  *
  * <p>Source: ISO/IEC 9075-16:2023, SQL/PGQ.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.graph;

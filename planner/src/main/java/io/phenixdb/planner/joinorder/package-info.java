@@ -7,6 +7,8 @@
  * (VLDB 2006); L. Fegaras, "A New Heuristic for Optimizing Large Queries" (DEXA 1998) for the
  * greedy order. We enumerate connected subsets by their bit sets instead of by neighbourhoods: with
  * at most ten inputs that is as fast and simpler.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.joinorder;

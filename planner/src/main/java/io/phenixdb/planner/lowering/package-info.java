@@ -1,6 +1,8 @@
 /**
  * Lowering: relational and row expressions become physical plans and expressions without Calcite
  * types.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.lowering;

@@ -1,4 +1,8 @@
-/** Rewriting of logical plans: subqueries, decorrelation, push-down, access paths. */
+/**
+ * Rewriting of logical plans: subqueries, decorrelation, push-down, access paths.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.optimize;
 

@@ -1,6 +1,8 @@
 /**
  * Planning of queries and expressions as other parts of the planner ask for it: views, defaults,
  * checks, graph patterns.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.query;

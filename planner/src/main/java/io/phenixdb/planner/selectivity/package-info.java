@@ -5,6 +5,8 @@
  * <p>Source: P. Selinger et al., "Access Path Selection in a Relational Database Management System"
  * (SIGMOD 1979), with histograms and frequent values in place of its constants where they are
  * known.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.selectivity;

@@ -3,6 +3,8 @@
  * and its parameters enters, rows as JSON or CSV leave as they are read. Each request has a session
  * of its own. Uses the executor's sessions and its text formats; the server's handlers around it
  * hold the limits.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.server.rest;

@@ -6,6 +6,8 @@
  *
  * <p>The page itself is in the resources beside this package: plain ES modules, {@code main.js}
  * first.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.server.web;

@@ -1,6 +1,8 @@
 /**
  * Statements about roles and privileges. Made by the grammar in {@code access.ftl}; uses the syntax
  * tree.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser.access;

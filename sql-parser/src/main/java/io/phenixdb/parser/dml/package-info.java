@@ -3,6 +3,8 @@
  * them. Their ON CONFLICT and RETURNING are no operands: the validator does not know them, and a
  * visitor must visit them by itself. MERGE and COPY are our own. Values may be {@code DEFAULT},
  * Calcite's call of {@code SqlStdOperatorTable.DEFAULT}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser.dml;

@@ -8,6 +8,8 @@
  * compound identifier, and PATH_LENGTH, VERTICES, EDGES, VERTEX_ID, EDGE_ID and TOTAL_COST are
  * ordinary unresolved functions over the name of a variable. The rule that an unbounded quantifier
  * needs a restrictive mode or prefix is the planner's to check.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser.graph;

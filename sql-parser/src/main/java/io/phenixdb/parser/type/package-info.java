@@ -3,6 +3,8 @@
  * {@link io.phenixdb.parser.type.ExtendedTypeFactory}; {@code SqlDataTypeSpec.deriveType} then
  * works for every type that the grammar accepts. Unknown names stay {@code
  * SqlUserDefinedTypeNameSpec}s, for the planner to reject.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser.type;

@@ -6,6 +6,8 @@
  * vectors of one dimension, or turns {@code <=>} into IS NOT DISTINCT FROM. A {@code ?} operand
  * gets the other operand's type. {@link io.phenixdb.parser.vector.AccurateFetch} stands as the
  * fetch of a {@code SqlOrderBy} and must be taken out before validation.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.parser.vector;

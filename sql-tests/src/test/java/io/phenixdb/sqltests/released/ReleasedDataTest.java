@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +59,7 @@ class ReleasedDataTest {
 
   @TempDir Path folder;
 
-  private static Path unzipped(String name, Path target) throws IOException {
+  static Path unzipped(String name, Path target) throws IOException {
     InputStream resource = ReleasedDataTest.class.getResourceAsStream("/released/" + name);
     try (ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(resource, name))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -74,7 +75,7 @@ class ReleasedDataTest {
     return target;
   }
 
-  private static String answer(Statement statement, String query) throws SQLException {
+  static String answer(Statement statement, String query) throws SQLException {
     List<String> rows = new ArrayList<>();
     try (ResultSet result = statement.executeQuery(query)) {
       int width = result.getMetaData().getColumnCount();
@@ -128,6 +129,7 @@ class ReleasedDataTest {
   }
 
   @Test
+  @Tag("long")
   void aDatabaseBecomesThatOfThreeMachines() throws Exception {
     Path unused = unzipped("database-835ff1d5.zip", folder.resolve("node2"));
     List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-Xmx400m");

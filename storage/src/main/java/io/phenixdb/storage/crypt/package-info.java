@@ -4,6 +4,8 @@
  * directory beside what they seal, wrapped by a master key that whoever opens the database brings
  * along: docs/formats/encryption.md. Uses {@code file}, {@code json}, {@code log}, {@code tier} and
  * {@code error}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.crypt;

@@ -4,6 +4,8 @@
  * transaction sees them. An index proposes, visibility decides. Uses {@code engine}, {@code rpi},
  * {@code pgm}, {@code learning}, {@code text} and {@code vector}; the composition root alone uses
  * it.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.derived;

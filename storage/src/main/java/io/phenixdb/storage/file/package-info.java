@@ -3,6 +3,8 @@
  * production, a simulated disk that tears, reorders, forgets and fails in tests. Everything that a
  * database directory holds is written through here. Beside it, the text of files that people save.
  * Uses {@code error}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.file;

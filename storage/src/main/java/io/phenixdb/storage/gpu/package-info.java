@@ -5,6 +5,8 @@
  *
  * <p>The driver's library is called through {@code java.lang.foreign}, and compiles the kernels of
  * {@code kernels.ptx} for its card. The card only rules out: what is left, the processor decides.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.gpu;

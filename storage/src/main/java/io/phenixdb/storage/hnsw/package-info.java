@@ -9,6 +9,8 @@
  * list that searches rank exactly; removed nodes stay as waypoints until a repair; how far a search
  * goes is measured, not set; it keeps several nodes on upper levels, and goes on where nodes are
  * nearly as near as its answer ({@code WalkEffort}).
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.hnsw;

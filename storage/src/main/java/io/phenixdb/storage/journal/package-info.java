@@ -4,6 +4,8 @@
  * knows Chronicle. Loses nothing that was forced; what was not may be lost with the power, so
  * whoever feeds it from the commit log feeds it again. The format is in docs/formats/journal.md.
  * Uses {@code codec}, {@code json} and {@code effects}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.journal;

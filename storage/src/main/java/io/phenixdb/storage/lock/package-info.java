@@ -4,6 +4,8 @@
  * same, so that a lock that was not waited for costs a conflict and never a wrong result.
  *
  * <p>Uses {@code engine}'s names for strengths and waiting.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.lock;

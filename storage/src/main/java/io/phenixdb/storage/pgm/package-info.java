@@ -4,6 +4,8 @@
  * is in the packages below: {@code path} over any topology; {@code dense}, {@code matching} and
  * {@code analytics} over a graph in arrays. Uses {@code error} and primitive arrays; it knows
  * neither SQL nor tables; {@code vector} for row filters and cancellation.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.pgm;

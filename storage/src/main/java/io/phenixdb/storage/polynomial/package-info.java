@@ -4,6 +4,8 @@
  *
  * <p>Source: L. N. Trefethen, Approximation Theory and Approximation Practice, SIAM 2013, chapters
  * 3 and 4.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.polynomial;

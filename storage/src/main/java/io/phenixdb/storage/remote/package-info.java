@@ -4,6 +4,8 @@
  * a database share is deleted by none of them. Enter objects and ranges, leave objects and ranges;
  * uses {@code tier}, {@code manifest}'s durable files and {@code json}. The files and objects are
  * described in docs/formats/remote-tier.md.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.remote;

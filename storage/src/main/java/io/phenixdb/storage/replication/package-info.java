@@ -7,6 +7,8 @@
  * <p>{@link io.phenixdb.storage.replication.ReplicatedLog} is what the leader's commits are
  * appended to, {@link io.phenixdb.storage.replication.Replica} takes what the shared log gives.
  * docs/formats/shared-log.md has the entries byte for byte.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.replication;

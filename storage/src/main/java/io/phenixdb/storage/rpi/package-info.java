@@ -13,6 +13,8 @@
  *
  * <p>Ancestors: hierarchical k-means trees; RaBitQ (Gao and Long, SIGMOD 2024) for the codes and
  * their error bound; SPFresh (Xu et al., SOSP 2023) for leaves that split in place.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.rpi;

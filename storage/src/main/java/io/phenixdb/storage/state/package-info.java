@@ -3,6 +3,8 @@
  * live commits and for recovery alike. Holds the published catalog and timestamp, the tables, the
  * sequences, the derived indexes and the registry of snapshots. Uses {@code table}, {@code effects}
  * and the contract in {@code engine}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.state;

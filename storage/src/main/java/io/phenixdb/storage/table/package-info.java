@@ -3,6 +3,8 @@
  * scans and fetches. Written by whoever applies commits, one at a time; read by all without locks.
  * Uses {@code delta}, {@code segment}, {@code key}, {@code effects} and the contract in {@code
  * engine}.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.table;

@@ -3,6 +3,8 @@
  * {@link io.phenixdb.storage.text.QueryReader} makes a {@link io.phenixdb.storage.text.TextQuery}
  * of what a user typed, {@link io.phenixdb.storage.text.Bm25} says how well a text fits. Lucene's
  * analyzers do the first, its automata tell misspelt words; its index is not used.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.text;

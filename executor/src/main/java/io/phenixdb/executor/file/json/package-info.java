@@ -1,4 +1,8 @@
-/** JSON as rows: arrays of objects and objects one behind the other, a column for each member. */
+/**
+ * JSON as rows: arrays of objects and objects one behind the other, a column for each member.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.file.json;
 

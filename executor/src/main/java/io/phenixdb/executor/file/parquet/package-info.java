@@ -2,6 +2,8 @@
  * Apache Parquet. Reading: a library decodes, {@code ParquetFormat} gives columns, types and rows.
  * Writing: flat columns and lists, plainly encoded, compressed with Zstandard. Source: the format's
  * own specification, parquet.thrift of Apache Parquet 2.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.file.parquet;

@@ -1,4 +1,8 @@
-/** The adapter of tables: access paths to segments, keys and indexes. */
+/**
+ * The adapter of tables: access paths to segments, keys and indexes.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.adapter.segment;
 

@@ -1,6 +1,8 @@
 /**
  * The adapter of full-text indexes: {@link io.phenixdb.planner.adapter.text.MatchedColumns} finds
  * the index behind each MATCH, the rules turn scans with one into searches of the index.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.adapter.text;

@@ -1,4 +1,8 @@
-/** Who may do what: roles, privileges, owners and row policies. */
+/**
+ * Who may do what: roles, privileges, owners and row policies.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.ddl.access;
 

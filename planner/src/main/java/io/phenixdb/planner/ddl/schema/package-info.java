@@ -1,4 +1,8 @@
-/** What a schema holds beside tables: views, types, functions and triggers; and DROP of all. */
+/**
+ * What a schema holds beside tables: views, types, functions and triggers; and DROP of all.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.ddl.schema;
 

@@ -1,6 +1,8 @@
 /**
  * Statements about the session and the database as a whole: transactions, settings, prepared
  * statements, listings, backups and COPY.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.planner.ddl.session;

@@ -1,4 +1,8 @@
-/** Creating tables: their columns, constraints, sequences, indexes and tiers. */
+/**
+ * Creating tables: their columns, constraints, sequences, indexes and tiers.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.ddl.table;
 

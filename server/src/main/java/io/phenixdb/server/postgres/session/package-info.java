@@ -3,6 +3,8 @@
  * prepared statements and portals, transactions as PostgreSQL keeps them, results and errors as
  * messages. Uses {@code message}, {@code type} and the engine's sessions; knows no sockets and no
  * threads.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.server.postgres.session;

@@ -5,6 +5,8 @@
  * lends.
  *
  * <p>Definitions and the order of ties follow LDBC Graphalytics where it has the algorithm.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.pgm.analytics;

@@ -5,6 +5,8 @@
  * {@link io.phenixdb.storage.text.index.FrozenPart}, of which the background merges several into
  * one. A search scores all of them. Which rows count is asked of the caller, as for vectors: an
  * index proposes, visibility decides.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.storage.text.index;
