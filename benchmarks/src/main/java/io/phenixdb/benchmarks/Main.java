@@ -8,6 +8,7 @@ import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
 import io.phenixdb.benchmarks.time.TimeCommand;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** The entry of {@code ./phenix bench}. */
@@ -16,20 +17,24 @@ public final class Main {
 
   /** Runs a suite and exits: 0 when all ran, 1 when one failed, 2 for wrong usage. */
   public static void main(String[] arguments) {
-    Object own =
-        switch (arguments.length == 0 ? "" : arguments[0]) {
-          case "slt" -> new ConformanceCommand();
-          case "adaptive" -> new AdaptiveCommand();
-          case "forecast" -> new ForecastCommand();
-          case "regress" -> new RegressCommand();
-          case "series" -> new SeriesCommand();
-          case "text" -> new TextCommand();
-          case "time" -> new TimeCommand();
-          default -> null;
-        };
+    Object own = subcommand(arguments.length == 0 ? "" : arguments[0]);
     System.exit(
         own == null
             ? new CommandLine(new BenchCommand()).execute(arguments)
             : new CommandLine(own).execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
+  }
+
+  /** The command of a suite that has options of its own, or null. */
+  static @Nullable Object subcommand(String name) {
+    return switch (name) {
+      case "slt" -> new ConformanceCommand();
+      case "adaptive" -> new AdaptiveCommand();
+      case "forecast" -> new ForecastCommand();
+      case "regress" -> new RegressCommand();
+      case "series" -> new SeriesCommand();
+      case "text" -> new TextCommand();
+      case "time" -> new TimeCommand();
+      default -> null;
+    };
   }
 }

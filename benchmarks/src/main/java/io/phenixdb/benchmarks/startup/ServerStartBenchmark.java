@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +68,15 @@ public final class ServerStartBenchmark implements Benchmark {
 
   /** The cache that the launcher made when it built, or null. */
   private static @Nullable Path cache(Path root) throws IOException {
-    Path state = root.resolve(".phenix");
+    Path state = root.resolve(".phenix/builds");
     if (!Files.isDirectory(state)) {
       return null;
     }
-    try (var files = Files.list(state)) {
-      return files.filter(file -> file.toString().endsWith(".aot")).findFirst().orElse(null);
+    try (var files = Files.walk(state, 2)) {
+      return files
+          .filter(file -> file.toString().endsWith(".aot"))
+          .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+          .orElse(null);
     }
   }
 
