@@ -26,6 +26,7 @@
     <module>packaging/maven/embedded</module>
     <module>sql-tests</module>
     <module>integrations</module>
+    <module>packaging/api</module>
     <module>benchmarks</module>
     <module>torture</module>
   </modules>
@@ -87,8 +88,9 @@
 
     <!-- Flags of a test JVM: the Vector API, what Chronicle Queue needs, native libraries, assertions. -->
     <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
-    <phenix.test.excluded>slow</phenix.test.excluded>
-    <skipTests>false</skipTests>
+    <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
+    <phenix.test.included></phenix.test.included>
+    <phenix.test.excluded></phenix.test.excluded>
   </properties>
 
   <dependencyManagement>
@@ -266,6 +268,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <argLine>${phenix.test.jvmflags}</argLine>
+            <groups>${phenix.test.included}</groups>
             <excludedGroups>${phenix.test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -311,6 +314,43 @@
   </build>
 
   <profiles>
+    <!-- ./phenix test -->
+    <profile>
+      <id>quick-tests</id>
+      <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
+      <properties><phenix.test.excluded>long</phenix.test.excluded></properties>
+    </profile>
+    <!-- The long tests. Many of them wait for timers and other processes, so two JVMs share a module. -->
+    <profile>
+      <id>long-tests</id>
+      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
+      <properties><phenix.test.included>long</phenix.test.included></properties>
+    </profile>
+    <!-- ./phenix test MODULE...: the modules that these need are built, but not tested. -->
+    <profile>
+      <id>some-modules</id>
+      <activation><property><name>phenix.test.modules</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>skip-other-modules</id>
+                <goals><goal>regex-property</goal></goals>
+                <configuration>
+                  <name>skipTests</name>
+                  <value>${project.basedir}</value>
+                  <regex>^(?!.*/(${phenix.test.modules})$).*</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       Error Prone, NullAway and the format check: on unless -Dquick is given. Not where this project is a
       part of another one, whose Maven lacks the flags of .mvn/jvm.config that they need.

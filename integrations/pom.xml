@@ -80,4 +80,18 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <!-- Every test here starts a framework, a model or an object store, so all are long tests. -->
+  <profiles>
+    <profile>
+      <id>quick-tests</id>
+      <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+    <profile>
+      <id>long-tests</id>
+      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
+      <properties><phenix.test.included></phenix.test.included></properties>
+    </profile>
+  </profiles>
 </project>

@@ -16,10 +16,12 @@ import java.util.List;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that begin together. */
+@Tag("long")
 class ClusterTest {
   @TempDir private Path folder;
   private LocalNodes nodes;

@@ -18,10 +18,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each node has the master key in a place of its own, as on three machines. */
+@Tag("long")
 class EncryptedClusterTest {
   private static final String SECRET = "nobody-may-read-this";
 

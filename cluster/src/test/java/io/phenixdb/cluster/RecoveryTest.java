@@ -27,10 +27,12 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot follow gets well by itself. */
+@Tag("long")
 class RecoveryTest {
   private static final int ROWS = 20_000;
   private static final String SUM = "SELECT SUM(CHAR_LENGTH(content)) FROM t";

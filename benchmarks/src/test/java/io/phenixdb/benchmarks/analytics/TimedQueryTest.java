@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("fast")
+@Tag("long")
 class TimedQueryTest {
   private static final int ROWS = 1000;
 

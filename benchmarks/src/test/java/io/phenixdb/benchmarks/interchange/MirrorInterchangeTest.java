@@ -19,10 +19,12 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.io.CloseableIterable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other programs read the mirror of a tier as it stands. */
+@Tag("long")
 class MirrorInterchangeTest {
   @TempDir private Path folder;
   private Connection phenix;

@@ -10,10 +10,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Parquet files go from PhenixDB to DuckDB and back. Here, since this module has DuckDB. */
+@Tag("long")
 class ParquetInterchangeTest {
   private static final String ROWS =
       """

@@ -11,11 +11,13 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Series are read from any folder, and each gets its line. */
+@Tag("long")
 class SeriesCommandTest {
   @TempDir Path folder;
 

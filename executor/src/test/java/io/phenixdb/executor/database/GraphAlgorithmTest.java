@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Graph algorithms through SQL. Roads: 1-2, 2-3, 3-1 of length 1, 3-4 of 5, and 5 alone. */
@@ -267,6 +268,7 @@ class GraphAlgorithmTest {
   }
 
   @Test
+  @Tag("long")
   void aLongAlgorithmSaysHowFarItIsAndEndsWhenItIsCancelled() throws Exception {
     String endless =
         "SELECT COUNT(*) FROM TABLE(NODE2VEC(GRAPH => 'roads', WALKS => 1000000, LENGTH => 10000))";

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -313,6 +314,7 @@ class LearnedEdgesTest {
   }
 
   @Test
+  @Tag("long")
   void learningCanBeSwitchedOff() {
     create();
     read(1, 4);

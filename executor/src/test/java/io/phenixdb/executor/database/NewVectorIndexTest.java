@@ -11,6 +11,7 @@ import io.phenixdb.executor.session.Session;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class NewVectorIndexTest {
   }
 
   @Test
+  @Tag("long")
   void aCancellationEndsTheWaitAndLeavesTheIndex() throws Exception {
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.at(folder));
         Session session = database.connect("me")) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class ParquetCopyTest {
   }
 
   @Test
+  @Tag("long")
   void manyPagesAndRowGroupsAreReadBack() {
     String many = "SELECT i AS id, REPEAT('x', MOD(i, 7)) || i AS name FROM generate_series(1,";
     assertEquals(

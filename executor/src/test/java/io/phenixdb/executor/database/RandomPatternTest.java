@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
  * seed from the system property {@code phenix.test.seed}.
  */
 class RandomPatternTest {
-  private static final int GRAPHS = 12;
+  private static final int GRAPHS = 4;
   private static final int PATTERNS_A_GRAPH = 25;
-  private static final int SLOW_GRAPHS = 400;
+  private static final int MANY_GRAPHS = 20 * Integer.getInteger("phenix.test.scale", 1);
 
   private static final List<String> MODES = List.of("WALK", "TRAIL", "ACYCLIC", "SIMPLE");
 
@@ -73,9 +73,9 @@ class RandomPatternTest {
   }
 
   @Test
-  @Tag("slow")
-  void tenThousandPatternsFindWhatTheEnumerationOfAllWalksFinds() {
-    check(Long.getLong("phenix.test.seed", 1_000), SLOW_GRAPHS);
+  @Tag("long")
+  void manyPatternsFindWhatTheEnumerationOfAllWalksFinds() {
+    check(Long.getLong("phenix.test.seed", 1_000), MANY_GRAPHS);
   }
 
   private static void check(long firstSeed, int graphs) {

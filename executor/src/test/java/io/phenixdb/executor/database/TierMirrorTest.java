@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class TierMirrorTest {
   }
 
   @Test
+  @Tag("long")
   void manySmallMovesDoNotMakeManyFiles() throws IOException {
     for (int i = 0; i < 40; i++) {
       run(session, "ALTER TABLE event SET TIER archive WHERE kind <> 1 AND id / 25 = " + i);

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -244,7 +245,7 @@ class ReplicationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = 1)
   void enginesAreEqualAfterAnyHistory(long seed) {
     Random random = new Random(seed);
     node("one");
@@ -313,5 +314,12 @@ class ReplicationTest {
       }
     }
     assertEqualContents();
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3})
+  void enginesAreEqualAfterAnyHistoryWithMoreSeeds(long seed) {
+    enginesAreEqualAfterAnyHistory(seed);
   }
 }

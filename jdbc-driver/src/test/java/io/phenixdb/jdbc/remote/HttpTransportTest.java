@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HttpTransportTest {
@@ -160,6 +161,7 @@ class HttpTransportTest {
   }
 
   @Test
+  @Tag("long")
   void oneConnectionServesManyRequests() throws SQLException {
     for (int i = 0; i < 100; i++) {
       assertArrayEquals(MESSAGE, transport.post("frames", MESSAGE));

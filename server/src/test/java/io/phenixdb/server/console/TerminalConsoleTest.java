@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console at a terminal, which {@code script} of util-linux makes; skipped without it. */
+@Tag("long")
 class TerminalConsoleTest {
   private static final String SCRIPT = "script";
   private static final String ERASE = "\r\033[K";

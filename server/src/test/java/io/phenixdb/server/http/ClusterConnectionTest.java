@@ -50,10 +50,12 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A URL that names the three servers of a cluster, which know each other by certificates. */
+@Tag("long")
 class ClusterConnectionTest {
   @TempDir private static Path keys;
   @TempDir private Path folder;

@@ -46,11 +46,13 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that do not keep to the protocol: the server answers or hangs up, and serves on. */
+@Tag("long")
 class HostileClientsTest {
   /** A test that waits for so long has failed. */
   private static final int HANG_MILLIS = 60_000;

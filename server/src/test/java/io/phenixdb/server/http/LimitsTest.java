@@ -24,9 +24,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that is full refuses quickly and serves on. */
+@Tag("long")
 class LimitsTest {
   private static final String ENDLESS =
       "SELECT COUNT(*) FROM generate_series(1, 3000000) AS a (x), generate_series(1, 3000000) AS b (y)"

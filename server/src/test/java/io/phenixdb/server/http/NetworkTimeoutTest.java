@@ -18,9 +18,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that does not answer: nothing hangs, and nothing happens behind the program's back. */
+@Tag("long")
 class NetworkTimeoutTest {
   private Database database;
   private PhenixServer server;

@@ -20,10 +20,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What of a server changes while it runs. */
+@Tag("long")
 class ServerSettingsTest {
   private static final String ENDLESS =
       "SELECT COUNT(*) FROM generate_series(1, 3000000) AS a (x), generate_series(1, 3000000) AS b (y)"

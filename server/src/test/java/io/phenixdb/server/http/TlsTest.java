@@ -27,10 +27,12 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS between driver and server, with certificates made for the test. */
+@Tag("long")
 class TlsTest {
   private static final String LOCAL = "SAN=IP:127.0.0.1,DNS:localhost";
 

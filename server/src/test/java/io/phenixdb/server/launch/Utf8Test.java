@@ -17,6 +17,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Text beyond ASCII through the launcher and through {@code java} alone, in a process whose locale
  * knows ASCII only. Commands are written to files, so that the locale of the tests has no part.
  */
+@Tag("long")
 class Utf8Test {
   @TempDir private Path folder;
 

@@ -26,10 +26,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** An assistant at the other end of the pipes: a JSON message a line. */
+@Tag("long")
 class McpCommandTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String URL = "jdbc:phenix:mem:assistant";

@@ -24,9 +24,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A collector gets spans of requests and of statements that fail. */
+@Tag("long")
 class TracingTest {
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
 

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What pg_dump writes of a database makes an equal one, where Debian's postgresql-client is. */
+@Tag("long")
 class DumpClientTest {
   private RunningServer source;
   private RunningServer target;

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients of other languages, where they are installed: Debian's packages are postgresql-client,
  * python3-psycopg, python3-psycopg2, ruby-pg and libdbd-pg-perl; node's is pg.
  */
+@Tag("long")
 class OtherLanguagesTest {
   private static RunningServer server;
   @TempDir private Path folder;

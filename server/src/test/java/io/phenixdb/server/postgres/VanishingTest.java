@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.phenixdb.server.postgres.WireClient.Body;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that go without a word, and a server that stops. */
+@Tag("long")
 class VanishingTest {
   private static final String ENDLESS =
       "SELECT COUNT(*) FROM GENERATE_SERIES(1, 1000000) a, GENERATE_SERIES(1, 1000000) b";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console's page in a headless Chromium, over the demo's papers; skipped where there is no
  * Chromium. What it looked like lies in {@code target/screenshots} afterwards.
  */
+@Tag("long")
 class ConsolePageTest {
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
   private static final int ENTER = 13;

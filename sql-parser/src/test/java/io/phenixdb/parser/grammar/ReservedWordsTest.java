@@ -65,7 +65,7 @@ class ReservedWordsTest {
 
   @ParameterizedTest
   @MethodSource("places")
-  @Tag("slow")
+  @Tag("long")
   void everyWordOfOurOwnTokensIsAName(String place) {
     assertEquals(Set.of(), unusable(place, ownWords()));
   }

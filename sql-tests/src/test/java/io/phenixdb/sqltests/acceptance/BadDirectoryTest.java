@@ -13,10 +13,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Directories that cannot be opened are refused with a SQLSTATE and stay as they are. */
+@Tag("long")
 class BadDirectoryTest {
   @TempDir private Path folder;
 

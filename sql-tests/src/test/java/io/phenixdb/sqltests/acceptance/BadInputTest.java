@@ -25,12 +25,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every kind of bad input has its SQLSTATE and exception class, and fails alone: the transaction
  * around it sees the data as before, goes on and commits.
  */
+@Tag("long")
 class BadInputTest {
   private static final List<Place> PLACES = new ArrayList<>();
 

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A script with every kind of statement answers alike embedded and remote, names and types too. */
+@Tag("long")
 class SameAnswersTest {
   /** What EXPLAIN ANALYZE measures. */
   private static final Pattern TIME = Pattern.compile("\\d+\\.\\d+ ms");

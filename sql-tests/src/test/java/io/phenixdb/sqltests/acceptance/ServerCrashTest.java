@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Transaction {@code t} of a client inserts {@code 1 + t % 4} points, each but the first with an
  * edge to the point before it. A single point is committed by itself, several in one transaction.
  */
+@Tag("long")
 class ServerCrashTest {
   private static final int CLIENTS = 4;
   private static final int DIMENSION = 8;
@@ -41,9 +42,8 @@ class ServerCrashTest {
   }
 
   @Test
-  @Tag("slow")
   void manyKillsLoseNothing() throws Exception {
-    rounds(20, 1_000, new Random().nextLong());
+    rounds(2 * Integer.getInteger("phenix.test.scale", 1), 1_000, new Random().nextLong());
   }
 
   private void rounds(int rounds, int mostAcknowledged, long seed) throws Exception {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Distances and nearest rows of every element type, with and without an index, against the
  * textbook's formulas in double precision.
  */
+@Tag("long")
 class VectorElementTest {
   private static final int ROWS = 1_500;
   private static final List<String> METHODS = List.of("RPI", "HNSW", "IVF_PQ");

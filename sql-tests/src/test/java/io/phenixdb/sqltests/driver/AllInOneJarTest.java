@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The jar with everything in it, on a class path where other versions of its libraries go first.
  */
+@Tag("long")
 class AllInOneJarTest {
   private static final Path TARGET = Path.of("..", "server", "target");
 

@@ -9,9 +9,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.phenixdb.storage.file.TextInput;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Avatica is known to the driver, to the executor's one package for it, and to the server's. */
+@Tag("long")
 class AvaticaBoundaryTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

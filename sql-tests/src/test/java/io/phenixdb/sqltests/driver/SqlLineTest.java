@@ -15,11 +15,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sqlline.SqlLine;
 
 /** sqlline, a console that knows JDBC alone, works on both URLs without an exception. */
+@Tag("long")
 class SqlLineTest {
   private static String run(String url, Path folder) throws Exception {
     String script =

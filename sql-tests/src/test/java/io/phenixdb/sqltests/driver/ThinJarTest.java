@@ -22,12 +22,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The thin driver: one jar for users' class paths, which must hold nothing that is in their way.
  */
+@Tag("long")
 class ThinJarTest {
   private static final int CLASS_MAGIC = 0xCAFEBABE;
   private static final int JAVA_17 = 61;

@@ -9,10 +9,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Results that are read while their transaction ends, as programs do that copy in portions. */
+@Tag("long")
 class HoldingTest extends BothUrls {
   private static final int ROWS = 200_000;
   private static final String SERIES =

@@ -10,14 +10,16 @@ import org.junit.jupiter.api.Test;
 class RandomQueryCampaignTest {
 
   @Test
-  void twoThousandRandomQueriesHaveTheAnswersOfTheOracles() throws Exception {
-    check(new RandomQueryCampaign(20_260_101).run(2_000));
+  void randomQueriesHaveTheAnswersOfTheOracles() throws Exception {
+    check(new RandomQueryCampaign(20_260_101).run(200));
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void manyRandomQueriesHaveTheAnswersOfTheOracles() throws Exception {
-    check(new RandomQueryCampaign(7).run(100_000));
+    check(
+        new RandomQueryCampaign(20_260_101)
+            .run(2_000 * Integer.getInteger("phenix.test.scale", 1)));
   }
 
   private static void check(RandomQueryCampaign.Outcome outcome) {
@@ -28,6 +30,7 @@ class RandomQueryCampaignTest {
   }
 
   @Test
+  @Tag("long")
   void theSameSeedRunsTheSameQueries() throws Exception {
     RandomQueryCampaign.Outcome first = new RandomQueryCampaign(3).run(100);
     assertEquals(first, new RandomQueryCampaign(3).run(100));

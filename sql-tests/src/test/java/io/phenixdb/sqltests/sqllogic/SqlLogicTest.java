@@ -8,6 +8,7 @@ import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SqlLogicTest {
@@ -18,6 +19,7 @@ class SqlLogicTest {
   private static final int RECORDS_PER_FILE = 1_000;
 
   @Test
+  @Tag("long")
   void aSampleOfTheCorpusGivesTheCorpusAnswers() throws Exception {
     Corpus corpus = Corpus.onClassPath();
     ConformanceReport report = new ConformanceReport();

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TPC-H at scale factor 0.01: queries 1 to 11 give the published answers, 12 to 22 run. */
+@Tag("long")
 class TpchTest {
   private static Connection connection;
 

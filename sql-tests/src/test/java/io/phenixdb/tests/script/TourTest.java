@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The documentation's tour, as it stands, answers alike over both ways to a database. */
+@Tag("long")
 class TourTest {
   private static final String FOLDER = "/io/phenixdb/server/demo/";
 

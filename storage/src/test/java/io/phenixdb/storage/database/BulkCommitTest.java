@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,6 +125,7 @@ final class BulkCommitTest {
   }
 
   @Test
+  @Tag("long")
   void manyChunksAtOnceAreAsTheirModelForOldAndNewReadersAndAfterReplay() throws Exception {
     Random random = new Random(11);
     Path path = folder.resolve("db");

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Vector indexes over rows that move to the COLD tier and back. */
+@Tag("long")
 class ColdVectorsTest {
   private static final int DIMENSION = 8;
   private static final int ROWS = 20_000;

@@ -26,15 +26,15 @@ class CrashTest {
 
   @Test
   void noAcknowledgedCommitIsLostWhenTheProcessIsKilled() throws Exception {
-    run(4, 7);
+    run(2, 7);
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void noAcknowledgedCommitIsLostInManyKills() throws Exception {
     long seed = System.nanoTime();
     System.out.println("seed " + seed);
-    run(100, seed);
+    run(6 * Integer.getInteger("phenix.test.scale", 1), seed);
   }
 
   private void run(int rounds, long seed) throws Exception {

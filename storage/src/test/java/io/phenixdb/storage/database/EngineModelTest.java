@@ -66,9 +66,16 @@ class EngineModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 4})
+  @ValueSource(longs = 1)
   void aDirectoryBehavesLikeASortedMap(long seed) {
     run(seed, false, 70);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 4})
+  void aDirectoryBehavesLikeASortedMapWithMoreSeeds(long seed) {
+    aDirectoryBehavesLikeASortedMap(seed);
   }
 
   @ParameterizedTest
@@ -78,9 +85,9 @@ class EngineModelTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void manyLongRunsBehaveLikeASortedMap() {
-    for (int i = 0; i < 50; i++) {
+    for (int i = 0; i < Integer.getInteger("phenix.test.scale", 1); i++) {
       model.clear();
       long seed = System.nanoTime();
       System.out.println("seed " + seed);

@@ -36,6 +36,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,6 +238,7 @@ class GraphFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"INTEGER", "VARCHAR"})
+  @Tag("long")
   void anOpeningTakesTheGraphFromItsFileAndLaterRowsFromTheTables(String key) throws IOException {
     DataType type = key.equals("INTEGER") ? DataType.INTEGER : DataType.VARCHAR;
     paper = papers(type);

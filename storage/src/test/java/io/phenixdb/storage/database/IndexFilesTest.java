@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,7 @@ class IndexFilesTest {
 
   @ParameterizedTest
   @EnumSource(value = Method.class)
+  @Tag("long")
   void anInterruptedBuildGoesOnWhereItWasSaved(Method method) {
     VectorIndexDefinition index = Tables.vectorIndex(2, method);
     int rows = method == Method.HNSW ? ROWS : 100_000;
@@ -256,6 +258,7 @@ class IndexFilesTest {
   }
 
   @Test
+  @Tag("long")
   void aRestoredBackupBuildsItsIndexes() throws IOException {
     VectorIndexDefinition index = Tables.vectorIndex(2, Method.RPI);
     create(index);

@@ -42,6 +42,7 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.RollCycles;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.wire.DocumentContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -300,6 +301,7 @@ class JournalFaultTest {
   }
 
   @Test
+  @Tag("long")
   void aClockThatIsWrongForAWhileStopsAndHidesNothing() {
     Instant right = now;
     List<Duration> errors =
@@ -338,6 +340,7 @@ class JournalFaultTest {
 
   /** Databases whose journal went by the calendar and by process ids. */
   @Test
+  @Tag("long")
   void journalsThatWentByTheCalendarAreWhole() throws IOException {
     for (String left : List.of("wrong-clock", "killed")) {
       Path path = folder.resolve(left);

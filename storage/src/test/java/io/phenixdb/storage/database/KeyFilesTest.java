@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,7 +136,7 @@ class KeyFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = 1)
   void afterAnyEndTheKeysAreThoseOfTheRows(long seed) throws IOException {
     Random random = new Random(seed);
     Path path = folder.resolve("db");
@@ -168,6 +169,13 @@ class KeyFilesTest {
     } finally {
       engine.close();
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3})
+  void afterAnyEndTheKeysAreThoseOfTheRowsWithMoreSeeds(long seed) throws IOException {
+    afterAnyEndTheKeysAreThoseOfTheRows(seed);
   }
 
   private Path loaded(String name) {

@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ final class LargeTransactionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("long")
   void everythingInOneIsThereAfterwardsAndAfterACrash(long seed) throws IOException {
     Random random = new Random(seed);
     Path database = folder.resolve("db");
@@ -173,6 +175,7 @@ final class LargeTransactionTest {
 
   /** The feed takes the rows from the log, batch by batch. */
   @Test
+  @Tag("long")
   void theChangeFeedTellsAllOfOne() {
     StorageOptions options =
         new StorageOptions(
@@ -334,6 +337,7 @@ final class LargeTransactionTest {
   }
 
   @Test
+  @Tag("long")
   void allRowsOfATableAreReplacedAndDeletedAtOnce() throws IOException {
     Path database = folder.resolve("db");
     Model model = new Model();

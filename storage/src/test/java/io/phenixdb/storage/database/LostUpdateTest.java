@@ -17,6 +17,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +34,7 @@ class LostUpdateTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @EnumSource(IsolationLevel.class)
+  @EnumSource(names = "READ_COMMITTED")
   void noIncrementIsLost(IsolationLevel level) throws InterruptedException {
     StorageOptions options =
         new StorageOptions(
@@ -57,6 +58,13 @@ class LostUpdateTest {
       }
       assertEquals(List.of(List.of(committed.get())), Tables.scan(engine, COUNTER));
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource(names = "READ_COMMITTED", mode = EnumSource.Mode.EXCLUDE)
+  void noIncrementIsLostAtStricterLevels(IsolationLevel level) throws InterruptedException {
+    noIncrementIsLost(level);
   }
 
   private static int increment(StorageEngine engine, IsolationLevel level) {

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -244,7 +245,7 @@ class TextSearchModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = 1)
   void searchesFindWhatALookAtEachVisibleRowFinds(long seed) throws IOException {
     random = new Random(seed);
     StorageEngine engine = open();
@@ -297,5 +298,12 @@ class TextSearchModelTest {
     assertTrue(nextId > 300);
     assertEquals(6, crashes);
     engine.close();
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3})
+  void searchesFindWhatALookAtEachVisibleRowFindsWithMoreSeeds(long seed) throws IOException {
+    searchesFindWhatALookAtEachVisibleRowFinds(seed);
   }
 }

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.VectorReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class VectorCrashTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @CsvSource({"RPI, 1", "RPI, 60", "HNSW, 20", "IVF_PQ, 40"})
+  @CsvSource("RPI, 1")
   void anIndexFindsItsNeighboursAfterACrash(Method method, int commits) throws IOException {
     long rows = 0;
     try (KilledProcess writer =
@@ -47,6 +48,14 @@ class VectorCrashTest {
       }
       assertTrue(recall(engine, index) >= 0.93, () -> "recall " + recall(engine, index));
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"RPI, 60", "HNSW, 20", "IVF_PQ, 40"})
+  void anIndexFindsItsNeighboursAfterACrashLaterInItsLife(Method method, int commits)
+      throws IOException {
+    anIndexFindsItsNeighboursAfterACrash(method, commits);
   }
 
   private static double recall(StorageEngine engine, VectorIndexDefinition index) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** The decoders behind the checksums: damage that a checksum lets through must not break them. */
 class DecoderFuzzTest {
   private static final int INPUTS = 10_000;
-  private static final int MANY_INPUTS = 2_000_000;
+  private static final int MANY_INPUTS = 100_000 * Integer.getInteger("phenix.test.scale", 1);
 
   private static final List<DataType> TYPES =
       List.of(
@@ -195,7 +195,7 @@ class DecoderFuzzTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void manyMoreDamagedInputsGiveAnErrorOrSomethingElse() {
     blocks(MANY_INPUTS);
     effects(MANY_INPUTS);

@@ -152,7 +152,7 @@ abstract class GpuConformance {
 
   /** More than is copied in one piece, more than one transfer for each. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theLongestVectorsArriveWhole() {
     int dimension = 65_535;
     float[] rows = vectors(Tiles.WIDTH, dimension);

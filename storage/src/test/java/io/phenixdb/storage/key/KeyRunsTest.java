@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class KeyRunsTest {
   /** A search looks into each run, unless keys ascend: there must never be many of them. */
   @ParameterizedTest
   @CsvSource({"1,4", "100,4", "9000,4", "50000,4", "-1,16", "-100,16", "-9000,16", "-50000,16"})
+  @Tag("long")
   void runsAreFewHoweverSmallTheLastOneIs(int signed, int most) throws IOException {
     int last = Math.abs(signed);
     int direction = -Integer.signum(signed);

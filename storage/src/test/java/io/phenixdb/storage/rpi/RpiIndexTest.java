@@ -17,6 +17,7 @@ import io.phenixdb.storage.vector.VectorMemory;
 import io.phenixdb.storage.vector.VectorStore;
 import java.util.Arrays;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RpiIndexTest implements VectorIndexConformance {
@@ -102,6 +103,7 @@ class RpiIndexTest implements VectorIndexConformance {
   }
 
   @Test
+  @Tag("long")
   void manyRowsComeIntoTheTreeStepByStep() {
     int dimension = 8;
     int count = 150_000;

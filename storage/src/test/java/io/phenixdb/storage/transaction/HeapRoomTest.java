@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HeapRoomTest {
   private static final long MORE_THAN_THE_HEAP = 2 * Runtime.getRuntime().maxMemory();
 
   @Test
+  @Tag("long")
   void refusesWhatTheHeapCannotTake() {
     DatabaseException refused =
         assertThrows(

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which rows an index finds, whatever vectors it holds. */
 interface AnswerConformance extends TestedIndex {
   @ParameterizedTest
-  @EnumSource(Distance.class)
+  @EnumSource(names = "COSINE")
   default void equalsTheModelUnderRandomChanges(Distance distance) {
     Random random = new Random(distance.ordinal());
     int dimension = 3 + random.nextInt(20);
@@ -67,6 +68,13 @@ interface AnswerConformance extends TestedIndex {
     check(index);
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource(names = "COSINE", mode = EnumSource.Mode.EXCLUDE)
+  default void equalsTheModelUnderRandomChangesForOtherDistances(Distance distance) {
+    equalsTheModelUnderRandomChanges(distance);
+  }
+
   private static void checkSearches(
       VectorIndex index,
       Map<Long, float[]> model,
@@ -93,7 +101,7 @@ interface AnswerConformance extends TestedIndex {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 15, 16, 17, 100, 1000, 3000})
+  @ValueSource(ints = {1, 17})
   default void everyDimensionWorks(int dimension) {
     int count = dimension > 500 ? 1500 : 3000;
     Random random = new Random(dimension);
@@ -115,10 +123,18 @@ interface AnswerConformance extends TestedIndex {
     assertTrue(found >= 48, "found itself " + found + " of 50 times");
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(ints = {2, 15, 16, 100, 1000, 3000})
+  default void everyDimensionWorksUpToThousands(int dimension) {
+    everyDimensionWorks(dimension);
+  }
+
   @ParameterizedTest
   @EnumSource(
       value = Distance.class,
       names = {"EUCLIDEAN", "COSINE", "DOT"})
+  @Tag("long")
   default void equalVectorsDoNotBreakTheTree(Distance distance) {
     int count = 5000;
     float[] rows = new float[count * 4];
@@ -138,6 +154,7 @@ interface AnswerConformance extends TestedIndex {
   @EnumSource(
       value = Distance.class,
       names = {"EUCLIDEAN", "COSINE"})
+  @Tag("long")
   default void nearDuplicatesAreFoundAmongTheirKind(Distance distance) {
     int dimension = 24;
     int count = 3_000;

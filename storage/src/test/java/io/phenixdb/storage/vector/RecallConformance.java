@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,14 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** That searches find as much of the exact answer as is asked for. */
 interface RecallConformance extends TestedIndex {
   @ParameterizedTest
-  @CsvSource({
-    "EUCLIDEAN, 64, 10000",
-    "COSINE, 50, 8000",
-    "ANGULAR, 33, 6000",
-    "DOT, 40, 8000",
-    "COSINE, 200, 6000",
-    "EUCLIDEAN, 2, 9000"
-  })
+  @CsvSource("ANGULAR, 33, 6000")
   default void recallReachesTheTarget(Distance distance, int dimension, int count) {
     TestVectors vectors = new TestVectors(dimension, 40, Math.min(dimension, 12), 0.1f, dimension);
     VectorIndex index = create(dimension, distance);
@@ -45,7 +39,21 @@ interface RecallConformance extends TestedIndex {
     assertRecall(index, queries, 95, RowFilter.ALL, 100);
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "EUCLIDEAN, 64, 10000",
+    "COSINE, 50, 8000",
+    "DOT, 40, 8000",
+    "COSINE, 200, 6000",
+    "EUCLIDEAN, 2, 9000"
+  })
+  default void recallReachesTheTargetForOtherData(Distance distance, int dimension, int count) {
+    recallReachesTheTarget(distance, dimension, count);
+  }
+
   @Test
+  @Tag("long")
   default void recallReachesTheTargetUnderFilters() {
     int count = 20_000;
     TestVectors vectors = new TestVectors(32, 60, 12, 0.1f, 5);
@@ -62,6 +70,7 @@ interface RecallConformance extends TestedIndex {
   }
 
   @Test
+  @Tag("long")
   default void recallReachesTheTargetWhereAFilterIsAskedInBetween() {
     int dimension = 70;
     int count = 20_000;
@@ -89,6 +98,7 @@ interface RecallConformance extends TestedIndex {
 
   /** Also where the rows that are accepted lie on one side, and most queries on the other. */
   @Test
+  @Tag("long")
   default void recallReachesTheTargetUnderFiltersThatComeAgain() {
     int dimension = 70;
     int count = 20_000;
@@ -114,6 +124,7 @@ interface RecallConformance extends TestedIndex {
   }
 
   @Test
+  @Tag("long")
   default void recallReachesTheTargetAfterChurn() {
     int dimension = 48;
     int count = 9_000;
@@ -161,6 +172,7 @@ interface RecallConformance extends TestedIndex {
   }
 
   @Test
+  @Tag("long")
   default void growingNormsAreFoundUnderDot() {
     VectorIndex index = create(8, Distance.DOT);
     Random random = new Random(5);

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,9 +47,7 @@ interface SavedIndexConformance extends TestedIndex {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      value = Distance.class,
-      names = {"EUCLIDEAN", "COSINE", "DOT", "HAMMING"})
+  @EnumSource(names = "EUCLIDEAN")
   default void aRestoredIndexKnowsHowItsRowsLie(Distance distance) {
     int dimension = 70;
     int count = 6_000;
@@ -91,7 +90,15 @@ interface SavedIndexConformance extends TestedIndex {
     assertEquals(0, again.nearest(new float[dimension], 5, 90, RowFilter.ALL).count());
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource(names = {"COSINE", "DOT", "HAMMING"})
+  default void aRestoredIndexKnowsHowItsRowsLieForOtherDistances(Distance distance) {
+    aRestoredIndexKnowsHowItsRowsLie(distance);
+  }
+
   @Test
+  @Tag("long")
   default void aDamagedFileCostsTimeAlone() {
     int dimension = 16;
     int count = 1_500;

@@ -7,6 +7,7 @@ import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.isolation.HistoryChecker.Level;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ListAppendTest {
   }
 
   @Test
+  @Tag("long")
   void killsTakeNothingFromAHistory() throws Exception {
     new ListAppendCampaign().runWithKills(2, Level.SNAPSHOT, folder, tally);
     assertEquals(List.of(), tally.failures());

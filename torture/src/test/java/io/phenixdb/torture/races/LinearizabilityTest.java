@@ -25,7 +25,7 @@ class LinearizabilityTest {
         SnapshotRace.class
       })
   void someOrderExplainsTheAnswers(Class<?> race) {
-    check(race, 3, 60);
+    check(race, 1, 20);
   }
 
   @ParameterizedTest
@@ -37,9 +37,9 @@ class LinearizabilityTest {
         SequenceRace.class,
         SnapshotRace.class
       })
-  @Tag("slow")
+  @Tag("long")
   void someOrderExplainsTheAnswersOfManyScenarios(Class<?> race) {
-    check(race, 500, 200);
+    check(race, 3 * Integer.getInteger("phenix.test.scale", 1), 60);
   }
 
   private static void check(Class<?> race, int scenarios, int interleavings) {

@@ -7,6 +7,7 @@ import io.phenixdb.torture.campaign.Tally;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,14 +25,23 @@ class CrashPointTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 5})
+  @ValueSource(longs = 1)
   void nothingIsLostWhileADatabaseIsEncrypted(long seed, @TempDir Path folder) throws IOException {
     new CrashPointCampaign().run(seed, 12, 100, Engines.newKey(folder), tally);
     assertEquals(List.of(), tally.failures());
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 5})
+  void nothingIsLostWhileADatabaseIsEncryptedWithMoreSeeds(long seed, @TempDir Path folder)
+      throws IOException {
+    nothingIsLostWhileADatabaseIsEncrypted(seed, folder);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 4})
+  @Tag("long")
   void nothingIsLostAtRandomCutsOfLongerWorkloads(long seed) {
     new CrashPointCampaign().run(seed, 20, 20, "", tally);
     assertEquals(List.of(), tally.failures());

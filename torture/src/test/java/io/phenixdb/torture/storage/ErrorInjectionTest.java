@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.torture.campaign.Tally;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ErrorInjectionTest {
@@ -19,6 +20,7 @@ class ErrorInjectionTest {
   }
 
   @Test
+  @Tag("long")
   void longerWorkloadsSurviveFaultsAtRandomCalls() {
     for (long seed = 10; seed < 14; seed++) {
       new ErrorInjectionCampaign().run(seed, 12, 15, tally);

@@ -12,10 +12,12 @@ import io.phenixdb.storage.pgm.dense.DenseGraph;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every algorithm ends when it is told to, says how far it is, and does not depend on threads. */
+@Tag("long")
 class LongRunTest {
   private static final int VERTICES = 2_100;
 

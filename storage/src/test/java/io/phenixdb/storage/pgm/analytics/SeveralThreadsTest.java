@@ -8,6 +8,7 @@ import io.phenixdb.storage.pgm.dense.DenseGraph;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -120,6 +121,7 @@ class SeveralThreadsTest {
 
   /** Communities that are chosen in batches, by one thread and by several. */
   @Test
+  @Tag("long")
   void communitiesAreTheSameForAnyNumberOfThreads() {
     for (long seed = 0; seed < CASES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

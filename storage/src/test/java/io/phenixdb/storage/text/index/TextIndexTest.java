@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,7 +146,7 @@ class TextIndexTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @ValueSource(longs = 1)
   void searchesFindWhatALookAtEachTextFinds(long seed) {
     Random random = new Random(seed);
     long next = 1;
@@ -173,6 +174,13 @@ class TextIndexTest {
     index.frozen();
     index.maintain();
     compareSome(random);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {2, 3, 4})
+  void searchesFindWhatALookAtEachTextFindsWithMoreSeeds(long seed) {
+    searchesFindWhatALookAtEachTextFinds(seed);
   }
 
   @Test
