@@ -21,8 +21,6 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,12 +127,12 @@ public final class CalcitePlanner implements StatementPlanner {
 
   private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
     try {
-      return plan(PhenixParser.parseStatement(sql, casts::apply), context);
+      SqlNode statement = PhenixParser.parseStatement(sql, casts::apply);
+      return PlanningLimits.within(sql, statement, () -> plan(statement, context));
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError e) {
-      throw new DatabaseException(
-          SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply to be planned", e);
+      throw ValidationErrors.tooDeep(e);
     } catch (AssertionError e) {
       throw ValidationErrors.translate(e);
     }

@@ -88,6 +88,11 @@ public final class PhenixParser {
     return statements;
   }
 
+  /** How many levels a syntax tree has. */
+  public static int depth(SqlNode tree) {
+    return TreeDepth.depth(tree);
+  }
+
   /** Parses an expression, for example the condition of a CHECK. */
   public static SqlNode parseExpression(String sql) {
     checkLength(sql);

@@ -62,10 +62,11 @@ final class PostgresSpellings {
 
   /** The text in our spelling; the text itself when there is nothing to do. */
   static String normalized(String sql) {
-    if (!WORTH_A_LOOK.matcher(sql).find()) {
+    CharSequence watched = new WatchedText(sql, CancelPoint.current());
+    if (!WORTH_A_LOOK.matcher(watched).find()) {
       return sql;
     }
-    Matcher part = PART.matcher(sql);
+    Matcher part = PART.matcher(watched);
     StringBuilder out = new StringBuilder(sql.length());
     String before = "";
     int copied = 0;

@@ -17,12 +17,19 @@ final class StatementScanner {
   /** The deepest nesting of brackets and CASE expressions. */
   static final int MAX_DEPTH = 250;
 
+  /** The longest number. Reading one takes time that is quadratic in its length. */
+  static final int MAX_DIGITS = 1_000;
+
+  /** The most tokens of a statement: parsing and planning one takes some hundred bytes of heap. */
+  static final long MAX_TOKENS = Runtime.getRuntime().maxMemory() / 1_024;
+
   private final String sql;
   private final List<Piece> pieces = new ArrayList<>();
   private int offset;
   private int line = 1;
   private int lineStart;
   private int depth;
+  private long tokens;
   private boolean begun;
   private int atomicDepth = -1;
   private int pieceOffset = -1;
@@ -62,6 +69,7 @@ final class StatementScanner {
         offset++;
       } else {
         beginPiece();
+        countToken();
         skipToken(c);
       }
     }
@@ -82,7 +90,34 @@ final class StatementScanner {
     }
     pieceOffset = -1;
     depth = 0;
+    tokens = 0;
     atomicDepth = -1;
+  }
+
+  private void countToken() {
+    if (++tokens > MAX_TOKENS) {
+      throw ParseError.of(
+          ParseError.TOO_LONG,
+          place(),
+          "the statement has more than " + MAX_TOKENS + " tokens, the limit for this heap",
+          "split it, load data with COPY, or give the JVM more heap (-Xmx)");
+    }
+  }
+
+  private void skipNumber() {
+    ParseError.Place start = place();
+    int from = offset;
+    while (offset < sql.length()
+        && (Character.isDigit(sql.charAt(offset)) || sql.charAt(offset) == '.')) {
+      offset++;
+    }
+    if (offset - from > MAX_DIGITS) {
+      throw ParseError.of(
+          ParseError.TOO_LONG,
+          start,
+          "the number has more than " + MAX_DIGITS + " digits",
+          "a DECIMAL holds 38");
+    }
   }
 
   private void skipToken(char c) {
@@ -100,6 +135,8 @@ final class StatementScanner {
       default -> {
         if (Character.isUnicodeIdentifierStart(c)) {
           skipWord();
+        } else if (Character.isDigit(c)) {
+          skipNumber();
         } else {
           offset++;
         }

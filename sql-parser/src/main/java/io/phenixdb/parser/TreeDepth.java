@@ -17,15 +17,34 @@ final class TreeDepth {
   /** The deepest tree. */
   static final int MAX_DEPTH = 1_000;
 
+  /** The operand of a simple CASE stands in the tree once for each WHEN. */
+  private static final long MAX_NODES = 4 * StatementScanner.MAX_TOKENS;
+
   private record Entry(SqlNode node, int depth) {}
 
   private TreeDepth() {}
 
   static SqlNode check(SqlNode root) {
+    depth(root);
+    return root;
+  }
+
+  /** The depth of a tree; 54001 for one that is too deep. */
+  static int depth(SqlNode root) {
+    int deepest = 0;
+    long nodes = 0;
     Deque<Entry> pending = new ArrayDeque<>();
     pending.push(new Entry(root, 1));
     while (!pending.isEmpty()) {
       Entry entry = pending.pop();
+      deepest = Math.max(deepest, entry.depth());
+      if (++nodes > MAX_NODES) {
+        throw ParseError.of(
+            ParseError.TOO_COMPLEX,
+            ParseError.Place.of(root.getParserPosition()),
+            "the statement's tree has more than " + MAX_NODES + " nodes",
+            "nest fewer CASE expressions in the operand of another");
+      }
       if (entry.depth() > MAX_DEPTH) {
         throw ParseError.of(
             ParseError.TOO_COMPLEX,
@@ -39,7 +58,7 @@ final class TreeDepth {
         }
       }
     }
-    return root;
+    return deepest;
   }
 
   private static List<? extends @Nullable SqlNode> children(SqlNode node) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.avatica;
 
+import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -35,7 +36,7 @@ public final class FrameService {
   /** The response to a request; errors are responses too. */
   public byte[] answer(byte[] request) {
     try {
-      return answer(new WireInput(request));
+      return answer(new WireInput(request, 2 * HeapLimits.VALUES));
     } catch (SQLException e) {
       return FrameProtocol.error(e);
     } catch (RuntimeException e) {

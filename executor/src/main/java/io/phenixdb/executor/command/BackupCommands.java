@@ -2,6 +2,7 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.storage.backup.BackupLocation;
 import io.phenixdb.storage.backup.BackupRestore;
@@ -34,7 +35,10 @@ final class BackupCommands {
     context
         .engine()
         .journal()
-        .audit("BACKUP", context.session().user(), "BACKUP DATABASE TO " + backup.folder());
+        .audit(
+            "BACKUP",
+            context.session().user(),
+            ShownText.of("BACKUP DATABASE TO " + backup.folder()));
     String told =
         "backed up "
             + size(report)

@@ -3,6 +3,7 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -59,7 +60,8 @@ final class SettingCommands {
     context
         .engine()
         .journal()
-        .audit("SETTING", context.session().user(), "SET " + option.name() + " = " + value);
+        .audit(
+            "SETTING", context.session().user(), ShownText.ofSetting("SET", option.name(), value));
   }
 
   /** A change until the transaction ends; outside of one it has no effect. */
@@ -97,7 +99,7 @@ final class SettingCommands {
             context.session().user(),
             value == null
                 ? "ALTER SYSTEM RESET " + (name == null ? "ALL" : name)
-                : "ALTER SYSTEM SET " + name + " = " + value);
+                : ShownText.ofSetting("ALTER SYSTEM SET", name, value));
     return new Outcome(0, List.of(), notices);
   }
 

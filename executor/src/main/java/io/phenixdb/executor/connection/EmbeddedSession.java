@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
+import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
@@ -411,7 +412,10 @@ public final class EmbeddedSession implements Session, SessionInfo {
       } else {
         effects.add(new TransactionEffects.LocalSetting(setting, restorer));
       }
-      services.engine().journal().audit("SETTING", user, "SET " + setting + " = " + value);
+      services
+          .engine()
+          .journal()
+          .audit("SETTING", user, ShownText.ofSetting("SET", setting, value));
       return options.valueOf(setting);
     });
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function;
 
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.parser.WatchedText;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -137,5 +138,10 @@ public final class Arguments {
 
   public ArrayColumn arrays(int argument) {
     return (ArrayColumn) columns[argument];
+  }
+
+  /** A text for a regular expression, whose matching ends when the statement is cancelled. */
+  public CharSequence watched(String text) {
+    return new WatchedText(text, context()::checkCancelled);
   }
 }

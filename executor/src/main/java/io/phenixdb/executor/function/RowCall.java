@@ -13,6 +13,9 @@ import java.util.List;
 
 /** A call of a function that works row by row. */
 public final class RowCall implements Evaluator {
+  /** A function may take long for each row, so a batch is too long to wait for. */
+  private static final int CHECK_MASK = 31;
+
   private final RowFunction.Factory function;
   private final List<Evaluator> arguments;
   private final DataType type;
@@ -76,6 +79,9 @@ public final class RowCall implements Evaluator {
             ? new ColumnBuilder(type, size)
             : new ColumnBuilder(type);
     for (int row = 0; row < size; row++) {
+      if ((row & CHECK_MASK) == CHECK_MASK) {
+        context.checkCancelled();
+      }
       if (strict && nullable && anyNull(values, row)) {
         out.appendNull();
       } else {

@@ -1,11 +1,12 @@
 package io.phenixdb.executor.session;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that was slow or has failed.
  *
- * @param sql its text without passwords
+ * @param sql its text without secrets
  * @param startedMillis when it began, in milliseconds since the epoch
  * @param elapsedMicros how long it took, its result included
  * @param state the SQLSTATE that it failed with, or null
@@ -24,9 +25,20 @@ public record PastStatement(
   private static final int MAX_SQL_CHARACTERS = 4_000;
   private static final int MAX_MESSAGE_CHARACTERS = 1_000;
   private static final int MAX_PLAN_CHARACTERS = 8_000;
+  private static final String WITHHELD = "the message is withheld: it may quote what is masked";
+
+  /** Errors that name an object and quote nothing else. */
+  private static final Set<String> ABOUT_NAMES = Set.of("42501", "42704", "42710", "42P01");
 
   public PastStatement {
-    sql = cut(ShownText.of(sql), MAX_SQL_CHARACTERS);
+    String shown = ShownText.of(sql);
+    if (!shown.equals(sql)) {
+      // Messages quote tokens and values, and plans show constants.
+      boolean aboutNames = state != null && ABOUT_NAMES.contains(state);
+      message = message == null || aboutNames ? message : WITHHELD;
+      plan = null;
+    }
+    sql = cut(shown, MAX_SQL_CHARACTERS);
     message = message == null ? null : cut(message, MAX_MESSAGE_CHARACTERS);
     plan = plan == null ? null : cut(plan, MAX_PLAN_CHARACTERS);
   }

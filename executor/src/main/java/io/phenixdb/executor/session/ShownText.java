@@ -1,19 +1,137 @@
 package io.phenixdb.executor.session;
 
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Statement texts as others than their session may see them. Stateless. */
+/**
+ * A statement's text as the log, the audit trail, traces and other sessions see it: without its
+ * secrets. It works on tokens, so it also masks a text that cannot be parsed. O(length).
+ *
+ * <ul>
+ *   <li>In a statement about a user or role, every string is a secret, and so is everything behind
+ *       PASSWORD but the names of options.
+ *   <li>In SET, everything behind a name such as {@code app.api_key} is a secret.
+ *   <li>Elsewhere, the strings directly behind such a name are.
+ *   <li>A string or comment that holds such a name with a value is one as a whole.
+ *   <li>So is the password in a URL.
+ * </ul>
+ */
 public final class ShownText {
-  /** PASSWORD and a string behind it, with blanks and comments between. */
-  private static final Pattern PASSWORD =
+  private static final String MASK = "'...'";
+  private static final String NAMES =
+      "passw(?:or)?d|passphrase|secret|credential|(?:api|access|private)_?key|(?<![a-z])token";
+  private static final Pattern SECRET_NAME = Pattern.compile("(?i)(?:" + NAMES + ")s?(?![a-z])");
+  private static final Pattern ASSIGNED_SECRET =
       Pattern.compile(
-          "(\\b(?<!')PASSWORD\\b(?:\\s|--[^\\n]*\\n|/\\*.*?\\*/)*)(?:N|E|U&|X)?'(?:[^']|'')*+'?",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+          "(?i)(?:" + NAMES + ")\\w{0,20}+\\s*+(?:[=:'\"$\\\\]|/\\*|--|(?:e|n|u&|to\\s*+)')");
+  private static final Pattern URL_PASSWORD =
+      Pattern.compile("(://[^/@:\\s]{0,200}+:)[^@\\s]{1,200}+@");
+  private static final Set<String> ROLE_WORDS = Set.of("user", "role", "group");
+  private static final Set<String> ROLE_OPTIONS =
+      Set.of("login", "nologin", "superuser", "nosuperuser", "createrole", "nocreaterole");
 
-  private ShownText() {}
+  /** What may stand between a name and its value. */
+  private static final Set<String> LINKS = Set.of("=", ">", "<", "!", ":", "(", "to", "like");
 
-  /** The text with every string behind the word PASSWORD left out. Linear in its length. */
+  private final SqlTokens tokens;
+  private final StringBuilder shown = new StringBuilder();
+  private int words;
+  private boolean aboutRole;
+  private boolean setting;
+  private boolean restIsSecret;
+  private boolean stringIsSecret;
+  private boolean masking;
+  private String previous = "";
+
+  private ShownText(String sql) {
+    this.tokens = new SqlTokens(sql);
+  }
+
+  /** The text with {@code '...'} in the place of each secret. */
   public static String of(String sql) {
-    return PASSWORD.matcher(sql).replaceAll("$1'...'");
+    ShownText text = new ShownText(sql);
+    while (text.tokens.next()) {
+      text.add(text.tokens.kind(), text.tokens.text());
+    }
+    return URL_PASSWORD.matcher(text.shown).replaceAll("$1...@");
+  }
+
+  /** The change of a setting as the audit trail notes it, such as {@code SET name = value}. */
+  public static String ofSetting(String command, @Nullable String name, @Nullable String value) {
+    String text = String.valueOf(value);
+    boolean secret = SECRET_NAME.matcher(String.valueOf(name)).find() || holdsSecret(text);
+    return command
+        + " "
+        + name
+        + " = "
+        + (secret ? MASK : URL_PASSWORD.matcher(text).replaceAll("$1...@"));
+  }
+
+  private void add(SqlTokens.Kind kind, String token) {
+    switch (kind) {
+      case SPACE -> shown.append(token);
+      case COMMENT -> shown.append(masking || holdsSecret(token) ? "/* ... */" : token);
+      case STRING -> addString(token);
+      case WORD, NAME, SIGN -> addOther(kind, token);
+    }
+  }
+
+  private static boolean holdsSecret(String token) {
+    return ASSIGNED_SECRET.matcher(token).find();
+  }
+
+  private void addString(String token) {
+    String content = token.substring(0, token.length() - 1).replaceFirst("\\$\\w*$", "");
+    if (aboutRole || restIsSecret || stringIsSecret || holdsSecret(content)) {
+      mask();
+      stringIsSecret = true; // Its continuation on the next line.
+    } else {
+      show(token);
+    }
+    // As in set_config('app.secret', 'value').
+    boolean name =
+        !masking
+            && token.length() < 100
+            && token.indexOf(' ') < 0
+            && SECRET_NAME.matcher(token).find();
+    stringIsSecret |= name;
+    previous = name ? "'" : "";
+  }
+
+  private void addOther(SqlTokens.Kind kind, String token) {
+    String word = token.toLowerCase(Locale.ROOT);
+    boolean link = LINKS.contains(word) || (word.equals(",") && previous.equals("'"));
+    boolean harmless = masking ? aboutRole && ROLE_OPTIONS.contains(word) : link;
+    if (restIsSecret && !harmless) {
+      mask();
+      return;
+    }
+    show(token);
+    if (kind == SqlTokens.Kind.WORD && ++words <= 2) {
+      aboutRole |=
+          words == 2 && ROLE_WORDS.contains(word) && !setting && !previous.equals("select");
+      setting |= word.equals("set") || word.equals("system");
+    }
+    boolean name = kind != SqlTokens.Kind.SIGN && SECRET_NAME.matcher(word).find();
+    restIsSecret |=
+        (name && setting) || (aboutRole && words > 2 && (name || word.equals("identified")));
+    stringIsSecret = name || (stringIsSecret && link);
+    previous = word;
+  }
+
+  private void show(String token) {
+    shown.append(token);
+    masking = false;
+  }
+
+  /** One mask stands for all secret tokens in a row. */
+  private void mask() {
+    if (masking) {
+      shown.setLength(shown.lastIndexOf(MASK));
+    }
+    shown.append(MASK);
+    masking = true;
   }
 }

@@ -49,6 +49,7 @@ public final class ArrayText {
         throw Errors.badText(text, type);
       }
       out.add(element(body.substring(start, end).strip(), list));
+      HeapLimits.requireFew(out.size(), "elements in the array");
       start = end + 1;
     }
     return out;

@@ -137,6 +137,7 @@ public final class CanonicalJson {
       String name = reader.string(i);
       int value = reader.skipBlanks(reader.skipBlanks(reader.skipString(i)) + 1);
       members.put(name, value);
+      HeapLimits.requireFew(members.size(), "members in the JSON object");
       i = reader.skipBlanks(reader.skipValue(value));
       if (reader.at(i) == ',') {
         i = reader.skipBlanks(i + 1);

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * with strings in double quotes where they need it; intervals {@code 1-2} and {@code 1 02:03:04}.
  */
 public final class CastText {
-  /** The longest text of a decimal. Reading one takes time that is quadratic in its length. */
+  /**
+   * The longest text of a decimal or a time. Reading one takes time that is quadratic in its
+   * length.
+   */
   private static final int MAX_NUMBER_CHARACTERS = 1_000;
 
   private CastText() {}
@@ -112,6 +115,9 @@ public final class CastText {
    *     22001 for text too long
    */
   public static Object parse(String text, DataType type, ZoneId zone) {
+    if (text.length() > MAX_NUMBER_CHARACTERS && isTemporal(type)) {
+      throw Errors.badDatetime(text, type);
+    }
     return switch (type.kind()) {
       case NULL -> throw Errors.badText(text, type);
       case BOOLEAN -> parseBoolean(text);
@@ -140,6 +146,13 @@ public final class CastText {
       case ARRAY -> parseArray(text, type, zone);
       case VECTOR -> parseVector(text, type);
       case ENUM -> Objects.requireNonNull(type.enumeration()).code(text);
+    };
+  }
+
+  private static boolean isTemporal(DataType type) {
+    return switch (type.kind()) {
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS -> true;
+      default -> false;
     };
   }
 
@@ -211,17 +224,22 @@ public final class CastText {
     return Decimals.box(parseDecimal(text, type), type);
   }
 
-  /** A number with the digits that are written; 22P02 for no number, 22003 for a huge one. */
-  public static BigDecimal parseDecimal(String text, DataType type) {
-    String trimmed = text.strip();
-    if (trimmed.length() > MAX_NUMBER_CHARACTERS) {
+  /** Raises 22003 for a number of more characters than can be read quickly. */
+  public static void requireShortNumber(int characters) {
+    if (characters > MAX_NUMBER_CHARACTERS) {
       throw new DatabaseException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
           "a number of "
-              + trimmed.length()
+              + characters
               + " characters is longer than the limit of "
               + MAX_NUMBER_CHARACTERS);
     }
+  }
+
+  /** A number with the digits that are written; 22P02 for no number, 22003 for a huge one. */
+  public static BigDecimal parseDecimal(String text, DataType type) {
+    String trimmed = text.strip();
+    requireShortNumber(trimmed.length());
     try {
       BigDecimal value = new BigDecimal(trimmed);
       if (Math.abs((long) value.precision() - value.scale()) > 400 && value.signum() != 0) {

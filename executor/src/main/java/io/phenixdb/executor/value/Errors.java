@@ -12,7 +12,8 @@ public final class Errors {
   /** 22003: a number does not fit its type. */
   public static DatabaseException outOfRange(Object value, DataType type) {
     return new DatabaseException(
-        SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value " + value + " is out of range for " + type);
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        "value " + shorten(String.valueOf(value)) + " is out of range for " + type);
   }
 
   /** 22003: the result of an operation does not fit its type. */

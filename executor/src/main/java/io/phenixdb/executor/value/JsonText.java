@@ -226,6 +226,7 @@ public final class JsonText {
       }
       i = skipDigits(i);
     }
+    CastText.requireShortNumber(i - position);
     return i;
   }
 

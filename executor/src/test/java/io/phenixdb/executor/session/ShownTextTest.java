@@ -1,8 +1,11 @@
 package io.phenixdb.executor.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShownTextTest {
 
@@ -18,9 +21,74 @@ class ShownTextTest {
     assertEquals("CREATE USER a PASSWORD '...'", ShownText.of("CREATE USER a PASSWORD 'no end"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ALTER USER a PASSWORD $$hunter2$$",
+        "ALTER USER a PASSWORD $x$ $$ hunter2 $x$ LOGIN",
+        "ALTER USER a PASSWORD E'it\\'s hunter2'",
+        "ALTER USER a PASSWORD U&'hunter2!0041' UESCAPE '!'",
+        "ALTER/**/USER a PASSWORD /* a /* b */ c */ 'x'\n'hunter2'",
+        "ALTER USER a PASSWORD 'it's hunter2'",
+        "ALTER USER a PASSWORD 'it's--hunter2'",
+        "ALTER USER a PASSWORD hunter2",
+        "ALTER USER a PASSWORD = \"hunter2\"",
+        "ALTER USER a PASWORD 'hunter2'",
+        "CRAETE USER a IDENTIFIED BY hunter2",
+        "CREATE USR a PASSWORD $$hunter2",
+        "DO $$ BEGIN CREATE ROLE a PASSWORD 'hunter2'; END $$",
+        "SELECT 1 -- CREATE USER a PASSWORD 'hunter2'",
+        "SET app.api_key = hunter2",
+        "SET LOCAL \"app.secret\" TO 'hunter2'",
+        "SELECT set_config('app.token', 'hunter2', false)",
+        "UPDATE account SET password = 'hunter2'",
+        "SELECT 'host=db password=hunter2'",
+        "BACKUP DATABASE TO 's3://key:hunter2@bucket/a'"
+      })
+  void noQuotingShowsASecret(String sql) {
+    assertFalse(ShownText.of(sql).contains("hunter2"), ShownText.of(sql));
+  }
+
+  @Test
+  void aSecretStaysHiddenInTextsThatAreCutAnywhere() {
+    String sql = "CREATE USER a /* x */ PASSWORD $p$hunter2$p$ /* y */ SUPERUSER";
+    for (int end = 0; end <= sql.length(); end++) {
+      assertFalse(ShownText.of(sql.substring(0, end)).contains("hun"), sql.substring(0, end));
+    }
+  }
+
+  @Test
+  void theHistoryKeepsNoMessageThatMayQuoteASecret() {
+    PastStatement failed =
+        new PastStatement(
+            1,
+            "me",
+            "ALTER USER a PASSWORD hunter2",
+            0,
+            0,
+            "42601",
+            "\"hunter2\" does not fit here",
+            "hunter2");
+    assertFalse(failed.toString().contains("hunter2"), failed.toString());
+  }
+
+  @Test
+  void theAuditOfASettingShowsNoSecret() {
+    assertEquals("SET app.api_key = '...'", ShownText.ofSetting("SET", "app.api_key", "a 'b"));
+    assertEquals("SET app.tenant = 7", ShownText.ofSetting("SET", "app.tenant", "7"));
+  }
+
   @Test
   void otherTextsStay() {
-    for (String sql : new String[] {"SELECT 'PASSWORD'", "SELECT password FROM t", "SELECT 1"}) {
+    for (String sql :
+        new String[] {
+          "SELECT 'PASSWORD'",
+          "SELECT password FROM t",
+          "SELECT 1",
+          "SET ROLE a",
+          "SELECT user, 'a'",
+          "SELECT tokenize('a')"
+        }) {
       assertEquals(sql, ShownText.of(sql));
     }
   }

@@ -54,7 +54,7 @@ public final class ParameterCodec {
 
   /** The list that {@link #writeAll} wrote. */
   public static List<@Nullable Object> readAll(WireInput input) throws SQLException {
-    int count = input.getCount(1);
+    int count = input.getValueCount();
     List<@Nullable Object> values = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       values.add(read(input, 0));
@@ -179,7 +179,7 @@ public final class ParameterCodec {
     if (depth >= MAX_DEPTH) {
       throw WireInput.malformed("arrays nested deeper than " + MAX_DEPTH);
     }
-    @Nullable Object[] array = new @Nullable Object[input.getCount(1)];
+    @Nullable Object[] array = new @Nullable Object[input.getValueCount()];
     for (int i = 0; i < array.length; i++) {
       array[i] = read(input, depth + 1);
     }

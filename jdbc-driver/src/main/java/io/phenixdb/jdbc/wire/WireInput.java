@@ -12,10 +12,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WireInput {
   private final ByteBuffer buffer;
+  private final long mostValues;
+  private long values;
 
   /** Reads a message from its start. */
   public WireInput(byte[] message) {
-    buffer = ByteBuffer.wrap(message);
+    this(message, Long.MAX_VALUE);
+  }
+
+  /** Reads a message that may hold so many parameter values. */
+  public WireInput(byte[] message, long mostValues) {
+    this.buffer = ByteBuffer.wrap(message);
+    this.mostValues = mostValues;
+  }
+
+  /** A count of parameter values; 54000 when the message holds too many of them. */
+  int getValueCount() throws SQLException {
+    int count = getCount(1);
+    values += count + 1L;
+    if (values > mostValues) {
+      throw SqlErrors.of(
+          "54000",
+          "the request has more than "
+              + mostValues
+              + " values, the limit for the server's heap; send smaller batches");
+    }
+    return count;
   }
 
   /** The error for a message that breaks the protocol. */

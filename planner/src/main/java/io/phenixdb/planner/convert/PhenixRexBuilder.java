@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
+import org.apache.calcite.util.NlsString;
 
 /**
  * Makes expressions in forms that Calcite's rules treat well: casts of strings to enumerations, of
@@ -24,6 +25,8 @@ import org.apache.calcite.sql.type.SqlTypeUtil;
  * makes it false for NULL.
  */
 final class PhenixRexBuilder extends RexBuilder {
+  private static final int LONG_TEXT = 100;
+
   PhenixRexBuilder(RelDataTypeFactory types) {
     super(types);
   }
@@ -73,10 +76,21 @@ final class PhenixRexBuilder extends RexBuilder {
           ConversionCall.assignment(enumeration.dataType()),
           List.of(value));
     }
-    if (!safe && value instanceof RexLiteral literal && losesDigits(literal, type)) {
+    if (!safe
+        && value instanceof RexLiteral literal
+        && (losesDigits(literal, type) || isLongText(literal, type))) {
       return makeCall(type, ConversionCall.to(type), List.of(value));
     }
     return super.makeCast(position, type, value, matchNullability, safe, format);
+  }
+
+  /**
+   * Calcite would take minutes for a number or date of a million digits; the executor has a limit.
+   */
+  private static boolean isLongText(RexLiteral literal, RelDataType type) {
+    return (SqlTypeUtil.isNumeric(type) || SqlTypeUtil.isDatetime(type))
+        && literal.getValue() instanceof NlsString text
+        && text.getValue().length() > LONG_TEXT;
   }
 
   /** Whether Calcite, which counts milliseconds and cuts digits off, would fold a cast wrongly. */

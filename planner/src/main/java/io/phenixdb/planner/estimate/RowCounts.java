@@ -1,5 +1,6 @@
 package io.phenixdb.planner.estimate;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.adapter.segment.SegmentScan;
 import io.phenixdb.planner.selectivity.ConditionShare;
@@ -34,6 +35,7 @@ public final class RowCounts extends RelMetadataQuery {
 
   @Override
   public Double getRowCount(RelNode rel) {
+    CancelPoint.check();
     RelNode node = ColumnOrigins.current(rel);
     Double known = rows.get(node);
     if (known == null) {

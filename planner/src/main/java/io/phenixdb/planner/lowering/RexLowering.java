@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.DatetimeFunction;
@@ -75,6 +76,7 @@ final class RexLowering {
   }
 
   Expression lower(RexNode node) {
+    CancelPoint.check();
     return switch (node) {
       case RexInputRef reference ->
           new Expression.Column(reference.getIndex(), type(reference.getType()));

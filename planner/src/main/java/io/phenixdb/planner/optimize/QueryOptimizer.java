@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.adapter.pgm.GraphTrimmer;
 import io.phenixdb.planner.adapter.pgm.PgmRules;
@@ -169,7 +170,13 @@ public final class QueryOptimizer {
     HepProgramBuilder program = new HepProgramBuilder().addMatchOrder(HepMatchOrder.TOP_DOWN);
     List<RelOptRule> collection = new ArrayList<>(List.of(rules));
     program.addRuleCollection(collection);
-    HepPlanner planner = new HepPlanner(program.build());
+    HepPlanner planner =
+        new HepPlanner(program.build()) {
+          @Override
+          public void checkCancel() {
+            CancelPoint.check();
+          }
+        };
     planner.setRoot(plan);
     return planner.findBestExp();
   }

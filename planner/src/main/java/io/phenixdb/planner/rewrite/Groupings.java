@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * the primary key of a table is one by all of its columns, since the key tells them. Stateless.
  */
 final class Groupings {
+  /** As in PostgreSQL. */
+  private static final int MAX_GROUPING_SETS = 4_096;
+
   private Groupings() {}
 
   /** A query with its order, completed. */
@@ -76,6 +79,14 @@ final class Groupings {
     if (groups == null || groups.isEmpty()) {
       return;
     }
+    if (product(groups) > MAX_GROUPING_SETS) {
+      throw StatementErrors.at(
+          groups,
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "GROUP BY has more than the limit of "
+              + MAX_GROUPING_SETS
+              + " grouping sets; a CUBE may have 12 elements");
+    }
     if (groups.size() == 1 && groups.get(0) instanceof AllItems) {
       select.setGroupBy(withoutAggregates(select, groups.getParserPosition()));
       return;
@@ -86,6 +97,22 @@ final class Groupings {
       all.addAll(determined);
       select.setGroupBy(new SqlNodeList(all, groups.getParserPosition()));
     }
+  }
+
+  private static double product(List<SqlNode> groups) {
+    return groups.stream().mapToDouble(Groupings::groupingSets).reduce(1, (a, b) -> a * b);
+  }
+
+  /** How many grouping sets an element of GROUP BY stands for. */
+  private static double groupingSets(SqlNode group) {
+    List<SqlNode> elements = group instanceof SqlCall call ? call.getOperandList() : List.of();
+    return switch (group.getKind()) {
+      case CUBE -> Math.pow(2, elements.size());
+      case ROLLUP -> elements.size() + 1;
+      case GROUPING_SETS -> elements.stream().mapToDouble(Groupings::groupingSets).sum();
+      case GROUP_BY_DISTINCT, ROW -> product(elements);
+      default -> 1;
+    };
   }
 
   private static SqlNodeList withoutAggregates(SqlSelect select, SqlParserPos position) {

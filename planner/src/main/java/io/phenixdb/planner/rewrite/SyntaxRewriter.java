@@ -44,6 +44,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.vector.Distance;
 import java.util.ArrayList;
@@ -83,6 +84,9 @@ public final class SyntaxRewriter extends SqlShuttle {
   /** LIKE with {@code ESCAPE ''}: Calcite wants one character, and this one stands in no text. */
   private static final String NO_ESCAPE = "\uFFFF";
 
+  /** Calls of functions that one call in the statement may lead to. */
+  private static final int MAX_EXPANSIONS = 1_000;
+
   private final SqlValidator types;
   private final PlanningContext context;
   private final SequenceCalls sequences;
@@ -91,6 +95,8 @@ public final class SyntaxRewriter extends SqlShuttle {
   private final UnaryOperator<SqlNode> patterns;
   private int accuracyPercent;
   private boolean exact;
+  private int openCalls;
+  private int expansions;
 
   /**
    * A rewriter.
@@ -140,7 +146,7 @@ public final class SyntaxRewriter extends SqlShuttle {
     CancelPoint.check();
     FunctionDefinition function = functions.find(written);
     if (function != null) {
-      return functions.within(function, functions.value(function, written), this);
+      return expanded(function, written);
     }
     if (HybridRanks.isCalled(written)) {
       throw HybridRanks.misplaced(written);
@@ -250,6 +256,24 @@ public final class SyntaxRewriter extends SqlShuttle {
     }
     SqlNode visited = super.visit(call);
     return visited instanceof SqlCall rewritten ? replaced(rewritten) : visited;
+  }
+
+  /** The body of a function in the place of its call. */
+  private @Nullable SqlNode expanded(FunctionDefinition function, SqlCall call) {
+    expansions = openCalls == 0 ? 1 : expansions + 1;
+    if (expansions > MAX_EXPANSIONS) {
+      throw new DatabaseException(
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "a call of a function expands to more than the limit of "
+              + MAX_EXPANSIONS
+              + " nested calls");
+    }
+    openCalls++;
+    try {
+      return functions.within(function, functions.value(function, call), this);
+    } finally {
+      openCalls--;
+    }
   }
 
   private SqlNode replaced(SqlCall visited) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.validate;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.Concatenation;
@@ -57,6 +58,8 @@ import org.jspecify.annotations.Nullable;
 public final class PhenixValidator extends SqlValidatorImpl {
   /** Calls whose parameters got their types from the call itself; each is asked once. */
   private final Set<SqlNode> told = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Set<SqlNode> inferredLinks = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private boolean validating;
 
@@ -182,7 +185,23 @@ public final class PhenixValidator extends SqlValidatorImpl {
   }
 
   @Override
+  public RelDataType deriveType(SqlValidatorScope scope, SqlNode expression) {
+    if (getValidatedNodeTypeIfKnown(expression) == null) {
+      CancelPoint.check();
+    }
+    return super.deriveType(scope, expression);
+  }
+
+  @Override
+  protected @Nullable SqlNode performUnconditionalRewrites(
+      @Nullable SqlNode node, boolean underFrom) {
+    CancelPoint.check();
+    return super.performUnconditionalRewrites(node, underFrom);
+  }
+
+  @Override
   public SqlNode validate(SqlNode statement) {
+    ExpandedSize.check(statement);
     validating = true;
     try {
       return super.validate(statement);
@@ -208,8 +227,15 @@ public final class PhenixValidator extends SqlValidatorImpl {
   @Override
   protected void inferUnknownTypes(
       RelDataType inferredType, SqlValidatorScope scope, SqlNode node) {
+    CancelPoint.check();
     RelDataType inferred = inferredType;
     if (node instanceof SqlCall call) {
+      boolean link =
+          SqlKind.BINARY_ARITHMETIC.contains(call.getKind())
+              || call.getOperator() instanceof Concatenation;
+      if (link && !inferredLinks.add(call) && !ParameterContext.hasParameter(call)) {
+        return; // Each link of a chain would go over all links below it again.
+      }
       // Before the types of its operands are compared, their own parameters need theirs.
       for (SqlNode operand : comparedOperands(call)) {
         if (operand instanceof SqlCall part && tellsItsParameters(part) && told.add(part)) {

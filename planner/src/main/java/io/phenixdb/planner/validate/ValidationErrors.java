@@ -66,12 +66,24 @@ public final class ValidationErrors {
         if (cause instanceof InvocationTargetException reflective) {
           cause = reflective.getCause(); // Calcite converts nested expressions by reflection
         }
+        if (cause instanceof StackOverflowError depth) {
+          yield tooDeep(depth);
+        }
+        if (cause instanceof OutOfMemoryError memory) {
+          throw memory;
+        }
         yield cause instanceof RuntimeException inner && inner != failure
             ? translate(inner)
             : new DatabaseException(
                 SqlState.INTERNAL_ERROR, "the statement could not be planned: " + failure, failure);
       }
     };
+  }
+
+  /** The exception for a statement whose planning has used up the stack. */
+  public static DatabaseException tooDeep(StackOverflowError depth) {
+    return new DatabaseException(
+        SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply to be planned", depth);
   }
 
   /** The same for a check that Calcite makes by assertion. */

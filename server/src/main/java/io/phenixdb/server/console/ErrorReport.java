@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.jdbc.error.ErrorPosition;
 import java.io.PrintWriter;
 import java.sql.SQLException;
@@ -8,6 +9,9 @@ import java.util.Optional;
 
 /** Shows an error: SQLSTATE, message, and the line of the statement with a caret at the place. */
 final class ErrorReport {
+  /** Characters of a long line that are shown on each side of the place. */
+  private static final int SHOWN_AROUND = 100;
+
   private ErrorReport() {}
 
   /**
@@ -25,7 +29,10 @@ final class ErrorReport {
       err.print(source + ":" + line + ": ");
     }
     err.println("ERROR " + state + ": " + failure.getMessage());
-    position.ifPresent(known -> printCaret(err, statement, known));
+    // The output of scripts ends up in logs.
+    position
+        .filter(_ -> ShownText.of(statement).equals(statement))
+        .ifPresent(known -> printCaret(err, statement, known));
     err.flush();
   }
 
@@ -36,6 +43,11 @@ final class ErrorReport {
     }
     String line = lines.get(position.line() - 1);
     int column = Math.min(position.column() - 1, line.length());
+    int from = line.length() <= 2 * SHOWN_AROUND ? 0 : Math.max(0, column - SHOWN_AROUND);
+    int to = Math.min(line.length(), from + 2 * SHOWN_AROUND);
+    String start = from > 0 ? "..." : "";
+    line = start + line.substring(from, to) + (to < line.length() ? "..." : "");
+    column += start.length() - from;
     String before = TextWidth.visible(line.substring(0, column)).replace("\\t", " ");
     err.println("  " + TextWidth.visible(line).replace("\\t", " "));
     err.println("  " + " ".repeat(TextWidth.of(before)) + "^");

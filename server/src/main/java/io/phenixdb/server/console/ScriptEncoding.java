@@ -61,7 +61,7 @@ final class ScriptEncoding {
     }
 
     @Override
-    public int read(byte[] target, int offset, int length) throws IOException {
+    public synchronized int read(byte[] target, int offset, int length) throws IOException {
       int first = length == 0 ? 0 : read();
       if (length == 0 || first < 0) {
         return first;

@@ -1,6 +1,8 @@
 package io.phenixdb.server.http;
 
 import io.phenixdb.server.limit.ClientRates;
+import io.phenixdb.server.limit.RequestMemory;
+import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
@@ -50,9 +52,28 @@ final class AdmissionHandler extends HandlerWrapper {
       return;
     }
     try {
-      super.handle(target, base, request, response);
+      handleWithMemory(target, base, request, response);
     } finally {
       leave.run();
+    }
+  }
+
+  private void handleWithMemory(
+      String target, Request base, HttpServletRequest request, HttpServletResponse response)
+      throws IOException, ServletException {
+    RequestMemory.Share memory;
+    try {
+      memory = RequestMemory.OF_JVM.take(request.getContentLengthLong());
+    } catch (DatabaseException busy) {
+      refuse(
+          base,
+          response,
+          HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+          String.valueOf(busy.getMessage()));
+      return;
+    }
+    try (memory) {
+      super.handle(target, base, request, response);
     }
   }
 

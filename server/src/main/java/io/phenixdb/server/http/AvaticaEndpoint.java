@@ -1,5 +1,6 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.executor.value.HeapLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import javax.servlet.ReadListener;
@@ -20,6 +21,9 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
  * type does not tell, as Avatica's own client gives none for either; the first byte does.
  */
 final class AvaticaEndpoint extends AbstractHandler {
+  /** Avatica makes several objects of a value that takes two bytes. */
+  private static final long MAX_BYTES = 2 * HeapLimits.VALUES;
+
   private final AvaticaProtobufHandler protobuf;
   private final AvaticaJsonHandler json;
 
@@ -32,6 +36,13 @@ final class AvaticaEndpoint extends AbstractHandler {
   public void handle(
       String target, Request base, HttpServletRequest request, HttpServletResponse response)
       throws IOException, ServletException {
+    if (request.getContentLengthLong() > MAX_BYTES) {
+      base.setHandled(true);
+      response.sendError(
+          HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE,
+          "a message of Avatica may have " + MAX_BYTES + " bytes with this heap");
+      return;
+    }
     byte[] message = request.getInputStream().readAllBytes();
     HttpServletRequest again = new ReadRequest(request, message);
     if (message.length > 0 && message[0] == '{') {

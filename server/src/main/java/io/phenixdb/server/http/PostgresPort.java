@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.phenixdb.executor.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.limit.ClientRates;
 import io.phenixdb.server.postgres.PostgresLimits;
 import io.phenixdb.server.postgres.PostgresOptions;
@@ -60,6 +61,8 @@ final class PostgresPort {
         limits.clientRequestsPerSecond(),
         options.idleConnection(),
         new SessionLimits(
-            options.maxRequestBytes(), limits.statements(), limits.statementMillis()));
+            Math.min(options.maxRequestBytes(), HeapLimits.REQUEST_BYTES),
+            limits.statements(),
+            limits.statementMillis()));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.executor.value.HeapLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
@@ -30,7 +31,7 @@ final class RequestLimitHandler extends AbstractHandler {
       return;
     }
     long length = request.getContentLengthLong();
-    long maxBytes = limit.getAsLong();
+    long maxBytes = Math.min(limit.getAsLong(), HeapLimits.REQUEST_BYTES);
     if (length < 0) {
       refuse(
           base, response, HttpServletResponse.SC_LENGTH_REQUIRED, "a request needs Content-Length");

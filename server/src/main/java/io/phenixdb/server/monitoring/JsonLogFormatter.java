@@ -2,6 +2,7 @@ package io.phenixdb.server.monitoring;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,7 +17,8 @@ import java.util.logging.LogRecord;
  * and the fields of a map that is the record's first parameter. Thread-safe.
  */
 final class JsonLogFormatter extends Formatter {
-  private final JsonFactory json = new JsonFactory();
+  private final JsonFactory json =
+      JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   @Override
   public String format(LogRecord entry) {

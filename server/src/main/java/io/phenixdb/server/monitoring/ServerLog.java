@@ -30,10 +30,9 @@ public final class ServerLog {
 
   /** Gives the lines of this process their form. */
   public void begin() {
-    if (json) {
-      for (Handler handler : Logger.getLogger("").getHandlers()) {
-        handler.setFormatter(new JsonLogFormatter());
-      }
+    for (Handler handler : Logger.getLogger("").getHandlers()) {
+      handler.setFormatter(
+          json ? new JsonLogFormatter() : new OneLineFormatter(handler.getFormatter()));
     }
   }
 

@@ -1,9 +1,11 @@
 package io.phenixdb.server.rest;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.phenixdb.server.limit.BoundedJson;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record SqlRequest(String sql, List<@Nullable Object> parameters) {
   private static final String JSON = "application/json";
   private static final ObjectMapper MAPPER =
-      new ObjectMapper()
+      BoundedJson.mapper()
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -54,6 +56,10 @@ record SqlRequest(String sql, List<@Nullable Object> parameters) {
     JsonNode message;
     try {
       message = MAPPER.readTree(body);
+    } catch (StreamConstraintsException e) {
+      throw new DatabaseException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "the body exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
     } catch (JsonProcessingException e) {
       throw malformed("the body is no JSON: " + e.getOriginalMessage());
     }

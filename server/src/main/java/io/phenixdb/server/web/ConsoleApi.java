@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.jdbc.error.ErrorPosition;
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.server.limit.BoundedJson;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.ByteArrayOutputStream;
@@ -35,7 +36,7 @@ public final class ConsoleApi extends AbstractHandler {
   private final Supplier<AccessControl> access;
   private final ConsoleLogins logins;
   private final BrowserWatch watch;
-  private final ObjectMapper mapper = new ObjectMapper();
+  private final ObjectMapper mapper = BoundedJson.mapper();
 
   /**
    * The calls of a server.

@@ -18,6 +18,7 @@ public record IntervalText(long months, long micros, boolean inDays) {
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
 
+  private static final int MAX_CHARACTERS = 1_000;
   private static final Pattern PART =
       Pattern.compile(
           "\\s*(?:([+-]?\\d+)-(\\d+)(?![\\d:])" // years-months
@@ -30,6 +31,9 @@ public record IntervalText(long months, long micros, boolean inDays) {
   public static @Nullable IntervalText parse(String text) {
     String trimmed = text.strip().toLowerCase(Locale.ROOT);
     try {
+      if (trimmed.length() > MAX_CHARACTERS) {
+        return null;
+      }
       if (trimmed.startsWith("p")) {
         return iso(trimmed);
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.grammar;
 
+import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.file.FileCall;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
@@ -13,6 +14,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   abstract Token getToken(int index);
 
   private int kind(int index) {
+    CancelPoint.check();
     return getToken(index).kind;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.tree;
 
+import io.phenixdb.parser.CancelPoint;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
@@ -16,6 +17,7 @@ public class CopyingShuttle extends SqlShuttle {
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
+    CancelPoint.check();
     CallCopyingArgHandler copy = new CallCopyingArgHandler(call, true);
     call.getOperator().acceptCall(this, call, false, copy);
     return copy.result();

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private static final int MAX_MESSAGE_CHARACTERS = 800;
+  private static final int KEPT_CHARACTERS = 300;
+
   private final SqlState state;
   private final int line;
   private final int column;
@@ -42,11 +45,21 @@ public final class DatabaseException extends RuntimeException {
       int column,
       @Nullable String hint,
       @Nullable Throwable cause) {
-    super(message, cause);
+    super(shortened(message), cause);
     this.state = state;
     this.line = line;
     this.column = column;
-    this.hint = hint;
+    this.hint = hint == null ? null : shortened(hint);
+  }
+
+  /** A message that quotes a long value loses its middle: both ends say what happened. */
+  private static String shortened(String text) {
+    if (text == null || text.length() <= MAX_MESSAGE_CHARACTERS) {
+      return text;
+    }
+    int head = text.offsetByCodePoints(0, KEPT_CHARACTERS);
+    int tail = text.offsetByCodePoints(text.length(), -KEPT_CHARACTERS);
+    return head < tail ? text.substring(0, head) + " ... " + text.substring(tail) : text;
   }
 
   /** The same error, which tells programs what it is about. */

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.datetime.MomentText;
+import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
@@ -286,6 +287,7 @@ final class NumberFormat {
     }
     boolean negative = text.indexOf('-') >= 0 || text.strip().startsWith("<");
     try {
+      CastText.requireShortNumber(digits.length());
       return new BigDecimal((negative ? "-" : "") + digits).movePointLeft(shift);
     } catch (NumberFormatException e) {
       throw Errors.badText(text, DataType.decimal(38, 16));

@@ -33,7 +33,10 @@ public final class PatternFunctions {
                 new Compiled<>(text -> SimilarPattern.compile(text, escape(args, 0, -1)));
             return (row, out) ->
                 out.appendLong(
-                    patterns.get(args.string(1, row)).matcher(args.filledString(0, row)).matches()
+                    patterns
+                            .get(args.string(1, row))
+                            .matcher(args.watched(args.filledString(0, row)))
+                            .matches()
                         ? 1
                         : 0);
           };
@@ -44,7 +47,10 @@ public final class PatternFunctions {
                 new Compiled<>(text -> regex(text, args.count() > 2 ? args.string(2, 0) : ""));
             return (row, out) ->
                 out.appendLong(
-                    patterns.get(args.string(1, row)).matcher(args.filledString(0, row)).find()
+                    patterns
+                            .get(args.string(1, row))
+                            .matcher(args.watched(args.filledString(0, row)))
+                            .find()
                         ? 1
                         : 0);
           };

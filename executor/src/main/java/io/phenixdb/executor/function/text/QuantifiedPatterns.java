@@ -88,7 +88,7 @@ final class QuantifiedPatterns {
           }
           case "SIMILAR TO" -> {
             Pattern similar = SimilarPattern.compile(pattern, -1);
-            yield text -> similar.matcher(text).matches();
+            yield text -> similar.matcher(args.watched(text)).matches();
           }
           case "~" -> search(pattern, "");
           case "~*" -> search(pattern, "i");
@@ -105,8 +105,8 @@ final class QuantifiedPatterns {
     };
   }
 
-  private static Predicate<String> search(String pattern, String flags) {
+  private Predicate<String> search(String pattern, String flags) {
     Pattern regex = PatternFunctions.regex(pattern, flags);
-    return text -> regex.matcher(text).find();
+    return text -> regex.matcher(args.watched(text)).find();
   }
 }

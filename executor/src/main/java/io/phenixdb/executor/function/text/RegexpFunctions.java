@@ -57,7 +57,7 @@ final class RegexpFunctions {
         patternText = wanted;
         patternFlags = wantedFlags;
       }
-      return current.matcher(args.string(0, row));
+      return current.matcher(args.watched(args.string(0, row)));
     }
 
     /** Moves a matcher to its n-th match from a character on; false where there is none. */

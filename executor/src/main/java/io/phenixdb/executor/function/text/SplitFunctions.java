@@ -15,7 +15,7 @@ final class SplitFunctions {
   }
 
   static void match(Arguments args, int row, ColumnBuilder out) {
-    Matcher matcher = pattern(args, row).matcher(args.string(0, row));
+    Matcher matcher = pattern(args, row).matcher(args.watched(args.string(0, row)));
     if (!matcher.find()) {
       out.appendNull();
       return;
@@ -24,7 +24,7 @@ final class SplitFunctions {
   }
 
   static void matches(Arguments args, int row, ColumnBuilder out) {
-    Matcher matcher = pattern(args, row).matcher(args.string(0, row));
+    Matcher matcher = pattern(args, row).matcher(args.watched(args.string(0, row)));
     boolean all = args.count() > 2 && args.string(2, row).contains("g");
     while (matcher.find()) {
       appendGroups(matcher, out.elements());
@@ -45,7 +45,7 @@ final class SplitFunctions {
 
   static void splitByPattern(Arguments args, int row, ColumnBuilder out) {
     String text = args.string(0, row);
-    Matcher matcher = pattern(args, row).matcher(text);
+    Matcher matcher = pattern(args, row).matcher(args.watched(text));
     int start = 0;
     while (matcher.find()) {
       // A match of nothing splits between characters, not before the first or behind the last.

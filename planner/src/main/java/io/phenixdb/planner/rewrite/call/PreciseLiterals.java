@@ -1,5 +1,7 @@
 package io.phenixdb.planner.rewrite.call;
 
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Matcher;
@@ -28,6 +30,8 @@ public final class PreciseLiterals {
   private static final Pattern FRACTION = Pattern.compile(":\\d\\d?\\.(\\d{0,8}[1-9])");
   private static final Pattern BELOW_MILLISECOND = Pattern.compile("\\d\\.\\d{3}(0*+[1-9]\\d*+)");
 
+  private static final int MAX_CHARACTERS = 1_000;
+
   private PreciseLiterals() {}
 
   /** How many digits the seconds in a text have behind the point, without zeros at the end. */
@@ -51,6 +55,16 @@ public final class PreciseLiterals {
               interval.getIntervalQualifier(),
               position)
           : literal;
+    }
+    if (literal instanceof SqlUnknownLiteral typed && typed.getValue().length() > MAX_CHARACTERS) {
+      throw StatementErrors.at(
+          literal,
+          SqlState.INVALID_DATETIME_FORMAT,
+          "a "
+              + typed.tag
+              + " literal is longer than the limit of "
+              + MAX_CHARACTERS
+              + " characters");
     }
     if (literal instanceof SqlUnknownLiteral typed && isPrecise(typed.getValue())) {
       SqlTypeName type =

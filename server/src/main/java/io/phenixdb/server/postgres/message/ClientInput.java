@@ -99,6 +99,26 @@ public final class ClientInput {
     }
   }
 
+  /** The length of the next message, waiting for it; 0 when the client has ended. */
+  public int nextLength() throws IOException {
+    reading.lock();
+    try {
+      if (position == limit && !ended) {
+        fill(0);
+      }
+      if (position == limit) {
+        return 0;
+      }
+      if (limit - position <= LENGTH_BYTES) {
+        gather(
+            1 + LENGTH_BYTES, new ClientPace(PATIENCE_MILLIS, BYTES_PER_SECOND, System::nanoTime));
+      }
+      return new ClientMessage('\0', buffer, position + 1, limit).int32();
+    } finally {
+      reading.unlock();
+    }
+  }
+
   /** The first message of a connection, which has no type; null when there is none. */
   public @Nullable ClientMessage first(long maxBytes) throws IOException {
     reading.lock();

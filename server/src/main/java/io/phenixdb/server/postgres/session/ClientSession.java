@@ -3,6 +3,7 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.server.limit.RequestMemory;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -92,7 +93,15 @@ public final class ClientSession implements AutoCloseable {
    * @throws DatabaseException for an error after which nobody knows where the next message begins
    */
   public boolean serveNext() throws IOException {
-    ClientMessage message = in.next(rules.limits().get().messageBytes());
+    long most = rules.limits().get().messageBytes();
+    int length = in.nextLength();
+    // A message above the limit is refused without being read.
+    try (RequestMemory.Share _ = RequestMemory.OF_JVM.take(length > most ? 0 : length)) {
+      return serve(in.next(most));
+    }
+  }
+
+  private boolean serve(@Nullable ClientMessage message) {
     if (message == null || message.type() == 'X') {
       return false;
     }

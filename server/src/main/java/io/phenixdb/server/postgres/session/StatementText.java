@@ -1,5 +1,9 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.value.HeapLimits;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,10 +75,12 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
         if (part == SqlScanner.Part.END && !scanner.inAtomicBody()) {
           finish(end);
         } else if (part == SqlScanner.Part.PARAMETER && numbered) {
+          HeapLimits.requireFew(parameters.size(), "parameters in the statement");
           parameters.add(Integer.parseInt(text.substring(at + 1, end)));
           sql.append('?').repeat(' ', end - at - 1);
           filled = true;
         } else {
+          requireShort(sql.length() + end - at);
           sql.append(text, at, end);
           filled |= part != SqlScanner.Part.SPACE;
         }
@@ -84,8 +90,20 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
       return statements;
     }
 
+    /** Before the text is copied. */
+    private static void requireShort(int characters) {
+      if (characters > PhenixParser.MAX_LENGTH_BYTES) {
+        throw new DatabaseException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "a statement is longer than "
+                + PhenixParser.MAX_LENGTH_BYTES
+                + " bytes; split it, use parameters, or load data with COPY");
+      }
+    }
+
     private void finish(int next) {
       if (filled) {
+        HeapLimits.requireFew(statements.size(), "statements in the message");
         statements.add(new StatementText(sql.toString(), parameters, offset));
       }
       offset += text.codePointCount(start, next);

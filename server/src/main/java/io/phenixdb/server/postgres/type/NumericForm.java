@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.executor.value.CastText;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
@@ -62,6 +63,7 @@ final class NumericForm {
       }
       text.append(Integer.toString(BASE + digit), 1, DIGITS + 1);
     }
+    CastText.requireShortNumber(text.length());
     BigInteger digits = new BigInteger(text.toString());
     BigDecimal exact =
         new BigDecimal(sign == 0 ? digits : digits.negate(), (count - weight - 1) * DIGITS);

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -183,8 +184,11 @@ public final class ParameterValue {
           "an array cannot have " + dimensions + " dimensions");
     }
     int[] lengths = new int[dimensions];
+    long count = 1;
     for (int i = 0; i < dimensions; i++) {
       lengths[i] = value.int32();
+      count *= Math.max(1, lengths[i]);
+      HeapLimits.requireFew(count, "elements in the array");
       value.int32();
     }
     return elements(value, oid, lengths, 0);

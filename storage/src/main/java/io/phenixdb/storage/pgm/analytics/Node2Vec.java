@@ -23,6 +23,8 @@ public final class Node2Vec {
   private static final double NOISE_POWER = 0.75;
   private static final int CHECK_MASK = (1 << 6) - 1;
 
+  private static final int WORK_BETWEEN_CHECKS = 1 << 16;
+
   private final DenseGraph graph;
   private final Options options;
   private final NeighborSets neighbors;
@@ -31,6 +33,7 @@ public final class Node2Vec {
   private final float[] contexts;
   private final float[] change;
   private final double[] noise;
+  private int unchecked = WORK_BETWEEN_CHECKS;
 
   /**
    * How walks are made and used.
@@ -116,13 +119,22 @@ public final class Node2Vec {
     for (int round = 0; round < options.walks(); round++) {
       shuffle(order);
       for (int start : order) {
+        spend(1);
         if ((done & CHECK_MASK) == 0) {
-          graph.guard().check();
           graph.guard().progress(done, (long) all);
         }
         double rate = Math.max(LAST_RATE, FIRST_RATE * (1 - done++ / all));
         learn(walk, walk(start, walk), (float) rate);
       }
+    }
+  }
+
+  /** Asks the guard after some work: one walk, or one step of it, may take any time. */
+  private void spend(int work) {
+    unchecked += work;
+    if (unchecked >= WORK_BETWEEN_CHECKS) {
+      unchecked = 0;
+      graph.guard().check();
     }
   }
 
@@ -156,6 +168,7 @@ public final class Node2Vec {
     double away = 1 / options.leaving();
     double most = Math.max(1, Math.max(back, away));
     while (true) {
+      spend(1);
       int drawn = anyNeighbor(vertex);
       double weight = drawn == before ? back : neighbors.contains(before, drawn) ? 1 : away;
       if (weight >= most || random.nextDouble() * most < weight) {
@@ -178,6 +191,7 @@ public final class Node2Vec {
 
   /** Moves a vertex towards one that it was met with, and away from some drawn at random. */
   private void pair(int vertex, int met, float rate) {
+    spend(options.dimension());
     int from = vertex * options.dimension();
     Arrays.fill(change, 0);
     for (int sample = 0; sample <= NEGATIVES; sample++) {
