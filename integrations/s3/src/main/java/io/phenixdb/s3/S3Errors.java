@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -13,8 +14,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** What a failed request means to a user. Stateless. */
 final class S3Errors {
   /** The SDK joins the failures of all sources of credentials into one message. */
-  private static final Pattern STS_REFUSAL =
-      Pattern.compile("Provider\\(\\): ((?:(?!Provider).)*?) \\(Service: Sts");
+  private static final Pattern WEB_IDENTITY_FAILURE =
+      Pattern.compile("WebIdentity\\w*Provider\\(\\): (.*?), \\w+Provider\\(");
 
   private S3Errors() {}
 
@@ -45,11 +46,13 @@ final class S3Errors {
       return failed(attempt + "the store does not answer in time (s3_timeout_seconds)", e);
     }
     if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
-      Matcher refusal = STS_REFUSAL.matcher(String.valueOf(e.getMessage()));
+      Matcher identity = WEB_IDENTITY_FAILURE.matcher(String.valueOf(e.getMessage()));
+      boolean hasIdentity =
+          SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE.getStringValue().isPresent();
       return failed(
           attempt
-              + (refusal.find()
-                  ? "STS gives no credentials:  " + refusal.group(1)
+              + (hasIdentity && identity.find()
+                  ? "the web identity gives no credentials: " + identity.group(1)
                   : "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"),
           e);
     }
