@@ -8,13 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.NodeRecovery.Health;
-import io.phenixdb.storage.engine.RowIdSet;
-import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -23,8 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,9 +111,7 @@ class RecoveryTest {
     nodes.write("INSERT INTO k VALUES (1, 1)");
     freeze();
     nodes.waitForCount(ill, "k", 1);
-    for (int other : new int[] {(ill + 1) % 3, (ill + 2) % 3}) {
-      moveToCold(other);
-    }
+    moveToColdOnTheOthers();
     try (Session idle = nodes.database(ill).connect("me");
         Session reading = nodes.database(ill).connect("me");
         PreparedStatement lookup = idle.prepare("SELECT v FROM k WHERE id = 1")) {
@@ -149,14 +139,14 @@ class RecoveryTest {
     }
   }
 
-  /** Each machine has its tiers to itself, and a cold file is another one than a warm one. */
-  private void moveToCold(int node) {
-    StorageEngine engine = nodes.database(node).engine();
-    TableDefinition table =
-        Objects.requireNonNull(engine.catalog().table(new QualifiedName("main", "t")));
-    RowIdSet all = new RowIdSet();
-    LongStream.rangeClosed(1, ROWS).forEach(all::add);
-    assertEquals(ROWS, engine.moveTo(table, all, TierPlace.of(Tier.COLD), "a test", done -> {}));
+  /**
+   * A cold file is another one than a warm one. On the ill node a file is in the folder's place.
+   */
+  private void moveToColdOnTheOthers() throws IOException {
+    Files.createFile(Files.createDirectories(nodes.data(ill).resolve("cold")).resolve("tables"));
+    nodes.write("ALTER TABLE t SET TIER COLD");
+    nodes.waitForCount((ill + 1) % 3, "t FOR TIER (COLD)", ROWS);
+    nodes.waitForCount((ill + 2) % 3, "t FOR TIER (COLD)", ROWS);
   }
 
   private boolean isCheckedWhole() {

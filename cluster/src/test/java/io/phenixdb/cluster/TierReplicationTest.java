@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,10 +46,21 @@ class TierReplicationTest {
     assertEverywhere(290, "t FOR TIER (COLD)");
     assertEverywhere(30, "t WHERE TIER_OF(t) = 'WARM'");
 
-    nodes.write("CREATE TIER far WITH (location = '" + folder.resolve("far") + "')");
+    nodes.write(
+        "CREATE TIER far WITH (location = '" + folder.resolve("far") + "', mirror = 'parquet')");
     nodes.write("ALTER TABLE t SET TIER far WHERE id > 800");
     assertEverywhere(100, "t WHERE TIER_OF(t) = 'FAR'");
-    assertEquals(3, folder.resolve("far").toFile().list().length, "a folder for each node");
+    assertEquals(
+        3,
+        folder.resolve("far").toFile().list((parent, name) -> name.startsWith("phenixdb-")).length,
+        "a folder for each node");
+    long mirrors = 0;
+    for (int node :
+        new int[] {(nodes.leader() + 1) % 3, (nodes.leader() + 2) % 3, nodes.leader()}) {
+      nodes.run(node, "CHECKPOINT");
+      mirrors += nodes.run(node, "SELECT COUNT(*) FROM sys.mirrors");
+    }
+    assertEquals(1, mirrors);
     nodes.write("ALTER TABLE t SET TIER HOT");
     nodes.write("DROP TIER far");
     assertEverywhere(900, "t FOR TIER (HOT)");
@@ -58,6 +70,22 @@ class TierReplicationTest {
         assertThrows(
             DatabaseException.class, () -> nodes.run(follower, "ALTER TABLE t SET TIER COLD"));
     assertEquals(SqlState.READ_ONLY_TRANSACTION, refused.state());
+  }
+
+  @Test
+  void aMoveThatFailsOnANodeIsTriedAgainBeforeLaterOnes() throws IOException {
+    int ill = (nodes.leader() + 1) % 3;
+    Path obstacle = Files.createDirectories(nodes.data(ill).resolve("cold")).resolve("tables");
+    Files.createFile(obstacle);
+    nodes.write("ALTER TABLE t SET TIER COLD");
+    nodes.write("ALTER TABLE t SET TIER WARM WHERE id <= 100");
+    nodes.database(ill).engine().catchUp(0);
+    nodes.run(ill, "CHECKPOINT");
+    assertEquals(900, nodes.run(ill, "SELECT COUNT(*) FROM t FOR TIER (HOT)"));
+    Files.delete(obstacle);
+    nodes.run(ill, "CHECKPOINT");
+    assertEverywhere(800, "t FOR TIER (COLD)");
+    assertEverywhere(100, "t FOR TIER (WARM)");
   }
 
   @Test

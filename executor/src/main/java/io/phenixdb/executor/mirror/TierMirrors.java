@@ -156,7 +156,8 @@ public final class TierMirrors implements AutoCloseable {
       Map<Long, List<Object>> rows = wanted.isEmpty() ? Map.of() : coldRows();
       wanted.forEach((key, tier) -> {
         TableDefinition table = Objects.requireNonNull(catalog.table(key.tableId()));
-        if (rows.containsKey(key.tableId()) || disk.isFolder(key.in(all))) {
+        // All nodes of a cluster have the rows, and one folder takes one writer: the leader begins.
+        if ((rows.containsKey(key.tableId()) && engine.mayWrite()) || disk.isFolder(key.in(all))) {
           List<Object> now =
               List.of(
                   tier, table.name(), table.columns(), rows.getOrDefault(key.tableId(), List.of()));
