@@ -27,7 +27,10 @@ final class Campaigns {
     if (part == Part.CLUSTER && release != null) {
       return List.of(new RollingUpgradeCampaign(release));
     } else if (part == Part.CLUSTER) {
-      return List.of(new NodeFaultsCampaign(isLate), new NodeListCampaign(isLate));
+      return List.of(
+          new NodeFaultsCampaign(isLate),
+          new NodeListCampaign(isLate),
+          NodeFaultsCampaign.withForwardedWrites(isLate));
     }
     List<Campaign> campaigns = new ArrayList<>();
     if (part != Part.SQL) {

@@ -36,11 +36,12 @@ final class Laboratory implements AutoCloseable {
    * What the nodes are started with.
    *
    * @param encrypted whether they have a master key
+   * @param forwarding whether programs write through followers
    */
-  record Setup(boolean encrypted, String classPath) {
+  record Setup(boolean encrypted, boolean forwarding, String classPath) {
     /** With the classes of this JVM. */
-    Setup(boolean encrypted) {
-      this(encrypted, NodeProcess.ownClassPath());
+    Setup(boolean encrypted, boolean forwarding) {
+      this(encrypted, forwarding, NodeProcess.ownClassPath());
     }
   }
 
@@ -62,6 +63,9 @@ final class Laboratory implements AutoCloseable {
       }
       List<String> options =
           new ArrayList<>(List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES)));
+      if (setup.forwarding()) {
+        options.add("--forward-writes");
+      }
       if (setup.encrypted()) {
         Path key = Files.writeString(folder.resolve("master.key"), "5a".repeat(32));
         options.addAll(List.of("--encryption-key", key.toString()));

@@ -20,20 +20,32 @@ public final class NodeFaultsCampaign implements Campaign {
   private static final String WAITS_FOR_ROOM = "MiB on its disk";
 
   private final BooleanSupplier isLate;
+  private final boolean forwarding;
 
   /** A campaign whose case ends with the faults that it has had once it is late. */
   public NodeFaultsCampaign(BooleanSupplier isLate) {
+    this(isLate, false);
+  }
+
+  private NodeFaultsCampaign(BooleanSupplier isLate, boolean forwarding) {
     this.isLate = isLate;
+    this.forwarding = forwarding;
+  }
+
+  /** The same faults while the programs write through followers. */
+  public static NodeFaultsCampaign withForwardedWrites(BooleanSupplier isLate) {
+    return new NodeFaultsCampaign(isLate, true);
   }
 
   @Override
   public String name() {
-    return "node-faults";
+    return forwarding ? "forwarded-writes" : "node-faults";
   }
 
   @Override
   public String description() {
-    return "processes, disks, clocks and the network of a cluster fail while programs write";
+    return "processes, disks, clocks and the network of a cluster fail while programs write"
+        + (forwarding ? " through followers" : "");
   }
 
   @Override
@@ -48,7 +60,7 @@ public final class NodeFaultsCampaign implements Campaign {
   void run(long seed, List<Fault> faults, Path work, Tally tally) throws Exception {
     Trial.run(
         seed,
-        new Laboratory.Setup(true),
+        new Laboratory.Setup(true, forwarding),
         work,
         tally,
         trial -> {

@@ -43,7 +43,7 @@ public final class NodeListCampaign implements Campaign {
   public void run(long seed, Path work, Tally tally) throws Exception {
     Trial.run(
         seed,
-        new Laboratory.Setup(seed % 2 == 0),
+        new Laboratory.Setup(seed % 2 == 0, false),
         work,
         tally,
         trial -> {

@@ -44,7 +44,7 @@ public final class RollingUpgradeCampaign implements Campaign {
 
   @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
-    Laboratory.Setup setup = new Laboratory.Setup(seed % 2 == 0, earlierClassPath());
+    Laboratory.Setup setup = new Laboratory.Setup(seed % 2 == 0, false, earlierClassPath());
     Trial.run(seed, setup, work, tally, trial -> upgrade(trial, tally));
   }
 

@@ -35,7 +35,10 @@ record Trial(Laboratory laboratory, Client client, ListHistory history, Random r
     Level level = random.nextBoolean() ? Level.SNAPSHOT : Level.SERIALIZABLE;
     try (Laboratory laboratory = new Laboratory(work, setup)) {
       long failedBefore = tally.failed();
-      ListHistory history = new ListHistory(laboratory.cluster().url(), level, seed);
+      String url =
+          laboratory.cluster().url()
+              + (setup.forwarding() ? "?targetServerType=preferSecondary" : "");
+      ListHistory history = new ListHistory(url, level, seed);
       try {
         Trial trial = new Trial(laboratory, new Client(laboratory.cluster()), history, random);
         trial.begin();
