@@ -1,7 +1,12 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.planner.builtin.CatalogFunction;
+import io.phenixdb.planner.builtin.ScalarFunction;
+import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.physical.Effects;
 
 /** Whether a statement that comes outside of a transaction belongs on the leader of a cluster. */
 public enum LeaderNeed {
@@ -34,11 +39,16 @@ public enum LeaderNeed {
       case Command.SetTier ignored -> REQUIRED;
       case Command.ChangeNodes ignored -> REQUIRED;
       case Command.PrepareNamed ignored -> REQUIRED; // A later EXECUTE may come in a transaction.
-      default ->
-          plan.body() instanceof PreparedPlan.QueryBody query && query.effective()
-              ? REQUIRED
-              : otherwise;
+      case PlannedStatement.Query query ->
+          Effects.of(query.plan(), LeaderNeed::isOfLeader) ? REQUIRED : otherwise;
+      default -> otherwise;
     };
+  }
+
+  private static boolean isOfLeader(ScalarFunction function) {
+    return function == SessionFunction.SETVAL
+        || function == SessionFunction.PG_NOTIFY
+        || function == CatalogFunction.PG_XACT_STATUS;
   }
 
   /**

@@ -167,6 +167,17 @@ class ForwardWritesTest {
         }
       }
       assertEquals("20", value(connection, "SELECT lastval()"));
+      assertEquals("100", value(connection, "SELECT setval('t_id_seq', 100)"));
+      assertEquals("101", value(connection, "SELECT nextval('t_id_seq')"));
+      run(connection, "BEGIN");
+      String transaction = value(connection, "SELECT pg_current_xact_id()");
+      run(connection, "ROLLBACK");
+      assertEquals("aborted", value(connection, "SELECT pg_xact_status(" + transaction + ")"));
+      assertEquals(
+          "follower",
+          value(
+              connection,
+              "SELECT set_config('app.role', role, false) FROM sys.nodes WHERE this_node"));
       assertEquals("follower", value(connection, "SELECT role FROM sys.nodes WHERE this_node"));
       assertEquals("23505", state(connection, "INSERT INTO t VALUES (1, 'again')"));
       assertEquals("v1", value(connection, "SELECT v FROM t WHERE id = 1 FOR UPDATE"));
