@@ -40,7 +40,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses statements with {{ $labels.sqlstate }}"
-          description: docs/troubleshooting.md says what each code asks for.
+          description: docs/reference/errors.md says what each code asks for.
       - alert: PhenixBackgroundWorkFails
         expr: increase(phenix_background_failures_total[10m]) > 10
         labels: {severity: warning}

@@ -10,11 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/sql/fallback.md} says what is true: each of its statements runs row by row, and this
- * test writes the page anew when it is run with {@code -Dphenix.docs.write=true}.
+ * {@code docs/internals/fallback.md} says what is true: each of its statements runs row by row, and
+ * this test writes the page anew when it is run with {@code -Dphenix.docs.write=true}.
  */
 class FallbackDocumentTest {
-  private static final Path PAGE = Path.of("..", "docs", "sql", "fallback.md");
+  private static final Path PAGE = Path.of("..", "docs", "internals", "fallback.md");
 
   private static final List<Entry> ENTRIES =
       List.of(

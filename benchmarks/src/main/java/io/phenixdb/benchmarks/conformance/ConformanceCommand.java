@@ -60,7 +60,7 @@ public final class ConformanceCommand implements Callable<Integer> {
   @Option(
       names = "--write",
       paramLabel = "FILE",
-      description = "write the page there, such as docs/sql/conformance.md")
+      description = "write the page there, such as docs/reference/conformance.md")
   private @Nullable Path page;
 
   @Override
@@ -128,7 +128,7 @@ public final class ConformanceCommand implements Callable<Integer> {
         String.format(
             Locale.ROOT,
             "./phenix bench slt --files '%s' --share %s --seed %d --timeout %d --write"
-                + " docs/sql/conformance.md",
+                + " docs/reference/conformance.md",
             files,
             share,
             seed,

@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/graphs.md: what stands below a query is its result. */
+/** The examples of docs/guides/graphs.md: what stands below a query is its result. */
 class GraphGuideTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("```sql\n(.*?)```\n(?:```\n(.*?)```)?", Pattern.DOTALL);
 
   @Test
   void theExamplesOfTheGuideRun() throws IOException {
-    Path guide = Path.of("..", "docs", "graphs.md");
+    Path guide = Path.of("..", "docs", "guides", "graphs.md");
     Matcher example = EXAMPLE.matcher(Files.readString(guide));
     int results = 0;
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());

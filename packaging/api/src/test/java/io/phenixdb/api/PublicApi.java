@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * The declaration of the public API: the public types of some packages, and some single types.
- * Everything else is internal. {@code docs/api.md} tells users the same.
+ * Everything else is internal. {@code docs/reference/java-api.md} tells users the same.
  */
 final class PublicApi {
   /** By module: packages, which begin in lower case in their last part, and types. */

@@ -71,7 +71,7 @@ class PublicApiTest {
 
   @Test
   void theManualNamesTheWholeApi() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/api.md"));
+    String page = Files.readString(ROOT.resolve("docs/reference/java-api.md"));
     PublicApi.DECLARED.values().stream()
         .flatMap(List::stream)
         .forEach(name -> assertTrue(page.contains('`' + name + '`'), name));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ReservedWordsTest {
 
-  /** Words that the grammar cannot allow at a place, as docs/sql/grammar.md lists them. */
+  /** Words that the grammar cannot allow at a place, as docs/reference/grammar.md lists them. */
   private static final Set<String> EXCEPTIONS =
       Set.of(
           "RECURSIVE: WITH %s AS (SELECT 1) SELECT * FROM %s",

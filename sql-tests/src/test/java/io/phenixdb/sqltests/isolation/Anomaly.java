@@ -164,7 +164,7 @@ enum Anomaly {
     this.title = title;
   }
 
-  /** Its row in docs/transactions.md. */
+  /** Its row in docs/guides/transactions.md. */
   String title() {
     return title;
   }

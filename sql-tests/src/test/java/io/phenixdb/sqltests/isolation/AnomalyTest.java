@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each cell of the table in docs/transactions.md. */
+/** Each cell of the table in docs/guides/transactions.md. */
 class AnomalyTest {
-  private static final Path PAGE = Path.of("..", "docs", "transactions.md");
+  private static final Path PAGE = Path.of("..", "docs", "guides", "transactions.md");
 
   /** The levels in the order of the table's columns. */
   private static final List<Integer> LEVELS =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The setting that docs/durability.md describes. */
+/** The setting that docs/operations/durability.md describes. */
 class SynchronousCommitTest {
   @TempDir Path folder;
 

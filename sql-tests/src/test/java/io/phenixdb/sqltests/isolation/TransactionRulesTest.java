@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What docs/transactions.md says about statements, savepoints and conflicts. */
+/** What docs/guides/transactions.md says about statements, savepoints and conflicts. */
 class TransactionRulesTest {
   private String url = "";
 

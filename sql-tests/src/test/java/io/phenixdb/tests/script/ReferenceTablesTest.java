@@ -1,0 +1,127 @@
+package io.phenixdb.tests.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.builtin.Parameters;
+import io.phenixdb.planner.builtin.ResultType;
+import io.phenixdb.planner.builtin.ScalarFunction;
+import io.phenixdb.planner.system.SystemTable;
+import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.storage.type.DataType;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The tables of the reference agree with the code. A failure shows the rows that are right. */
+class ReferenceTablesTest {
+  /** The rows of a page's tables that begin with a name in code font, by that name. */
+  private static Map<String, List<String>> rows(String page) throws IOException {
+    Map<String, List<String>> rows = new TreeMap<>();
+    for (String line : Manual.prose(Manual.ROOT.resolve("reference").resolve(page))) {
+      if (line.startsWith("| `")) {
+        List<String> cells =
+            Stream.of(line.substring(1).split("(?<!\\\\)\\|")).map(String::strip).toList();
+        rows.put(cells.getFirst().substring(1).split("[`(]")[0], cells);
+      }
+    }
+    return rows;
+  }
+
+  private static List<List<String>> query(String sql) throws Exception {
+    try (Databases database = Databases.open(Databases.Way.REMOTE, "reference");
+        Connection connection = database.connect();
+        Statement statement = connection.createStatement();
+        ResultSet result = statement.executeQuery(sql)) {
+      List<List<String>> rows = new ArrayList<>();
+      while (result.next()) {
+        rows.add(List.of(result.getString(1), String.valueOf(result.getString(2))));
+      }
+      return rows;
+    }
+  }
+
+  @Test
+  void everySystemTableIsListedWithItsColumns() throws IOException {
+    Map<String, String> expected = new TreeMap<>();
+    for (SystemTable table : SystemTableDefinitions.all()) {
+      if (table.schema().equals("sys")) {
+        expected.put(
+            "sys." + table.name(),
+            table.visibleColumns().stream()
+                .map(column -> '`' + column.name() + "` " + column.type())
+                .collect(Collectors.joining(", ")));
+      }
+    }
+    Map<String, List<String>> listed = rows("system-tables.md");
+    assertEquals(expected.keySet(), listed.keySet());
+    expected.forEach((name, columns) -> assertEquals(columns, listed.get(name).getLast(), name));
+  }
+
+  /** A default that depends on the machine is described in words, not in code font. */
+  @Test
+  void everySettingIsListedWithItsDefault() throws Exception {
+    Map<String, List<String>> listed = rows("settings.md");
+    Map<String, String> defaults = new TreeMap<>();
+    query("SELECT name, default_setting FROM sys.settings")
+        .forEach(row -> defaults.put(row.get(0), row.get(1)));
+    Set<String> missing = new TreeSet<>(defaults.keySet());
+    missing.removeAll(listed.keySet());
+    assertEquals(Set.of(), missing);
+    defaults.forEach((name, value) -> {
+      String written = listed.get(name).get(1);
+      if (written.startsWith("`")) {
+        assertEquals('`' + value + '`', written, name);
+      }
+    });
+  }
+
+  @Test
+  void everyFunctionIsListedWithItsSignature() throws Exception {
+    Map<String, List<String>> listed = rows("function-signatures.md");
+    Set<String> missing = new TreeSet<>();
+    query("SELECT function_name, function_kind FROM sys.functions")
+        .forEach(row -> missing.add(row.getFirst()));
+    missing.removeAll(listed.keySet());
+    assertEquals(Set.of(), missing);
+    for (ScalarFunction function : ScalarFunction.all()) {
+      Declaration declaration = function.declaration();
+      for (String written :
+          declaration.parameters() == null ? List.<String>of() : declaration.written()) {
+        String name = written.toLowerCase(Locale.ROOT);
+        assertEquals(
+            '`' + name + signature(declaration.parameters()) + '`', listed.get(name).get(0));
+        if (declaration.result() instanceof ResultType.Fixed fixed) {
+          assertEquals(type(fixed.type()), listed.get(name).get(1), name);
+        }
+      }
+    }
+  }
+
+  private static String signature(Parameters parameters) {
+    StringBuilder text = new StringBuilder("(");
+    for (int i = 0; i < parameters.types().size(); i++) {
+      text.append(i != parameters.required() ? "" : i == 0 ? "[" : " [")
+          .append(i == 0 ? "" : ", ")
+          .append(type(parameters.type(i)));
+    }
+    return text.append(parameters.variadic() ? " ..." : "")
+        .append(parameters.required() < parameters.types().size() ? "])" : ")")
+        .toString();
+  }
+
+  private static String type(DataType type) {
+    return type.toString().replace("NULL", "any").toLowerCase(Locale.ROOT);
+  }
+}
