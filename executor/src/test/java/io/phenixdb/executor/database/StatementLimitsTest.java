@@ -117,6 +117,7 @@ class StatementLimitsTest {
     assertEquals(
         "1".repeat(500),
         value(session, "SELECT " + "'1' || ".repeat(499) + "id FROM t WHERE id = 1"));
+    assertEquals(2, rows(session, nested("CAST(%s AS TEXT)", 100)).size());
   }
 
   @Test

@@ -136,15 +136,16 @@ final class RexLowering {
    */
   private Expression converted(ConversionCall cast, RexNode operand, RexCall call) {
     DataType type = dataType(call.getType());
-    Expression reference = References.converted(cast, operand, lower(operand), call.getType());
+    Expression value = lower(operand);
+    Expression reference = References.converted(cast, operand, value, call.getType());
     if (reference != null) {
       return reference;
     }
     boolean filled =
         operand instanceof RexInputRef && operand.getType().getSqlTypeName() == SqlTypeName.CHAR;
     return filled && type.equals(DataType.VARCHAR)
-        ? new Expression.Cast(lower(operand), type, cast.safe())
-        : Conversions.of(cast, lower(operand), type);
+        ? new Expression.Cast(value, type, cast.safe())
+        : Conversions.of(cast, value, type);
   }
 
   static Expression text(String value) {
@@ -249,7 +250,7 @@ final class RexLowering {
         List<Expression> parts = new ArrayList<>();
         call.getOperands().forEach(operand -> parts.add(lower(operand)));
         Expression joined = Conversions.concatenation(parts, type);
-        yield joined == null ? function(named, call, type) : joined;
+        yield joined == null ? new Expression.Call(named, parts, type) : joined;
       }
       case ValueFunction.GREATEST, ValueFunction.LEAST -> sameType(named, call, type);
       case TextFunction.POSITION ->
