@@ -145,7 +145,7 @@ Statement AlterOtherOwner(Span s) :
 }
 {
     (
-        <VIEW> { kind = GrantTarget.RELATION; }
+        [ <MATERIALIZED> ] <VIEW> { kind = GrantTarget.RELATION; }
     |
         <SEQUENCE> { kind = GrantTarget.SEQUENCE; }
     |

@@ -131,6 +131,7 @@ Statement CreateMaterializedViewStatement(Span s) :
     final boolean ifNotExists;
     final SqlIdentifier name;
     SqlNodeList columns = null;
+    SqlIdentifier word = null;
     ContinuousRefresh refresh = null;
     final SqlNode query;
     final boolean withData;
@@ -139,12 +140,13 @@ Statement CreateMaterializedViewStatement(Span s) :
     <MATERIALIZED> <VIEW> ifNotExists = IfNotExists()
     name = CompoundIdentifier()
     [ columns = ParenthesizedSimpleIdentifierList() ]
+    [ <ON> word = SimpleIdentifier() <TABLE> { CreateMaterializedView.requirePrebuilt(word); } ]
     [ refresh = ContinuousRefresh() ]
     <AS> query = QueryOnly()
     withData = WithData()
     {
         return new CreateMaterializedView(s.end(this),
-            new CreateMaterializedView.Clauses(name, ifNotExists, columns, refresh, query, withData));
+            new CreateMaterializedView.Clauses(name, ifNotExists, columns, refresh, query, withData, word != null));
     }
 }
 

@@ -509,6 +509,7 @@ SqlNode AddAction() :
     final TableConstraint constraint;
     final ColumnDefinition column;
     final SqlNode policy;
+    final PeriodDefinition period;
     final VersioningClause versioning;
 }
 {
@@ -520,6 +521,9 @@ SqlNode AddAction() :
         LOOKAHEAD(2)
         versioning = VersioningClause()
         { return new AlterVersioning(s.end(this), AlterVersioning.Action.ADD, versioning); }
+    |
+        LOOKAHEAD(2)
+        period = PeriodDefinition() { return new AddPeriod(s.end(this), period); }
     |
         constraint = NamedTableConstraint() { return new AddConstraint(s.end(this), constraint); }
     |
@@ -639,6 +643,7 @@ SqlNode SetTierAction() :
 {
     final Span s;
     final SqlIdentifier tier;
+    final TieringClause tiering;
     final VersioningClause versioning;
     SqlNode where = null;
 }
@@ -647,6 +652,11 @@ SqlNode SetTierAction() :
     (
         versioning = VersioningClause()
         { return new AlterVersioning(s.end(this), AlterVersioning.Action.SET, versioning); }
+    |
+        LOOKAHEAD(2)
+        <TIERING> <NONE> { return new SetTiering(s.end(this), null); }
+    |
+        tiering = Tiering() { return new SetTiering(s.end(this), tiering); }
     |
         <TIER> tier = SimpleIdentifier()
         [ where = Where() ]

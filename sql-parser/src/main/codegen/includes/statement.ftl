@@ -115,6 +115,9 @@ SqlNode ModificationStatement() :
 }
 {
     (
+        LOOKAHEAD({ getToken(1).kind == INSERT && getToken(2).image.equalsIgnoreCase("HISTORY") })
+        statement = InsertHistoryStatement()
+    |
         statement = InsertStatement()
     |
         statement = UpdateStatement()

@@ -130,6 +130,17 @@ SqlNode RowTimeWords() :
     )
 }
 
+SqlNode InsertHistoryStatement() :
+{
+    final Span s;
+    final SqlIdentifier table;
+    final SqlNode query;
+}
+{
+    <INSERT> { s = span(); } SimpleIdentifier() <INTO> table = CompoundIdentifier() query = QueryOnly()
+    { return new InsertHistory(s.end(this), table, query); }
+}
+
 SqlNode DeleteHistoryStatement() :
 {
     final Span s;
@@ -150,12 +161,13 @@ ContinuousRefresh ContinuousRefresh() :
     final SqlIdentifier option;
     SqlNode every = null;
     SqlNode finalAfter = null;
+    SqlNode finalBefore = null;
 }
 {
     <REFRESH> { s = span(); } option = SimpleIdentifier() { ContinuousRefresh.requireWord(option); }
     [ <EVERY> every = Interval() ]
-    [ <FINAL> <AFTER> finalAfter = Interval() ]
-    { return new ContinuousRefresh(s.end(this), every, finalAfter); }
+    [ <FINAL> <AFTER> finalAfter = Interval() [ <FINAL> <BEFORE> finalBefore = StringLiteral() ] ]
+    { return new ContinuousRefresh(s.end(this), every, finalAfter, finalBefore); }
 |
     <WITH> { s = span(); } <LPAREN>
     AddViewOption(options) ( <COMMA> AddViewOption(options) )*

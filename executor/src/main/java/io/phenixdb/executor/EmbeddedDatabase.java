@@ -1,5 +1,7 @@
 package io.phenixdb.executor;
 
+import io.phenixdb.executor.connection.RetentionRowRules;
+import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -128,7 +130,8 @@ public final class EmbeddedDatabase implements Database {
             planner,
             statistics,
             runner,
-            new SystemTableProvider(
+ new ReferentialUpdates(planner, runner),
+ new SystemTableProvider(
                 engine,
                 registry,
                 meters,
@@ -157,7 +160,8 @@ public final class EmbeddedDatabase implements Database {
             BackgroundRefresh.LOOK_WITHOUT_VIEWS,
             hurried -> refreshes.run(sessions, closed::get));
     engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
-    EngineMeters.bind(meters, engine, registry::size);
+    engine.retentionAppliesRules(new RetentionRowRules(services));
+EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);
     EngineMeters.bindSpills(meters, temporaryFolder);
     EngineMeters.bindAccesses(meters, engine);

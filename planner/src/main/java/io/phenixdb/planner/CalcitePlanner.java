@@ -1,5 +1,8 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.engine.RowRules;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -123,6 +126,15 @@ public final class CalcitePlanner implements StatementPlanner {
       cache.put(key, new Cached(planned, magnitudes));
     }
     return planned;
+  }
+
+  @Override
+  public ReferentialUpdate plan(RowRules.Change change, PlanningContext context) {
+    try {
+      return ReferentialUpdatePlanner.plan(change, new StatementScope(context, graphs));
+    } catch (RuntimeException e) {
+      throw ValidationErrors.translate(e);
+    }
   }
 
   private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
@@ -24,4 +26,7 @@ public interface StatementPlanner {
 
   /** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);
+
+/** Plans what follows for the rows that a referential action changes. */
+  ReferentialUpdate plan(RowRules.Change change, PlanningContext context);
 }

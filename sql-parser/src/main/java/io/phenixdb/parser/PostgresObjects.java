@@ -32,7 +32,7 @@ final class PostgresObjects {
   private static final Pattern PROPERTY =
       Pattern.compile(
           "\\s*ALTER\\s+(?:"
-              + "(?:TYPE|DOMAIN|MATERIALIZED\\s+VIEW)\\s+\\S+\\s+OWNER\\s+TO\\b"
+              + "(?:TYPE|DOMAIN)\\s+(?:\"[^\"]*+\"|[^\\s\"])++\\s+OWNER\\s+TO\\b"
               + "|TABLE\\s+(?:ONLY\\s+)?\\S+\\s+(?:"
               + "(?:ENABLE|DISABLE)\\s+(?:REPLICA\\s+|ALWAYS\\s+)?(?:TRIGGER|RULE)\\b"
               + "|REPLICA\\s+IDENTITY\\b|CLUSTER\\s+ON\\b|SET\\s+WITHOUT\\s+(?:OIDS|CLUSTER)\\b"

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command;
 
+import java.util.ArrayList;
 import io.phenixdb.executor.copy.FileExport;
 import io.phenixdb.executor.copy.FileImport;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -63,7 +64,8 @@ public final class Commands implements CommandRunner {
       case Command.InSteps ignored -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
-      case Command.Truncate ignored -> Placement.WRITING;
+      case Command.SetFinalBefore ignored -> Placement.WRITING;
+case Command.Truncate ignored -> Placement.WRITING;
       case Command.RestartSequence ignored -> Placement.WRITING;
       case Command.CopyFrom ignored -> Placement.WRITING;
       case Command.CopyTo ignored -> Placement.READING;
@@ -110,15 +112,19 @@ public final class Commands implements CommandRunner {
       case Command.ChangeAndFill change -> definitions.changeAndFill(change, context);
       case Command.CreateTableAs create -> definitions.createTableAs(create, parameters, context);
       case Command.InSteps all -> {
-        Outcome last = Outcome.DONE;
+        List<String> warnings = new ArrayList<>();
         for (Command step : all.steps().apply(definitions.texts(all.valuesSql(), context))) {
-          last = run(step, parameters, context);
+          warnings.addAll(run(step, parameters, context).warnings());
         }
-        yield last;
+        yield new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
       }
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);
       case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
-      case Command.Truncate truncate -> definitions.truncate(truncate, context);
+      case Command.SetFinalBefore set -> {
+ definitions.setFinalBefore(set, context);
+ yield Outcome.DONE;
+}
+case Command.Truncate truncate -> definitions.truncate(truncate, context);
       case Command.RestartSequence restart -> definitions.restart(restart, context);
       case Command.Begin begin -> context.begin(begin.isolation(), begin.readOnly());
       case Command.Commit commit -> transactions.commit(commit, context);

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.command;
 
+import io.phenixdb.storage.engine.Transaction;
+import java.util.Objects;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -124,39 +126,33 @@ final class DefinitionCommands {
    * @return false when nothing was done: a value is NULL, or the transaction has rows of its own
    */
   private boolean addWithoutFilling(Command.ChangeAndFill change, CommandContext context) {
-    Map<Integer, String> values = new HashMap<>();
-    for (Map.Entry<Integer, String> constant : change.constants().entrySet()) {
-      String value =
-          InitialValue.text(
-              rows(context.planUnlimited("SELECT " + constant.getValue()), context)
-                  .getFirst()
-                  .column(0));
-      if (value == null) {
-        return false;
-      }
-      values.put(constant.getKey(), value);
-    }
     List<CatalogChange> changes = new ArrayList<>();
     for (CatalogChange each : change.changes()) {
-      if (each instanceof AlterTable alter) {
-        TableDefinition table = alter.table();
-        if (context.transaction().hasRowsOf(table.id())) {
+      if (!(each instanceof AlterTable alter)) {
+        changes.add(each);
+        continue;
+      }
+      if (context.transaction().hasRowsOf(alter.table().id())) {
+        return false;
+      }
+      List<ColumnDefinition> columns = new ArrayList<>();
+      for (ColumnDefinition column : alter.table().columns()) {
+        String constant = change.constants().get(column.id());
+        String initial = constant == null ? column.initial() : initial(constant, column, context);
+        if (constant != null && initial == null) {
           return false;
         }
-        changes.add(
-            new AlterTable(
-                withColumns(
-                    table,
-                    column ->
-                        values.containsKey(column.id())
-                            ? column.withInitial(values.get(column.id()))
-                            : column)));
-      } else {
-        changes.add(each);
+        columns.add(column.withInitial(initial));
       }
+      changes.add(new AlterTable(alter.table().withColumns(columns)));
     }
     apply(changes, context);
     return true;
+  }
+
+  private @Nullable String initial(String constant, ColumnDefinition column, CommandContext context) {
+    Batch row = rows(context.planUnlimited("SELECT " + constant), context).getFirst();
+    return InitialValue.text(row.column(0), column.type());
   }
 
   private List<Batch> rows(PlannedStatement planned, CommandContext context) {
@@ -222,6 +218,11 @@ final class DefinitionCommands {
     return Outcome.count(aggregates.run(refresh, context));
   }
 
+  void setFinalBefore(Command.SetFinalBefore set, CommandContext context) {
+    LongColumn time = (LongColumn) rows(context.plan(set.timeSql()), context).getFirst().column(0);
+    AggregateRefresh.setFinalBefore(set.view(), time.get(0), context.transaction());
+  }
+
   /** The number of rows that the view has then. */
   Outcome refresh(Command.RefreshView refresh, CommandContext context) {
     context.transaction().truncate(refresh.view());
@@ -236,15 +237,17 @@ final class DefinitionCommands {
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
-    for (TableDefinition table : truncate.tables()) {
-      context.transaction().truncate(table);
-    }
+    Transaction transaction = context.transaction();
+    truncate.tables().forEach(transaction::truncate);
+    int position = transaction.position();
     for (Command.SomeRows partition : truncate.partitions()) {
+      TableDefinition table = Objects.requireNonNull(transaction.catalog().table(partition.table().id()));
       for (Batch ids : rows(context.planUnlimited(partition.rowIdsSql()), context)) {
-        long[] rowIds = ((LongColumn) ids.column(0)).values();
-        context.transaction().delete(partition.table(), rowIds, ids.size());
+        transaction.delete(table, ((LongColumn) ids.column(0)).values(), ids.size());
       }
     }
+    // Rows that foreign keys refer to cannot leave with their partition.
+    transaction.completeStatement(position);
     truncate.restarts().forEach(restart -> restart(restart, context));
     return Outcome.DONE;
   }

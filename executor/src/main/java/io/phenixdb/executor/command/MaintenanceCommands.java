@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command;
 
+import java.util.ArrayList;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
@@ -83,9 +84,12 @@ final class MaintenanceCommands {
     context.engine().checkpoint();
     long moved = context.engine().applyTierPolicies();
     mirrors.run(context.activity().cancellation()::check);
-    return moved == 0
-        ? Outcome.DONE
-        : Outcome.warning(moved + " rows were moved or deleted as TIERING clauses say");
+    List<String> warnings = new ArrayList<>();
+    if (moved > 0) {
+      warnings.add(moved + " rows were moved or deleted as TIERING clauses say");
+    }
+    context.engine().upkeep().failures().forEach(failure -> warnings.add(failure.describe()));
+    return new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
   }
 
   Outcome rotateEncryptionKey(CommandContext context) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * engine move them. Thread-safe.
  */
 public final class TierPolicyRun {
-  private static final Logger LOGGER = LoggerFactory.getLogger(TierPolicyRun.class);
+  private static final String TASK = "tier policy ";
 
   private final StorageEngine engine;
   private final Supplier<Session> sessions;
@@ -40,6 +40,7 @@ public final class TierPolicyRun {
   /** Moves the rows that are due by now; returns how many. */
   public long run() {
     Catalog catalog = engine.catalog();
+ engine.upkeep().forget((tableId, task) -> task.startsWith(TASK) && catalog.tierPolicies().stream().noneMatch(policy -> policy.tableId() == tableId && task(policy).equals(task)));
     if (catalog.tierPolicies().isEmpty()) {
       return 0;
     }
@@ -49,28 +50,22 @@ public final class TierPolicyRun {
       for (TierPolicy policy : catalog.tierPolicies()) {
         TableDefinition table = catalog.table(policy.tableId());
         if (table != null) {
-          moved += run(session, table, policy);
+          moved += engine.upkeep().run(table, task(policy), () -> run(session, table, policy));
         }
       }
     }
     return moved;
   }
 
-  /** A policy that fails does not keep others from moving their rows; its turn comes again. */
+  private static String task(TierPolicy policy) {
+    return TASK + policy.name();
+  }
+
   private long run(Session session, TableDefinition table, TierPolicy policy) {
-    try {
-      RowIdSet due = due(session, new TierRules(table, List.of(policy), "t"), policy);
-      return due.size() == 0
-          ? 0
-          : engine.moveTo(table, due, policy.target(), TierRules.words(policy), rows -> {});
-    } catch (DatabaseException e) {
-      LOGGER.warn(
-          "tier policy {} of table {} moved nothing: {}",
-          policy.name(),
-          table.name(),
-          e.getMessage());
-      return 0;
-    }
+    RowIdSet due = due(session, new TierRules(table, List.of(policy), "t"), policy);
+    return due.size() == 0
+        ? 0
+        : engine.moveTo(table, due, policy.target(), TierRules.words(policy), rows -> {});
   }
 
   private static RowIdSet due(Session session, TierRules rules, TierPolicy policy) {

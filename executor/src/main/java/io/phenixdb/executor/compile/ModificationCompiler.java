@@ -1,5 +1,10 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.function.BiFunction;
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
 import io.phenixdb.executor.modify.InsertModification;
@@ -94,13 +99,17 @@ final class ModificationCompiler {
   }
 
   private RowEvaluators evaluators(ModifyPlan.OfTable plan) {
-    List<RowEvaluators.Check> checks =
-        plan.checks().stream()
-            .map(check ->
-                new RowEvaluators.Check(
-                    check.name(), expressions.compile(check.condition()), check.rule()))
-            .toList();
-    return new RowEvaluators(plan.table(), checks, expressions.compileAll(plan.returning()));
+    return new RowEvaluators(plan.table(), checks(plan.checks()), expressions.compileAll(plan.returning()));
+  }
+
+  BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan) {
+    return new RowEvaluators(table, checks(plan.checks()), expressions.compileAll(plan.row()))::completed;
+  }
+
+  private List<RowEvaluators.Check> checks(List<ModifyPlan.Check> checks) {
+    return checks.stream()
+        .map(check -> new RowEvaluators.Check(check.name(), expressions.compile(check.condition()), check.rule()))
+        .toList();
   }
 
   private @Nullable ConflictRule conflict(ModifyPlan.@Nullable OnConflict conflict) {

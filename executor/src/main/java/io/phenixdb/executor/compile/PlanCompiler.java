@@ -1,5 +1,10 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.function.BiFunction;
 import io.phenixdb.executor.aggregate.AggregateOperator;
 import io.phenixdb.executor.aggregate.RecursiveUnionOperator;
 import io.phenixdb.executor.aggregate.SetOperationOperator;
@@ -95,6 +100,11 @@ public final class PlanCompiler implements PlanRunner {
   @Override
   public CompiledPlan compile(PhysicalPlan plan) {
     return new CompiledPlan(plan, within(plan).operator(plan));
+  }
+
+  @Override
+  public BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan) {
+    return new ModificationCompiler(this, expressions).compile(table, plan);
   }
 
   @Override

@@ -160,6 +160,7 @@ record PreparedPlan(
       case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
+      case Command.SetFinalBefore ignored -> StatementKind.DEFINITION;
       case Command.Truncate ignored -> StatementKind.MODIFICATION;
       case Command.RestartSequence ignored -> StatementKind.DEFINITION;
       case Command.CopyFrom ignored -> StatementKind.MODIFICATION;

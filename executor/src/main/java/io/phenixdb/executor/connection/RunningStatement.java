@@ -97,7 +97,7 @@ final class RunningStatement {
 
   /** A context to run a plan in. */
   ExecutionContext context(@Nullable Object[] parameters, @Nullable QueryProfile profile) {
-    return new ExecutionContext(
+    ExecutionContext context = new ExecutionContext(
         unit.transaction(),
         parameters,
         start,
@@ -107,6 +107,10 @@ final class RunningStatement {
         activity,
         resources,
         profile);
+ if (plan.writes()) {
+   unit.transaction().setRowRules(services.referentialUpdates().within(context));
+ }
+ return context;
   }
 
   /** Ends it well; a failing commit makes it a failed statement. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -22,6 +23,7 @@ import java.time.Clock;
  *
  * @param statistics what the planner knows about the tables
  * @param durability how commits of this database are acknowledged
+ * @param referentialUpdates the rules of tables for rows that foreign keys change
  * @param writerTurns the order of brief writing statements
  * @param contention where statements wait that others were quicker than
  * @param memory the budget of all statements together
@@ -39,6 +41,7 @@ public record SessionServices(
     StatementPlanner planner,
     SampledStatistics statistics,
     PlanRunner runner,
+ ReferentialUpdates referentialUpdates,
     SystemTables systemTables,
     CommandRunner commands,
     ValueConversion values,

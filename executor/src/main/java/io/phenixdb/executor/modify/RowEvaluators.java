@@ -78,6 +78,13 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
     }
   }
 
+  /** The rows that {@code returning} computes of some rows, checked as new rows of the table. */
+  public Batch completed(Batch rows, ExecutionContext context) {
+    Batch completed = ProjectOperator.project(rows, returning, context);
+    check(completed, Rule.UPDATE_POLICY, context);
+    return completed;
+  }
+
   /** Raises 42501 when a row policy is not true for one of the rows. */
   void checkPolicies(Batch rows, Rule policies, ExecutionContext context) {
     for (Check check : checks) {

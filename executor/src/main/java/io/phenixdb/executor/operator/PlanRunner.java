@@ -1,5 +1,8 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.function.BiFunction;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
@@ -24,6 +27,9 @@ public interface PlanRunner {
 
   /** Compiles a modification. */
   CompiledModification compile(ModifyPlan plan);
+
+  /** Compiles what follows from a referential action: a function of rows of the table. */
+  BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan);
 
   /** Compiles and opens a query; the caller closes the cursor. */
   default BatchCursor open(PhysicalPlan plan, ExecutionContext context) {

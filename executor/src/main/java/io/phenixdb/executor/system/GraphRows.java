@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
@@ -27,7 +28,7 @@ final class GraphRows {
           reading.database(),
           reading.schema(graph.name().schema()),
           graph.name().name(),
-          graph.sql());
+          new GraphText(reading.catalog()::table).of(graph));
     }
   }
 

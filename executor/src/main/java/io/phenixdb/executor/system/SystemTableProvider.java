@@ -56,7 +56,8 @@ public final class SystemTableProvider implements SystemTables {
     own("nodes", replication::nodes);
     own("replication", replication::replication);
     own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
-    own("settings", new SettingRows(settings)::settings);
+    own("upkeep_failures", new UpkeepRows(engine)::failures);
+own("settings", new SettingRows(settings)::settings);
   }
 
   private void informationSchema(InformationSchemaRows rows) {

@@ -106,6 +106,15 @@ public final class AggregateRefresh {
     return written;
   }
 
+  /** Keeps the stored rows of a new view's buckets before a time; all others are stale. */
+  public static void setFinalBefore(TableDefinition view, long time, Transaction transaction) {
+    TableDefinition stale = staleTable(view, transaction.catalog());
+    @Nullable Long[] state = StaleTable.row(Kind.STATE);
+    state[StaleTable.FINAL_BEFORE] = time;
+    transaction.truncate(stale);
+    var unused = transaction.insert(stale, StaleTable.batch(stale, List.of(state, StaleTable.row(Kind.EVERYTHING))));
+  }
+
   /** The {@link StaleTable} of a view as a catalog has it. */
   public static TableDefinition staleTable(TableDefinition view, Catalog catalog) {
     return Objects.requireNonNull(

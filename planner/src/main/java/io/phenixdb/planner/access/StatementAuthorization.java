@@ -128,7 +128,8 @@ public final class StatementAuthorization {
       case Command.SetTier move -> owner(move.table());
       case Command.RefreshView refresh -> owner(refresh.view());
       case Command.RefreshContinuous refresh -> owner(refresh.view());
-      case Command.PrepareNamed ignored -> {} // what it names is planned when it is executed
+      case Command.SetFinalBefore set -> owner(set.view());
+case Command.PrepareNamed ignored -> {} // what it names is planned when it is executed
       case Command.ExecuteNamed ignored -> {}
       case Command.DeallocateNamed ignored -> {}
       case Command.Truncate truncate -> {
@@ -232,7 +233,7 @@ public final class StatementAuthorization {
       }
       case CatalogChange.DropTable drop -> owner(drop.tableId(), created);
       case CatalogChange.CreateView create -> {
-        ViewDefinition replaced = catalog.view(create.view().name());
+        ViewDefinition replaced = replaced(create.view());
         if (replaced != null) {
           owner(Kind.VIEW, replaced.id(), replaced.name());
         }
@@ -327,6 +328,14 @@ public final class StatementAuthorization {
     }
   }
 
+  /** The view that a new definition replaces or renames; null for a new view. */
+  private @Nullable ViewDefinition replaced(ViewDefinition view) {
+    return catalog.views().values().stream()
+        .filter(old -> old.id() == view.id() || old.name().equals(view.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
   private long tableOfIndex(long indexId) {
     for (TableDefinition table : catalog.tables().values()) {
       for (IndexDefinition index : catalog.indexesOf(table.id())) {
@@ -399,8 +408,7 @@ public final class StatementAuthorization {
       case CatalogChange.CreateSchema create -> SecuredObject.schema(create.name());
       case CatalogChange.CreateTable create -> SecuredObject.of(Kind.TABLE, create.table().id());
       case CatalogChange.CreateView create ->
-          catalog.view(create.view().name()) != null
-              ? null
+          replaced(create.view()) != null ? null
               : SecuredObject.of(Kind.VIEW, create.view().id());
       case CatalogChange.CreateSequence create ->
           SecuredObject.of(Kind.SEQUENCE, create.sequence().id());

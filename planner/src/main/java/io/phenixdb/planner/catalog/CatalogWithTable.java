@@ -1,5 +1,6 @@
 package io.phenixdb.planner.catalog;
 
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.catalog.Catalog;
@@ -168,5 +169,10 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   @Override
   public RowPolicies rowPolicies() {
     return base.rowPolicies();
+  }
+
+@Override
+  public Catalog after(List<CatalogChange> changes) {
+    return new CatalogWithTable(base.after(changes), table);
   }
 }

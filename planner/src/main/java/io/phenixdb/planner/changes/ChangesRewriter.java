@@ -1,5 +1,6 @@
 package io.phenixdb.planner.changes;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
@@ -95,7 +96,7 @@ public final class ChangesRewriter {
     }
     String text = Objects.requireNonNull(literal.getValueAs(String.class));
     SqlIdentifier name =
-        new SqlIdentifier(List.of(text.split("\\.", -1)), literal.getParserPosition());
+        new SqlIdentifier(Identifiers.parts(text), literal.getParserPosition());
     TableDefinition table = names.allStored(name, "tell its changes");
     new AccessCheck(context).require(Privilege.SELECT, table);
     if (RowConditions.of(context, table) != null) {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.planner.query.LabelUses;
+import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tier.TieredTable;
@@ -432,6 +434,17 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         query.getKind() == SqlKind.ORDER_BY ? CopyingShuttle.copy(query) : query;
     Validated validated = validate(withNames(validatedOnly));
     return ResultColumns.of(validated.node(), validated.validator(), null, context);
+  }
+
+  @Override
+  public LabelUses labelUses(SqlNode query, EnumType enumeration) {
+    Validated validated = validate(query);
+    return LabelUses.in(validated.node(), validated.validator(), enumeration);
+  }
+
+  @Override
+  public QueryPlanning in(PlanningContext other) {
+    return new StatementScope(other, graphs);
   }
 
   private RelDataType rowType(SqlNode query) {

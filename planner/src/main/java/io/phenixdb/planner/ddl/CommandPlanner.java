@@ -248,6 +248,15 @@ public final class CommandPlanner {
     }
     Dependencies dependencies = new Dependencies(scope);
     List<TableDefinition> open = new ArrayList<>(tables.values());
+    if (statement.cascade()) {
+      for (Command.SomeRows partition : partitions) {
+        for (TableDefinition other : dependencies.referring(partition.table().id())) {
+          if (tables.putIfAbsent(other.id(), other) == null) {
+            open.add(other);
+          }
+        }
+      }
+    }
     for (int i = 0; i < open.size(); i++) {
       for (TableDefinition other : dependencies.referring(open.get(i).id())) {
         if (tables.containsKey(other.id())) {

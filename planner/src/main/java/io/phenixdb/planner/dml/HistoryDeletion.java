@@ -1,5 +1,6 @@
 package io.phenixdb.planner.dml;
 
+import org.apache.calcite.sql.SqlIdentifier;
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.access.AccessCheck;
@@ -28,17 +29,9 @@ final class HistoryDeletion {
   private HistoryDeletion() {}
 
   static PlannedStatement.Modification plan(DeleteHistory statement, StatementScope scope) {
-    TableDefinition table = new CatalogNames(scope.context()).table(statement.table());
-    SystemVersioning versioning = table.versioning();
-    if (versioning == null) {
-      throw StatementErrors.at(
-          statement.table(),
-          SqlState.WRONG_OBJECT_TYPE,
-          "table " + table.name() + " keeps no history");
-    }
-    new AccessCheck(scope.context())
-        .requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
-    ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
+    TableDefinition table = ownedVersionedTable(statement.table(), scope);
+ SystemVersioning versioning = Objects.requireNonNull(table.versioning());
+ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments before = new PastMoments(statement.before(), null);
     String condition =
         statement.before() == null
@@ -61,5 +54,15 @@ final class HistoryDeletion {
             rows.plan().notes());
     scope.authorize(plan);
     return new PlannedStatement.Modification(plan, List.of(), scope.parameters());
+  }
+
+/** The table of a name, which must keep its history (42809) and be the user's own (42501). */
+  static TableDefinition ownedVersionedTable(SqlIdentifier name, StatementScope scope) {
+    TableDefinition table = new CatalogNames(scope.context()).table(name);
+    if (table.versioning() == null) {
+      throw StatementErrors.at(name, SqlState.WRONG_OBJECT_TYPE, "table " + table.name() + " keeps no history");
+    }
+    new AccessCheck(scope.context()).requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
+    return table;
   }
 }

@@ -46,10 +46,13 @@ final class InsertPlanner {
   private final List<Integer> columns;
 
   InsertPlanner(InsertStatement statement, StatementScope scope) {
+    this(statement, TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT), scope);
+  }
+
+  InsertPlanner(InsertStatement statement, TargetTable target, StatementScope scope) {
     this.scope = scope;
     this.statement = statement;
-    this.target =
-        TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT);
+    this.target = target;
     if (target.isAuthorized() && statement.conflict() != null) {
       throw StatementErrors.unsupported(
           statement.conflict(),
@@ -118,7 +121,8 @@ final class InsertPlanner {
     return ordinals;
   }
 
-  private PhysicalPlan input() {
+  /** The rows to insert, with a value for each column of the table. */
+ PhysicalPlan input() {
     if (statement.isDefaultValues()) {
       return values(List.of(fullRow(List.of())));
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.dml;
 
+import io.phenixdb.parser.time.InsertHistory;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
@@ -33,6 +34,7 @@ public final class ModificationPlanner {
       case UpdateStatement update -> new ChangePlanner(scope).update(update);
       case DeleteStatement delete -> new ChangePlanner(scope).delete(delete);
       case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
+ case InsertHistory insert -> HistoryInsertion.plan(insert, scope);
       case AdvanceConsumer advance -> {
         Consumers consumers = Consumers.of(advance.table(), scope.context());
         yield consumers.areKept()

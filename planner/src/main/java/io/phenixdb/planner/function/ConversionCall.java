@@ -239,13 +239,10 @@ public final class ConversionCall extends SqlFunction {
         switch (target.getSqlTypeName()) {
           case CHAR, VARCHAR -> true;
           case DECIMAL -> SqlTypeUtil.canCastFrom(target, source, true);
-          default ->
-              switch (source.getSqlTypeName()) {
-                case CHAR, VARCHAR, NULL, ANY, ARRAY -> true;
-                default -> false;
-              };
-        };
-    if (!fine
+ case UUID -> source.getSqlTypeName() == SqlTypeName.UUID || isUntypedOrText(source);
+          default -> isUntypedOrText(source);
+};
+if (!fine
         || (source instanceof VectorSqlType
             && target.getSqlTypeName() != SqlTypeName.ARRAY
             && target.getSqlTypeName() != SqlTypeName.VARCHAR
@@ -253,6 +250,13 @@ public final class ConversionCall extends SqlFunction {
       throw StatementErrors.at(
           call, SqlState.CANNOT_COERCE, "cannot cast " + source + " to " + target);
     }
+  }
+
+  private static boolean isUntypedOrText(RelDataType source) {
+    return switch (source.getSqlTypeName()) {
+      case CHAR, VARCHAR, NULL, ANY, ARRAY -> true;
+      default -> false;
+    };
   }
 
   private static boolean isOpenVector(SqlDataTypeSpec target) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.graph;
 
+import io.phenixdb.parser.tree.Identifiers;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.PhenixParser;
@@ -135,7 +136,7 @@ final class GraphAlgorithmRewriter {
     }
     String text = requireNonNull(literal.getValueAs(String.class));
     return names.graph(
-        new SqlIdentifier(List.of(text.split("\\.", -1)), argument.getParserPosition()));
+        new SqlIdentifier(Identifiers.parts(text), argument.getParserPosition()));
   }
 
   private static SqlNode value(String name, Argument kind, SqlNode value, ElementTables tables) {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.query;
 
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.policy.RowConditions;
@@ -41,6 +43,12 @@ public interface QueryPlanning {
 
   /** The storage type that a type in SQL text stands for. */
   DataType type(SqlDataTypeSpec type);
+
+  /** Validates a query and tells where it uses the labels of an enumeration. */
+  LabelUses labelUses(SqlNode query, EnumType enumeration);
+
+  /** Planning of other queries in another context. */
+  QueryPlanning in(PlanningContext other);
 
   /** Parameter types met so far, in order. */
   List<DataType> parameters();

@@ -1,5 +1,12 @@
 package io.phenixdb.planner.resolve;
 
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.util.SqlShuttle;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
+import org.jspecify.annotations.Nullable;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -27,10 +34,38 @@ public final class TableRenaming {
     this.newName = newName;
   }
 
-  /** The text of a query with the new name. */
-  public String in(String query) {
-    SqlNode parsed = PhenixParser.parseStatement(query);
-    return CanonicalText.of(Objects.requireNonNull(parsed.accept(new Renaming())));
+  /** A query or an expression with the new name. */
+  public SqlNode in(SqlNode tree) {
+    return Objects.requireNonNull(tree.accept(new Renaming()));
+  }
+
+  /**
+   * An expression over the rows of the table itself, as a policy has it. There the name of the
+   * table qualifies columns, unless a subquery has an item of that name.
+   */
+  public SqlNode inConditionOfTable(SqlNode condition) {
+    return Objects.requireNonNull(in(condition).accept(new OwnQualifier()));
+  }
+
+  private final class OwnQualifier extends SqlShuttle {
+    @Override
+    public @Nullable SqlNode visit(SqlCall call) {
+      SqlNode query = call instanceof SqlOrderBy ordered ? ordered.query : call;
+      return query instanceof SqlSelect select && hasOldName(select.getFrom()) ? call : super.visit(call);
+    }
+
+    private boolean hasOldName(@Nullable SqlNode from) {
+      return from instanceof SqlJoin join
+          ? hasOldName(join.getLeft()) || hasOldName(join.getRight())
+          : from != null && oldName.name().equals(SqlValidatorUtil.alias(from));
+    }
+
+    @Override
+    public SqlNode visit(SqlIdentifier column) {
+      return column.names.size() == 2 && column.names.getFirst().equals(oldName.name())
+          ? column.setName(0, newName.name())
+          : column;
+    }
   }
 
   private boolean isOld(SqlIdentifier name) {

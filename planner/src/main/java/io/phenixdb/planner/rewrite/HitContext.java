@@ -195,7 +195,7 @@ final class HitContext {
 
   private PropertyGraphDefinition graph(String name, PlanningContext context) {
     PropertyGraphDefinition graph =
-        context.find(Arrays.asList(name.split("\\.", -1)), context.catalog()::graph);
+        context.find(Identifiers.parts(name), context.catalog()::graph);
     if (graph == null) {
       throw StatementErrors.at(
           arguments.get("GRAPH"),

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -86,7 +87,7 @@ final class TableNames {
   TableDefinition keyedTable(String name, SqlNode place, String function) {
     TableDefinition table =
         table(
-            new SqlIdentifier(List.of(name.split("\\.", -1)), place.getParserPosition()),
+            new SqlIdentifier(Identifiers.parts(name), place.getParserPosition()),
             context.catalog()::table);
     if (table == null) {
       throw StatementErrors.at(

@@ -106,6 +106,11 @@ public record TriggerBody(
     return new TriggerBody(assigned, always ? null : kept, reactions);
   }
 
+  /** The condition of a trigger with columns in the place of the whole rows NEW and OLD. */
+  public static SqlNode withFields(SqlNode condition, TableDefinition table) {
+    return new RowVariables(table, TriggerDefinition.Event.UPDATE).in(condition);
+  }
+
   private static String withArguments(String body, List<String> arguments) {
     return ARGUMENT
         .matcher(body)

@@ -249,7 +249,8 @@ final class SysTables {
             real("refresh_millis"),
             time("final_before"),
             text("error")),
-        table(
+        table("upkeep_failures", text("schema_name"), text("table_name"), text("task"), text("sqlstate"), text("error"), bigint("attempts"), time("failing_since"), time("last_attempt")),
+table(
             "replication",
             text("node_id"),
             text("role"),

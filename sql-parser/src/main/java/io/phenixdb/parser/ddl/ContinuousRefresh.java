@@ -22,13 +22,15 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   private final @Nullable SqlNode every;
   private final @Nullable SqlNode finalAfter;
+ private final @Nullable SqlNode finalBefore;
 
   /** Creates the node; an interval that is not written is null. */
   public ContinuousRefresh(
-      SqlParserPos position, @Nullable SqlNode every, @Nullable SqlNode finalAfter) {
+      SqlParserPos position, @Nullable SqlNode every, @Nullable SqlNode finalAfter, @Nullable SqlNode finalBefore) {
     super(position);
     this.every = every;
     this.finalAfter = finalAfter;
+ this.finalBefore = finalBefore;
   }
 
   /** Refuses another word than CONTINUOUS behind REFRESH. */
@@ -57,7 +59,7 @@ public final class ContinuousRefresh extends SyntaxNode {
   public static @Nullable ContinuousRefresh ofOptions(
       SqlParserPos position, List<SqlNode> options) {
     return options.stream().anyMatch(option -> ((SqlLiteral) option).booleanValue())
-        ? new ContinuousRefresh(position, null, null)
+        ? new ContinuousRefresh(position, null, null, null)
         : null;
   }
 
@@ -71,6 +73,11 @@ public final class ContinuousRefresh extends SyntaxNode {
     return finalAfter;
   }
 
+  /** Returns the time before which the buckets of a prebuilt table are final, or null. */
+  public @Nullable SqlNode finalBefore() {
+    return finalBefore;
+  }
+
   @Override
   public String title() {
     return "REFRESH CONTINUOUS";
@@ -78,12 +85,12 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(every, finalAfter);
+    return Arrays.asList(every, finalAfter, finalBefore);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ContinuousRefresh(position, children.findNode(0), children.findNode(1));
+    return new ContinuousRefresh(position, children.findNode(0), children.findNode(1), children.findNode(2));
   }
 
   @Override
@@ -91,5 +98,6 @@ public final class ContinuousRefresh extends SyntaxNode {
     writer.keyword(title());
     Texts.clause(writer, "EVERY", every);
     Texts.clause(writer, "FINAL AFTER", finalAfter);
+ Texts.clause(writer, "FINAL BEFORE", finalBefore);
   }
 }

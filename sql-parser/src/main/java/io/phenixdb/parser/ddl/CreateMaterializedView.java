@@ -1,5 +1,6 @@
 package io.phenixdb.parser.ddl;
 
+import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
@@ -25,6 +26,7 @@ public final class CreateMaterializedView extends Statement {
    * @param columns simple names, or null where the query names the columns
    * @param refresh how a continuous aggregate follows its sources; null for other views
    * @param withData whether the view is filled at once
+ * @param prebuilt whether a table of the name becomes the view, with the rows that it has
    */
   public record Clauses(
       SqlIdentifier name,
@@ -32,7 +34,7 @@ public final class CreateMaterializedView extends Statement {
       @Nullable SqlNodeList columns,
       @Nullable ContinuousRefresh refresh,
       SqlNode query,
-      boolean withData) {}
+      boolean withData, boolean prebuilt) {}
 
   private final Clauses clauses;
 
@@ -40,6 +42,13 @@ public final class CreateMaterializedView extends Statement {
   public CreateMaterializedView(SqlParserPos position, Clauses clauses) {
     super(position);
     this.clauses = clauses;
+  }
+
+  /** Refuses another word than PREBUILT between ON and TABLE. */
+  public static void requirePrebuilt(SqlIdentifier word) {
+    if (!word.getSimple().equalsIgnoreCase("PREBUILT")) {
+      throw ParseError.syntax(word.getParserPosition(), "\"" + word.getSimple() + "\" is not expected here", "write ON PREBUILT TABLE");
+    }
   }
 
   /** Returns the clauses. */
@@ -67,12 +76,12 @@ public final class CreateMaterializedView extends Statement {
             children.findList(1),
             children.find(2, ContinuousRefresh.class),
             children.node(3),
-            clauses.withData()));
+            clauses.withData(), clauses.prebuilt()));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(clauses.ifNotExists(), clauses.withData());
+    return List.of(clauses.ifNotExists(), clauses.withData(), clauses.prebuilt());
   }
 
   @Override
@@ -81,7 +90,8 @@ public final class CreateMaterializedView extends Statement {
     Texts.wordsIf(clauses.ifNotExists(), writer, "IF NOT EXISTS");
     Texts.write(writer, clauses.name());
     Texts.listClause(writer, "", clauses.columns());
-    Texts.clause(writer, "", clauses.refresh());
+    Texts.wordsIf(clauses.prebuilt(), writer, "ON PREBUILT TABLE");
+Texts.clause(writer, "", clauses.refresh());
     Texts.queryClause(writer, clauses.query());
     Texts.wordsIf(!clauses.withData(), writer, "WITH NO DATA");
   }

@@ -1,5 +1,7 @@
 package io.phenixdb.parser.tree;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -105,6 +107,32 @@ public final class Identifiers {
   /** Returns a name as canonical text writes it: bare where it can be, else in double quotes. */
   public static String text(String name) {
     return isBare(name) ? name : '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  /**
+   * Returns the parts of a name that a function is given as a string. Dots separate them; a part in
+   * double quotes may contain dots. Letters keep their case.
+   */
+  public static List<String> parts(String text) {
+    List<String> parts = new ArrayList<>();
+    StringBuilder part = new StringBuilder();
+    boolean quoted = false;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (quoted && text.startsWith("\"\"", i)) {
+        part.append(c);
+        i++;
+      } else if (c == '"' && (quoted || part.isEmpty())) {
+        quoted = !quoted;
+      } else if (c == '.' && !quoted) {
+        parts.add(part.toString());
+        part.setLength(0);
+      } else {
+        part.append(c);
+      }
+    }
+    parts.add(part.toString());
+    return parts;
   }
 
   private static boolean isBare(String name) {

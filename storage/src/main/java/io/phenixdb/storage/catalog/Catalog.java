@@ -125,6 +125,9 @@ public interface Catalog {
         .orElse(null);
   }
 
+  /** The catalog as it would be after some changes; it raises what committing them would. */
+  Catalog after(List<CatalogChange> changes);
+
   /** Roles, owners and privileges. */
   AccessControl access();
 

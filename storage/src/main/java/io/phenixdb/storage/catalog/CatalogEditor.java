@@ -77,7 +77,9 @@ final class CatalogEditor {
         if (!create.replace() || !views.containsKey(create.view().name())) {
           requireFreeRelation(create.view().name());
         }
-        ViewDefinition replaced = views.put(create.view().name(), create.view());
+        // One with the id of an existing view renames that.
+ views.values().removeIf(old -> old.id() == create.view().id() && !old.name().equals(create.view().name()));
+ ViewDefinition replaced = views.put(create.view().name(), create.view());
         if (replaced != null) {
           inherit(SecuredObject.Kind.VIEW, replaced.id(), create.view().id());
         }

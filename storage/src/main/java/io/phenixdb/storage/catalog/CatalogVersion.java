@@ -122,7 +122,7 @@ public final class CatalogVersion implements Catalog {
   public static CatalogVersion of(CatalogContents contents) {
     CatalogEditor editor = new CatalogEditor();
     editor.schemas.addAll(contents.schemas());
-    contents.tables().forEach(table -> editor.tables.put(table.name(), table));
+    contents.tables().forEach(table -> editor.tables.put(table.name(), TypeUses.current(table, contents.types())));
     contents.views().forEach(view -> editor.views.put(view.name(), view));
     contents.sequences().forEach(sequence -> editor.sequences.put(sequence.name(), sequence));
     contents.types().forEach(type -> editor.types.put(type.name(), type));
@@ -372,5 +372,12 @@ public final class CatalogVersion implements Catalog {
   @Override
   public RowPolicies rowPolicies() {
     return rowPolicies;
+  }
+
+@Override
+  public Catalog after(List<CatalogChange> changes) {
+    CatalogEditor editor = new CatalogEditor(this);
+    changes.forEach(editor::apply);
+    return new CatalogVersion(-1, editor);
   }
 }

@@ -55,6 +55,7 @@ public record ForeignKeyDefinition(
     CASCADE,
     SET_NULL,
     /** As NO_ACTION, but at once: it is not put off with a deferred key. */
-    RESTRICT
-  }
+    RESTRICT,
+ SET_DEFAULT
+}
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.stream.Stream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,13 @@ public final class HistoryTable {
         List.of(),
         versioning.ages().isEmpty() ? null : new TieringDefinition(end, versioning.ages()),
         null);
+  }
+
+  /** The columns of a version as INSERT HISTORY takes them: the visible ones, then hidden times. */
+  public static List<ColumnDefinition> versionColumns(TableDefinition table) {
+    Stream<ColumnDefinition> times =
+        Stream.of(SystemVersioning.START, SystemVersioning.END).map(table::columnOrdinal).filter(ordinal -> ordinal >= 0).map(table.columns()::get);
+    return Stream.concat(table.columns().stream().filter(column -> !column.isHidden()), times).toList();
   }
 
   /** Old versions may hold what the table no longer allows. */

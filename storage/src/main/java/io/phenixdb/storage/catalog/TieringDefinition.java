@@ -1,5 +1,7 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 
 /**
@@ -11,6 +13,11 @@ import java.util.List;
 public record TieringDefinition(int column, List<Step> steps) {
   public TieringDefinition {
     steps = List.copyOf(steps);
+  }
+
+  /** Whether a column of a type can give the age of rows. */
+  public static boolean givesAge(DataType type) {
+    return type.kind() == TypeKind.DATE || type.kind() == TypeKind.TIMESTAMP || type.kind() == TypeKind.TIMESTAMP_TZ;
   }
 
   /**

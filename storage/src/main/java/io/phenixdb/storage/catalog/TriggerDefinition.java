@@ -32,6 +32,11 @@ public record TriggerDefinition(
     arguments = List.copyOf(arguments);
   }
 
+  /** The trigger with other columns and another condition. */
+  public TriggerDefinition with(List<String> otherColumns, @Nullable String otherCondition) {
+    return new TriggerDefinition(id, name, tableId, before, events, otherColumns, otherCondition, eachRow, functionId, arguments);
+  }
+
   /** What happens to rows. */
   public enum Event {
     INSERT,

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.codec.InitialValue;
+import java.util.Objects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -28,9 +30,9 @@ final class TypeUses {
                 return column;
               }
               DataType type = find(used.id(), types, column).type();
-              return column.withType(
-                  column.type().with(java.util.Objects.requireNonNull(type.enumeration())));
-            })
+              DataType current = column.type().with(Objects.requireNonNull(type.enumeration()));
+ return column.withType(current).withInitial(InitialValue.withCodes(column.initial(), current));
+})
             .toList();
     return table.withColumns(columns);
   }

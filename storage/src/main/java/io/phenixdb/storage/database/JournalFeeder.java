@@ -279,7 +279,11 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       for (TableEffects table : effects.tables()) {
         TableDefinition definition = after.table(table.tableId());
         if (definition != null && after.table(definition.name()) != null) {
-          tables.add(RemovedRows.changes(state, definition, table));
+          FedTable changed = RemovedRows.changes(state, definition, table);
+ boolean altered = !definition.equals(catalog.table(table.tableId()));
+ if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
+   tables.add(changed);
+ }
         }
       }
       changes.append(index, effects.commitTimestamp(), tables);

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.batch.SameValues;
+import java.util.Iterator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.EndedRows;
@@ -44,6 +46,45 @@ final class RemovedRows {
                     .map(rows -> new ChangedRows(rows.columnIds(), rows.rows()))
                     .iterator());
     return new FedTable(table.id(), removed, added);
+  }
+
+  /**
+   * Whether a commit only wrote rows again with the values that users see unchanged, as the
+   * creation of an index over an expression and the validation of a constraint do.
+   */
+  static boolean areWrittenAgain(FedTable changes, TableDefinition table) {
+    Iterator<ChangedRows> added = changes.added().rows().iterator();
+    ChangedRows current = null;
+    int next = 0;
+    for (ChangedRows removed : changes.removed().rows()) {
+      for (int row = 0; row < removed.rows().size(); row++) {
+        while (current == null || next == current.rows().size()) {
+          if (!added.hasNext()) {
+            return false;
+          }
+          current = added.next();
+          next = 0;
+        }
+        if (!looksSame(table, removed, row, current, next++)) {
+          return false;
+        }
+      }
+    }
+    return current != null && next == current.rows().size() && !added.hasNext();
+  }
+
+  /** The removed rows have the columns of the table in their order. */
+  private static boolean looksSame(TableDefinition table, ChangedRows removed, int row, ChangedRows added, int other) {
+    int[] ids = added.columnIds();
+    for (int i = 0; i < ids.length; i++) {
+      int ordinal = table.ordinalOf(ids[i]);
+      if (ordinal >= 0
+          && !table.columns().get(ordinal).isHidden()
+          && !SameValues.at(removed.rows().column(ordinal), row, added.rows().column(i), other)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static Stream<long[]> batches(EndedRows ended) {

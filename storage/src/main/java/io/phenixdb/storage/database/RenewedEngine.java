@@ -28,7 +28,7 @@ final class RenewedEngine implements InvocationHandler {
 
   /** Methods that tell an engine of something for as long as it is open. */
   private static final Set<String> LASTING =
-      Set.of("whenLeading", "policiesAreAppliedBy", "answerCalls");
+      Set.of("whenLeading", "policiesAreAppliedBy", "answerCalls", "retentionAppliesRules");
 
   private final List<Call> lasting = new CopyOnWriteArrayList<>();
   private final EngineSettings settings;

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -31,6 +32,7 @@ final class SegmentCompaction {
   private final SegmentDepot depot;
   private final int segmentRows;
   private final IoBudget budget;
+ private final TableUpkeep upkeep;
   private volatile Set<Long> replacing = Set.of();
 
   /**
@@ -43,8 +45,9 @@ final class SegmentCompaction {
       Checkpointer checkpointer,
       SegmentDepot depot,
       int segmentRows,
-      IoBudget budget) {
-    this.budget = budget;
+      IoBudget budget, TableUpkeep upkeep) {
+ this.budget = budget;
+ this.upkeep = upkeep;
     this.state = state;
     this.checkpointer = checkpointer;
     this.depot = depot;
@@ -72,18 +75,23 @@ final class SegmentCompaction {
       CatalogVersion catalog = state.published().catalog();
       for (TableStore store : state.tables()) {
         TableDefinition table = catalog.table(store.tableId());
-        if (table == null) {
-          continue;
+        if (within && !budget.allows()) {
+          break;
         }
-        for (Placement placement : placements(store)) {
-          List<Segment> chosen = choose(store, placement);
-          if (!chosen.isEmpty() && chosen.stream().noneMatch(depot::isAway)) {
-            if (within && !budget.allows()) {
-              return replaced;
-            }
-            replaced += tryReplace(store, table, placement, chosen);
-          }
+        if (table != null) {
+          replaced += (int) upkeep.run(table, "compaction", () -> compact(store, table, within));
         }
+      }
+    }
+    return replaced;
+  }
+
+  private int compact(TableStore store, TableDefinition table, boolean within) {
+    int replaced = 0;
+    for (Placement placement : placements(store)) {
+      List<Segment> chosen = choose(store, placement);
+      if (!chosen.isEmpty() && chosen.stream().noneMatch(depot::isAway) && (!within || budget.allows())) {
+        replaced += tryReplace(store, table, placement, chosen);
       }
     }
     return replaced;

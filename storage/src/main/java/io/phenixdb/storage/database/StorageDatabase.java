@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -81,6 +83,7 @@ final class StorageDatabase implements StorageEngine {
   private final TransactionSystem transactions;
   private final Checkpointer checkpointer;
   private final Tiering tiering;
+  private final TableUpkeep upkeep;
   private final @Nullable RemoteUpkeep remote;
   private final SegmentCompaction compaction;
   private final HeatWatch heatWatch;
@@ -123,7 +126,8 @@ final class StorageDatabase implements StorageEngine {
     this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
     this.checkpointer = parts.checkpointer();
-    this.tiering = new Tiering(parts, moves);
+    this.upkeep = new TableUpkeep(options.clock(), () -> state.published().catalog());
+    this.tiering = new Tiering(parts, moves, upkeep);
     RemotePlaces places = parts.depot().places();
     this.remote = places == null || options.readOnly() ? null : new RemoteUpkeep(state, places);
     if (writesFiles() && options.hotMemory().overflow() == Overflow.FREEZE) {
@@ -132,7 +136,7 @@ final class StorageDatabase implements StorageEngine {
     IoBudget budget =
         new IoBudget(() -> parts.settings().current().compactionBytesPerSecond(), System::nanoTime);
     this.compaction =
-        new SegmentCompaction(state, checkpointer, parts.depot(), options.segmentRows(), budget);
+        new SegmentCompaction(state, checkpointer, parts.depot(), options.segmentRows(), budget, upkeep);
     this.heatWatch = new HeatWatch(state, parts.depot(), parts.directory(), options.clock());
     this.heatLayout =
         new HeatLayout(
@@ -385,6 +389,16 @@ final class StorageDatabase implements StorageEngine {
   }
 
   @Override
+  public void retentionAppliesRules(RowRules rules) {
+    tiering.retentionAppliesRules(rules);
+  }
+
+  @Override
+  public TableUpkeep upkeep() {
+    return upkeep;
+  }
+
+  @Override
   public long learnFromReads() {
     transactions.checkOpen();
     EdgeLearner learner = parts.learner();
@@ -545,7 +559,7 @@ final class StorageDatabase implements StorageEngine {
 
   @Override
   public EngineMetrics metrics() {
-    return reports.metrics(background.failures());
+    return reports.metrics(background.failures() + upkeep.failedRuns());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -17,21 +19,23 @@ import org.jspecify.annotations.Nullable;
 final class Tiering {
   private final StorageDatabase.Parts parts;
   private final TierMover mover;
+ private final AgeRules ageRules;
   private final @Nullable SharedMoves shared;
   private volatile LongSupplier policies = () -> 0;
 
-  Tiering(StorageDatabase.Parts parts, MoveLog moves) {
+  Tiering(StorageDatabase.Parts parts, MoveLog moves, TableUpkeep upkeep) {
     this.parts = parts;
     StorageOptions options = parts.options();
     this.mover =
         new TierMover(
             parts.state(),
-            parts.transactions(),
+            
             parts.checkpointer(),
             options.segmentRows(),
             options.clock(),
             moves);
-    this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen) : null;
+    this.ageRules = new AgeRules(parts.state(), parts.transactions(), this::moveByAge, upkeep, options.clock());
+this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen) : null;
   }
 
   /** As {@link StorageEngine#moveTo}. */
@@ -39,7 +43,11 @@ final class Tiering {
     return shared == null ? mover.move(move, progress) : shared.moveEverywhere(move, progress);
   }
 
-  void policiesAreAppliedBy(LongSupplier other) {
+  void retentionAppliesRules(RowRules rules) {
+ ageRules.setRowRules(rules);
+}
+
+void policiesAreAppliedBy(LongSupplier other) {
     policies = other;
   }
 
@@ -48,7 +56,7 @@ final class Tiering {
     if (shared != null) {
       shared.retry();
     }
-    return mover.applyPolicies(this::moveByAge) + (mayWrite() ? policies.getAsLong() : 0);
+    return ageRules.apply() + (mayWrite() ? policies.getAsLong() : 0);
   }
 
   private boolean mayWrite() {

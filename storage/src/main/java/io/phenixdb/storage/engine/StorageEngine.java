@@ -153,6 +153,12 @@ public interface StorageEngine extends AutoCloseable {
    */
   void policiesAreAppliedBy(LongSupplier policies);
 
+  /** Says who applies the rules of tables to the rows that retention changes through foreign keys. */
+  void retentionAppliesRules(RowRules rules);
+
+  /** Runs background tasks of single tables and knows which of them fail. */
+  TableUpkeep upkeep();
+
   /**
    * Learns how likely edges are to lead on from what was read so far, where graphs say so. A
    * background thread calls it too.

@@ -43,6 +43,12 @@ public interface Transaction extends AutoCloseable {
    */
   void enforceForeignKeys(boolean enforced);
 
+  /** Says who applies the rules of tables to the rows that referential actions change. */
+  void setRowRules(RowRules rules);
+
+  /** Those of some visible rows that no foreign key without an ON DELETE action refers to. */
+  long[] unreferenced(TableDefinition table, long[] rowIds);
+
   /** When the commit will be acknowledged; at first as the engine was opened. */
   Durability durability();
 

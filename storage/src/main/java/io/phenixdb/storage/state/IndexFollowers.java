@@ -404,13 +404,21 @@ public final class IndexFollowers {
 
   /** Background work of all indexes. */
   public void maintain() {
+    RuntimeException failure = null;
     for (Long id : List.copyOf(indexes.keySet())) {
       synchronized (maintenance) {
         DerivedIndex index = indexes.get(id);
-        if (index != null) {
-          maintain(index);
+        try {
+          if (index != null) {
+            maintain(index);
+          }
+        } catch (RuntimeException e) {
+          failure = e; // The other indexes have their turn first.
         }
       }
+    }
+    if (failure != null) {
+      throw failure;
     }
   }
 

@@ -38,4 +38,9 @@ public final class TimestampSource {
   public void startAbove(long timestamp) {
     last = Math.max(last, timestamp);
   }
+
+/** The time of the wall clock or, if that is later, of the last commit, in microseconds. */
+  public synchronized long nowMicros() {
+    return Math.max(clock.millis() * 1_000, CommitTimestamp.micros(last));
+  }
 }

@@ -585,4 +585,9 @@ public final class CommitSequencer {
   public EngineMetrics.CommitTimes commitTimes() {
     return times.times(0.5, 0.95, 0.99, 1);
   }
+
+/** The present by the clock of commits, in microseconds. */
+  long clockMicros() {
+    return timestamps.nowMicros();
+  }
 }

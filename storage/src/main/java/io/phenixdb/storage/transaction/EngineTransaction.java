@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
@@ -68,6 +70,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private long firstSnapshot;
   private Durability durability;
   private boolean foreignKeys = true;
+ private RowRules rowRules = RowRules.NONE;
   private boolean ended;
 
   EngineTransaction(
@@ -128,6 +131,20 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void enforceForeignKeys(boolean enforced) {
     foreignKeys = enforced;
+  }
+
+  @Override
+  public void setRowRules(RowRules rules) {
+    rowRules = rules;
+  }
+
+  RowRules rowRules() {
+    return rowRules;
+  }
+
+  @Override
+  public long[] unreferenced(TableDefinition table, long[] rowIds) {
+    return new ForeignKeys(this).unreferenced(table, rowIds);
   }
 
   /** Whether foreign keys are checked. */
@@ -451,6 +468,10 @@ final class EngineTransaction implements Transaction, RowSource {
     writes.changeCatalog(change, after);
     if (change instanceof CatalogChange.CreateTable create) {
       new StaleSpans(this).created(create.table());
+    } else if (change instanceof CatalogChange.AlterTable alter
+        && alter.table().continuous() instanceof ContinuousAggregate continuous
+        && before.table(continuous.staleTableId()) == null) {
+      new StaleSpans(this).created(alter.table());
     }
     readers.clear();
   }

@@ -34,7 +34,7 @@ final class FollowerRules {
     Set<Long> sources = new HashSet<>();
     for (TableDefinition view : creator.tables().values()) {
       ContinuousAggregate continuous = view.continuous();
-      if (continuous != null && base.table(view.id()) == null) {
+      if (continuous != null && base.table(continuous.staleTableId()) == null) {
         continuous.sources().forEach(source -> sources.add(source.tableId()));
       }
     }

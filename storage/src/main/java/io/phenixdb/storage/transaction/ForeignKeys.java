@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.engine.RowRules;
+import java.util.stream.IntStream;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -64,7 +66,7 @@ final class ForeignKeys {
               "table "
                   + parent.name()
                   + " has no row with the key "
-                  + UniqueKeys.describe(columns, row)
+                  + KeyText.of(columns, row)
                   + " that "
                   + child.name()
                   + " refers to (foreign key "
@@ -81,7 +83,7 @@ final class ForeignKeys {
       return new DatabaseException(
               SqlState.FOREIGN_KEY_VIOLATION,
               "the row with the key "
-                  + UniqueKeys.describe(columns, row)
+                  + KeyText.of(columns, row)
                   + " of table "
                   + parent.name()
                   + " is still referred to by table "
@@ -217,10 +219,11 @@ final class ForeignKeys {
         if (successor < 0) {
           transaction.delete(reference.child(), users, users.length);
         } else {
-          refer(reference, users, newKey(reference, successor));
+          refer(reference, users, newKey(reference, successor), false);
         }
       }
-      case SET_NULL -> refer(reference, users, null);
+      case SET_NULL -> refer(reference, users, null, false);
+ case SET_DEFAULT -> refer(reference, users, null, true);
     }
   }
 
@@ -241,8 +244,9 @@ final class ForeignKeys {
    * Lets rows refer to another key.
    *
    * @param key one row, or null for NULL
-   */
-  private void refer(Reference reference, long[] users, ColumnVector @Nullable [] key) {
+   * @param toDefaults whether the defaults of the columns take the place of the key
+ */
+ private void refer(Reference reference, long[] users, ColumnVector @Nullable [] key, boolean toDefaults) {
     TableDefinition child = reference.child();
     int[] all = new int[child.columns().size()];
     for (int i = 0; i < all.length; i++) {
@@ -263,7 +267,35 @@ final class ForeignKeys {
       }
       changed[ordinals.get(i)] = column.build();
     }
-    transaction.update(child, users, Batch.of(users.length, changed));
+    Batch rows = Batch.of(users.length, changed);
+    RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
+    transaction.update(
+        child, users, change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
+  }
+
+  /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */
+  long[] unreferenced(TableDefinition table, long[] rowIds) {
+    long[] left = rowIds;
+    for (Reference reference : to(transaction.writeSet().catalog(), table)) {
+      ReferentialAction action = reference.key().onDelete();
+      if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
+        left = unreferenced(reference, left);
+      }
+    }
+    return left;
+  }
+
+  private long[] unreferenced(Reference reference, long[] rowIds) {
+    int[] key = toArray(reference.key().referencedColumns());
+    ColumnVector[] keys =
+        TransactionReader.columns(
+            transaction.reader(reference.parent()).fetch(rowIds, rowIds.length, key, new ScanStatistics()));
+    TransactionReader child = transaction.reader(reference.child());
+    KeyProbe probe = new KeyProbe(reference.child(), reference.key().columns());
+    return IntStream.range(0, rowIds.length)
+        .filter(row -> child.findAll(probe, keys, row).length == 0)
+        .mapToLong(row -> rowIds[row])
+        .toArray();
   }
 
   private void require(Reference reference, Operation.Inserted inserted) {

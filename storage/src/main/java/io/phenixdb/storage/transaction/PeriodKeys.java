@@ -168,7 +168,7 @@ final class PeriodKeys {
             "two rows of table "
                 + table.name()
                 + " with the key "
-                + UniqueKeys.describe(values, 0)
+                + KeyText.of(values, 0)
                 + " would hold at the same time (key "
                 + key.name()
                 + " WITHOUT OVERLAPS)")

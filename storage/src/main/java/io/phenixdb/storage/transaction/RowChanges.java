@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -36,10 +37,24 @@ final class RowChanges {
   }
 
   long[] insert(TableDefinition table, Batch rows) {
+    if (writes.catalog().versioningOfHistory(table.id()) != null) {
+      return insertVersions(table, rows);
+    }
     return append(
         table,
         table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows),
         null);
+  }
+
+  /** Loads versions with their times; returns the ids of those that are current. */
+  private long[] insertVersions(TableDefinition history, Batch versions) {
+    TableDefinition table =
+        writes.catalog().tables().values().stream()
+            .filter(each -> each.versioning() instanceof SystemVersioning own && own.historyTableId() == history.id())
+            .findFirst()
+            .orElseThrow();
+    Batch current = new RowVersions(transaction, table).load(Batch.of(versions.size(), RowChecks.check(history, versions)), system.sequencer().clockMicros());
+    return current.size() == 0 ? new long[0] : append(table, current, null);
   }
 
   /** Appends new rows, or new versions of rows in which only some columns may have changed. */

@@ -1,8 +1,13 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -28,6 +33,9 @@ import java.util.stream.IntStream;
  */
 final class RowVersions {
   private static final int ROWS_AT_ONCE = 4096;
+
+ /** How far the clock of the machine that wrote a version may have been ahead of this one. */
+ private static final long CLOCK_SKEW_MICROS = 60_000_000;
 
   private final EngineTransaction transaction;
   private final TableDefinition table;
@@ -120,6 +128,38 @@ final class RowVersions {
       }
       keep(rows.select(committed, count));
     }
+  }
+
+  /**
+   * Writes the versions that have ended into the history.
+   *
+   * @return the others, with the rules of the table applied
+   * @throws DatabaseException 22008 for times that no version can have
+   */
+  Batch load(Batch versions, long nowMicros) {
+    LongColumn starts = (LongColumn) versions.column(start);
+    LongColumn ends = (LongColumn) versions.column(end);
+    long latest = nowMicros + CLOCK_SKEW_MICROS;
+    for (int row = 0; row < versions.size(); row++) {
+      if (starts.isNull(row)
+          || ends.isNull(row)
+          || starts.get(row) > Math.min(ends.get(row), latest)
+          || (ends.get(row) > latest && ends.get(row) != SystemVersioning.FOREVER)) {
+        throw new DatabaseException(
+            SqlState.DATETIME_FIELD_OVERFLOW,
+            "a version of %s cannot have the times %s: it begins in the past, and ends afterwards in the past or on 9999-12-30"
+                .formatted(table.name(), KeyText.of(new ColumnVector[] {starts, ends}, row)));
+      }
+    }
+    int[] ended = IntStream.range(0, versions.size()).filter(row -> ends.get(row) <= latest).toArray();
+    int[] standing = IntStream.range(0, versions.size()).filter(row -> ends.get(row) > latest).toArray();
+    keep(versions.select(ended, ended.length));
+    Batch current = versions.select(standing, standing.length);
+    if (standing.length == 0) {
+      return current;
+    }
+    List<Integer> given = Arrays.stream(ordinals).filter(ordinal -> !table.columns().get(ordinal).isGenerated()).boxed().toList();
+    return transaction.rowRules().apply(transaction, new RowRules.Change(table, given, false), current);
   }
 
   /** Writes old versions into the history. */

@@ -51,7 +51,7 @@ final class StaleSpans {
     for (TableDefinition view : writes.catalog().tables().values()) {
       ContinuousAggregate continuous = view.continuous();
       if (continuous != null
-          && writes.base().table(view.id()) == null
+          && writes.base().table(continuous.staleTableId()) == null
           && continuous.sources().stream().anyMatch(source -> written.test(source.tableId()))) {
         everything(Objects.requireNonNull(StaleTable.of(view)));
       }

@@ -91,7 +91,7 @@ final class UniqueKeys {
             "a row with ("
                 + names
                 + ") = "
-                + describe(values.toArray(ColumnVector[]::new), row)
+                + KeyText.of(values.toArray(ColumnVector[]::new), row)
                 + " exists already in table "
                 + table.name()
                 + " (unique key "
@@ -100,23 +100,4 @@ final class UniqueKeys {
         .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()));
   }
 
-  /** The key of a row for a message. */
-  static String describe(ColumnVector[] columns, int row) {
-    StringJoiner values = new StringJoiner(", ", "(", ")");
-    for (ColumnVector column : columns) {
-      if (column.isNull(row)) {
-        values.add("NULL");
-      } else if (column instanceof LongColumn longs) {
-        values.add(Long.toString(longs.get(row)));
-      } else if (column instanceof DoubleColumn doubles) {
-        values.add(Double.toString(doubles.get(row)));
-      } else if (column instanceof BytesColumn bytes && column.type().isCharacter()) {
-        String text = bytes.string(row);
-        values.add(text.length() <= 80 ? text : text.substring(0, 80) + "...");
-      } else {
-        values.add(column.type().toString());
-      }
-    }
-    return values.toString();
   }
-}

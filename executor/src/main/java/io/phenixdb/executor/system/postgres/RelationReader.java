@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -46,7 +47,7 @@ final class RelationReader {
       add(sequence.id(), sequence.name(), Relation.SEQUENCE, Kind.SEQUENCE, List.of(), null);
     }
     for (PropertyGraphDefinition graph : catalog.graphs().values()) {
-      add(graph.id(), graph.name(), Relation.GRAPH, Kind.GRAPH, List.of(), graph.sql());
+      add(graph.id(), graph.name(), Relation.GRAPH, Kind.GRAPH, List.of(), new GraphText(catalog::table).of(graph));
     }
     SystemTableDefinitions.all().forEach(this::systemTable);
     return relations;

@@ -1,5 +1,15 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.parser.ddl.TieringClause;
+import io.phenixdb.parser.ddl.alter.AddPeriod;
+import io.phenixdb.parser.ddl.alter.SetTiering;
+import io.phenixdb.parser.time.PeriodDefinition;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.schema.ContinuousAggregatePlanner;
+import java.util.HashSet;
+import java.util.Set;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.CanonicalText;
@@ -81,6 +91,10 @@ public final class AlterTablePlanner {
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
     TableDefinition table = scope.names().findTable(statement.table());
+    ViewDefinition view = table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
+    if (view != null) {
+      return ofView(statement, view);
+    }
     if (table == null && statement.ifExists()) {
       return DdlScope.skipped(
           statement.title(),
@@ -108,21 +122,55 @@ public final class AlterTablePlanner {
       apply(alteration, action);
     }
     new GenerationPlanner(scope).check(statement, alteration.draft.definition());
+    if (statement.actions().stream().anyMatch(AlterTablePlanner::concernsDependents)) {
+      followDependents(statement, alteration);
+    }
     return alteration.command(statement.title());
+  }
+
+  private Command ofView(AlterTable statement, ViewDefinition view) {
+    if (statement.actions().size() == 1 && statement.actions().getFirst() instanceof RenameTable rename) {
+      return new RenamePlanner(scope).view(statement, view, rename);
+    }
+    TableDefinition parent = scope.catalog().partitioned(view.id());
+    if (parent != null) {
+      throw StatementErrors.unsupported(
+          statement.table(), "a partition has the definition of its table, and can only be renamed", "alter " + parent.name());
+    }
+    throw StatementErrors.at(statement.table(), SqlState.WRONG_OBJECT_TYPE, view.name() + " is a view, which ALTER TABLE can only rename");
+  }
+
+  private static boolean concernsDependents(SqlNode action) {
+    return action instanceof RenameColumn || action instanceof RenameTable || action instanceof SetColumnType;
+  }
+
+  private void followDependents(AlterTable statement, Alteration alteration) {
+    TableDefinition table = alteration.table;
+    DependentTexts dependents = new DependentTexts(scope);
+    alteration.after.addAll(dependents.derived(alteration.changes()));
+    Set<String> names = new HashSet<>(List.of(table.name().name(), alteration.draft.name.name()));
+    new Dependencies(scope).viewsOn(List.of(table.name())).forEach(view -> names.add(view.name().name()));
+    dependents.requireValid(
+        statement,
+        "alter table " + table.name(),
+        alteration.changes(),
+        text -> (text.table() != null && text.table().id() == table.id()) || names.stream().anyMatch(name -> DependentTexts.mentions(text.sql(), name.replace("\"", "\"\""))));
   }
 
   private void apply(Alteration alteration, SqlNode action) {
     switch (action) {
       case AddColumn add -> addColumn(alteration, add);
       case DropColumn drop -> new DropColumnPlanner(scope).drop(alteration, drop);
-      case RenameColumn rename -> new RenameColumnPlanner(scope).rename(alteration, rename);
-      case RenameTable rename -> renameTable(alteration, rename);
+      case RenameColumn rename -> new RenamePlanner(scope).column(alteration, rename);
+      case RenameTable rename -> new RenamePlanner(scope).table(alteration, rename);
       case RenameConstraint rename -> renameConstraint(alteration, rename);
       case AddConstraint add -> addConstraint(alteration, add.constraint());
       case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
-      case SetColumnType set -> setType(alteration, set);
+      case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
+ case SetTiering set -> setTiering(alteration.draft, set);
+ case AddPeriod add -> addPeriod(alteration, add.period());
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
       case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);
       case SetRowSecurity set -> setRowSecurity(alteration, set);
@@ -147,7 +195,6 @@ public final class AlterTablePlanner {
           "columns for the times of rows are declared by CREATE TABLE alone",
           "write ADD SYSTEM VERSIONING, which has hidden ones: row_start and row_end");
     }
-    boolean constant = ConstantDefaults.isConstant(add.column().properties().defaultValue());
     // Ids of added columns lie above those of CREATE TABLE and are never given twice.
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     new ColumnPlanner(scope).append(draft, add.column(), columnId, alteration.before);
@@ -159,17 +206,16 @@ public final class AlterTablePlanner {
     boolean checked =
         added.stream().anyMatch(c -> c.constraintKind() == TableConstraint.Kind.CHECK);
     String name = Identifiers.text(column.name());
-    String type = column.type().toString();
-    boolean ofDomain = column.domainId() != 0 && column.defaultSql() == null;
-    if (column.identity() != IdentityKind.NONE || column.isGenerated() || ofDomain) {
+    TypeDefinition domain = scope.catalog().type(column.domainId());
+    boolean constant = ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
+boolean restricted = !added.isEmpty() || (domain != null && !domain.checks().isEmpty());
+    if (constant && !restricted) {
+      alteration.fillAll(add, column, "CAST(" + column.defaultSql() + " AS " + column.type() + ")");
+    } else if (column.identity() != IdentityKind.NONE
+        || column.isGenerated()
+        || column.defaultSql() != null
+        || domain != null) {
       alteration.fill(add, name, "DEFAULT", null);
-    } else if (column.defaultSql() != null) {
-      String value = "CAST(" + column.defaultSql() + " AS " + type + ")";
-      if (constant && !checked && added.isEmpty()) {
-        alteration.fillAll(add, column, value);
-      } else {
-        alteration.fill(add, name, value, null);
-      }
     } else if (!draft.columns.getLast().nullable() || checked) {
       alteration.fill(add, name, name, null);
     }
@@ -191,6 +237,17 @@ public final class AlterTablePlanner {
           alteration.touch(
               constraint, alteration.allColumns(), "NOT (" + draft.checks.getLast().sql() + ")");
     }
+  }
+
+  private void setTiering(TableDraft draft, SetTiering set) {
+    TieringClause clause = set.clause();
+    draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause);
+ ContinuousAggregatePlanner.requireRetentionByTime(set, draft.definition(), scope.catalog());
+  }
+
+  private static void addPeriod(Alteration alteration, PeriodDefinition period) {
+    ValidTimePlanner.add(alteration.draft, period);
+    alteration.touch(period, List.of(CatalogNames.column(alteration.draft.definition(), period.start())), null);
   }
 
   private void setNotNull(Alteration alteration, SetColumnNotNull set) {
@@ -225,99 +282,6 @@ public final class AlterTablePlanner {
     draft.columns.set(ordinal, ColumnChanges.defaulted(column, text));
   }
 
-  /** A change that keeps every stored value as it is, or one that computes all anew. */
-  private void setType(Alteration alteration, SetColumnType set) {
-    TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), set.column());
-    ColumnDefinition column = draft.columns.get(ordinal);
-    DataType type = scope.queries().type(set.type());
-    if (scope.domain(set.type()) != null) {
-      throw StatementErrors.unsupported(
-          set, "a column cannot become one of a domain", "add a column of the domain and fill it");
-    }
-    if (!type.equals(column.type())) {
-      refuseGenerating(draft, set, column);
-    }
-    if (!type.equals(column.type()) || set.using() != null) {
-      refuseFollowed(alteration.table, set, column);
-    }
-    boolean widens = ColumnChanges.widens(column.type(), type);
-    SqlNode using = set.using();
-    if (using != null || (!widens && !type.equals(column.type()))) {
-      convert(alteration, set, ordinal, type);
-      return;
-    }
-    draft.columns.set(ordinal, ColumnChanges.typed(column, type));
-    SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
-    if (sequence != null && !type.equals(column.type())) {
-      alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
-      alteration.after.add(
-          new CatalogChange.CreateSequence(
-              SequencePlanner.widened(sequence, column.type().kind(), type.kind())));
-    }
-  }
-
-  private void convert(Alteration alteration, SetColumnType set, int ordinal, DataType type) {
-    TableDraft draft = alteration.draft;
-    ColumnDefinition column = draft.columns.get(ordinal);
-    ValidTimePlanner.requireFree(draft, set, column);
-    if (draft.versioning != null) {
-      throw StatementErrors.unsupported(
-          set,
-          "values of a table that keeps its history cannot be converted: old versions would lose"
-              + " theirs",
-          "choose a type that holds the old values as they are, or add a column and fill it");
-    }
-    if (column.identity() != IdentityKind.NONE || column.isGenerated()) {
-      throw StatementErrors.unsupported(
-          set,
-          "column \""
-              + column.name()
-              + "\" is an identity or generated: its values cannot be"
-              + " converted",
-          "add a column of the new type, fill it and drop the old one");
-    }
-    for (TableDefinition other : new Dependencies(scope).referring(draft.id)) {
-      boolean needed =
-          Dependencies.foreignKeys(other, draft.id)
-              .anyMatch(key -> key.referencedColumns().contains(ordinal));
-      if (needed) {
-        throw StatementErrors.unsupported(
-            set,
-            "a foreign key of table "
-                + other.name()
-                + " refers to column \""
-                + column.name()
-                + "\"",
-            "drop the foreign key first");
-      }
-    }
-    String old = Identifiers.text(alteration.converted.add(ordinal, column));
-    SqlNode using = set.using();
-    String value = old;
-    if (using != null) {
-      SqlNode bare = requireNonNull(using.accept(new UnqualifiedColumns(draft.name.name())));
-      value = CanonicalText.of(renamed(bare, column.name()));
-    }
-    alteration.fill(set, Identifiers.text(column.name()), value, null);
-    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
-    draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
-  }
-
-  /** An expression that reads the old values of a column. */
-  private static SqlNode renamed(SqlNode expression, String column) {
-    return requireNonNull(
-        expression.accept(
-            new SqlShuttle() {
-              @Override
-              public SqlNode visit(SqlIdentifier name) {
-                return name.isSimple() && name.getSimple().equals(column)
-                    ? new SqlIdentifier(ConvertedColumns.old(column), name.getParserPosition())
-                    : name;
-              }
-            }));
-  }
-
   private static void renameConstraint(Alteration alteration, RenameConstraint rename) {
     TableDraft draft = alteration.draft;
     String old = CatalogNames.last(rename.constraint());
@@ -341,38 +305,6 @@ public final class AlterTablePlanner {
         check -> check.name().equals(old) ? new CheckDefinition(name, check.sql()) : check);
   }
 
-  /** What is generated from a column may be another value for another type. */
-  private static void refuseGenerating(
-      TableDraft draft, SetColumnType set, ColumnDefinition column) {
-    for (ColumnDefinition other : draft.columns) {
-      String sql = other.generationSql();
-      if (sql != null
-          && (other.equals(column) || Dependencies.namesIn(sql).contains(column.name()))) {
-        throw StatementErrors.unsupported(
-            set,
-            "column \""
-                + column.name()
-                + "\" cannot change its type: a generated column or an index over an expression"
-                + " reads it",
-            "drop that first");
-      }
-    }
-  }
-
-  /** What a continuous aggregate has stored is of the old type. */
-  private void refuseFollowed(TableDefinition table, SetColumnType set, ColumnDefinition column) {
-    for (ViewDefinition view : new Dependencies(scope).viewsOnColumn(table.name(), column.name())) {
-      TableDefinition stored = scope.catalog().table(view.id());
-      if (stored != null && stored.continuous() != null) {
-        throw StatementErrors.unsupported(
-            set,
-            "column \"%s\" cannot change its type: the continuous aggregate %s reads it"
-                .formatted(column.name(), view.name()),
-            "drop that first");
-      }
-    }
-  }
-
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {
     RowSecurity known = scope.catalog().rowPolicies().security(alteration.table.id());
     for (CatalogChange change : alteration.after) {
@@ -384,42 +316,6 @@ public final class AlterTablePlanner {
                 alteration.table.id(),
                 set.force() ? known.enabled() : set.on(),
                 set.force() ? set.on() : known.forced())));
-  }
-
-  private void renameTable(Alteration alteration, RenameTable rename) {
-    TableDraft draft = alteration.draft;
-    QualifiedName name =
-        new QualifiedName(draft.name.schema(), CatalogNames.last(rename.newName()));
-    scope.requireFree(rename.newName(), name);
-    if (scope.catalog().rowPolicies().of(alteration.table.id()).isEmpty()
-        && new PolicyTexts(scope).reading(List.of(alteration.table.name())).isEmpty()) {
-      renameInViews(alteration, new TableRenaming(alteration.table.name(), name));
-      draft.name = name;
-      return;
-    }
-    throw StatementErrors.at(
-        rename,
-        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        "table " + draft.name + " cannot be renamed: policies name it",
-        "drop the policies and create them anew");
-  }
-
-  private void renameInViews(Alteration alteration, TableRenaming renaming) {
-    for (ViewDefinition view : new Dependencies(scope).viewsOn(List.of(alteration.table.name()))) {
-      String sql = renaming.in(view.sql());
-      TableDefinition materialized = scope.catalog().table(view.id());
-      if (materialized != null) {
-        TableDraft draft = new TableDraft(materialized);
-        draft.query = sql;
-        alteration.after.add(new CatalogChange.AlterTable(draft.definition()));
-      } else {
-        alteration.after.add(
-            new CatalogChange.CreateView(
-                new ViewDefinition(
-                    view.id(), view.name(), sql, view.columnNames(), view.invoker(), view.check()),
-                true));
-      }
-    }
   }
 
   private Command setTier(TableDefinition table, SetTier node) {

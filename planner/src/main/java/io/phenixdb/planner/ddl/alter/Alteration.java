@@ -1,5 +1,9 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.planner.catalog.CatalogWithTable;
+import io.phenixdb.storage.catalog.Catalog;
+import java.util.Collections;
+import java.util.stream.Stream;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -34,12 +38,17 @@ public final class Alteration {
   private final List<String> notices = new ArrayList<>();
   private final Map<Integer, String> constants = new TreeMap<>();
   private int filled;
+
+ /** The catalog of the statement with the texts that have followed its actions so far. */
+ private Catalog followed;
+
   private @Nullable String assignments;
   private @Nullable String where;
 
   /** Begins with the table as it is. */
   public Alteration(DdlScope scope, TableDefinition table) {
     this.table = table;
+ this.followed = scope.catalog();
     this.draft = new TableDraft(table);
     this.converted = new ConvertedColumns(scope, table);
   }
@@ -47,6 +56,39 @@ public final class Alteration {
   /** Remembers that an action found nothing to do. */
   void notice(String sentence) {
     notices.add(sentence + ", skipping");
+  }
+
+  /** Adds a sentence, if there is one, to the warning of the statement. */
+  void warn(@Nullable String sentence) {
+    if (sentence != null) {
+      notices.add(sentence);
+    }
+  }
+
+  /** The catalog with the draft, and with the texts that have followed the actions so far. */
+  Catalog catalog() {
+    return new CatalogWithTable(followed, draft.definition());
+  }
+
+  /** Takes the changes of stored texts that an action causes. */
+  void follow(List<CatalogChange> changes) {
+    for (CatalogChange change : changes) {
+      if (change instanceof CatalogChange.AlterTable own && own.table().id() == draft.id) {
+        Collections.copy(draft.columns, own.table().columns());
+        Collections.copy(draft.checks, own.table().checks());
+      } else {
+        after.add(change);
+        followed = followed.after(List.of(change));
+      }
+    }
+  }
+
+  /** All changes of the catalog in their order. */
+  List<CatalogChange> changes() {
+    return switch (command("")) {
+      case Command.ChangeAndFill fill -> Stream.concat(fill.changes().stream(), fill.after().stream()).toList();
+      case Command other -> ((Command.ChangeCatalog) other).changes();
+    };
   }
 
   /** The ordinals of all columns. */
@@ -74,12 +116,6 @@ public final class Alteration {
 
   /** Gives a new column the same value in all existing rows. */
   void fillAll(SqlNode action, ColumnDefinition column, String value) {
-    constants.put(column.id(), value);
-    fill(action, Identifiers.text(column.name()), value, null);
-  }
-
-  /** Gives a new column, which its table generates, the same value in all existing rows. */
-  void fillGenerated(SqlNode action, ColumnDefinition column, String value) {
     constants.put(column.id(), value);
     fill(action, Identifiers.text(column.name()), "DEFAULT", null);
   }

@@ -1,5 +1,9 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
@@ -19,7 +23,17 @@ final class ConstantDefaults {
 
   private ConstantDefaults() {}
 
-  static boolean isConstant(@Nullable SqlNode value) {
+  /** Whether a default is the same for all rows, and a cast to the type cannot cut it short. */
+  static boolean isConstant(@Nullable SqlNode value, DataType type) {
+    DataType element = Objects.requireNonNullElse(type.component(), type);
+    boolean limited = (element.isCharacter() || element.kind() == TypeKind.VARBINARY) && element.precision() != DataType.UNBOUNDED;
+    if (!limited) {
+      return isConstant(value);
+    }
+    return value instanceof SqlCharStringLiteral text && text.getValueAs(String.class).length() <= element.precision();
+  }
+
+  private static boolean isConstant(@Nullable SqlNode value) {
     return switch (value) {
       case null -> false;
       case SqlLiteral ignored -> true;

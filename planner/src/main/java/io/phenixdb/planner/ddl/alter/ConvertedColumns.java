@@ -63,7 +63,7 @@ final class ConvertedColumns {
     columns.forEach((ordinal, old) -> {
       open.columns.set(ordinal, ColumnChanges.nullable(open.columns.get(ordinal), true));
       open.columns.add(ColumnChanges.named(ColumnChanges.nullable(old, true), old(old.name())));
-      open.checks.removeIf(check -> Dependencies.namesIn(check.sql()).contains(old.name()));
+      
     });
     if (open.primaryKey != null && concerns(open.primaryKey.columns())) {
       open.primaryKey = null;

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
@@ -68,6 +69,7 @@ public final class DropColumnPlanner {
     OrdinalShift shift = new OrdinalShift(ordinal);
     freeViews(alteration, drop, column.name());
     freePolicies(alteration, drop, column.name());
+ freeTriggers(alteration, drop, column.name());
     freeGraphs(alteration, drop, column.name(), shift);
     freeReferences(alteration, drop, ordinal);
     draft.uniqueKeys.removeIf(key -> key.columns().stream().anyMatch(kept::contains));
@@ -164,11 +166,12 @@ public final class DropColumnPlanner {
                 && Dependencies.namesIn(property.expressionSql()).contains(column));
   }
 
-  /** Refuses a change of a column's name while a graph's property is an expression over it. */
-  void refuseExpressionProperties(Alteration alteration, SqlNode place, String column) {
-    for (PropertyGraphDefinition graph : dependencies.graphsOn(alteration.table.id())) {
-      if (isNamedInProperty(graph, alteration.table.id(), column)) {
-        throw DropSet.needed(place, "column " + column, "property graph " + graph.name());
+  private void freeTriggers(Alteration alteration, DropColumn drop, String column) {
+    for (TriggerDefinition trigger : scope.catalog().triggersOf(alteration.table.id())) {
+      String condition = trigger.condition();
+      if (trigger.columns().contains(column) || (condition != null && Dependencies.namesIn(condition).contains(column))) {
+        requireCascade(drop, "trigger " + trigger.name());
+        alteration.before.add(new CatalogChange.DropTrigger(trigger.id()));
       }
     }
   }

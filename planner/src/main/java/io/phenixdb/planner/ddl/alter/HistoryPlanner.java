@@ -67,7 +67,7 @@ final class HistoryPlanner {
   private int append(Alteration alteration, SqlNode place, String name, String value) {
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     VersioningPlanner.append(alteration.draft, name, columnId);
-    alteration.fillGenerated(place, alteration.draft.columns.getLast(), value);
+    alteration.fillAll(place, alteration.draft.columns.getLast(), value);
     return columnId;
   }
 

@@ -57,40 +57,4 @@ final class PolicyTexts {
     return unused == null ? Set.of() : qualifier.found();
   }
 
-  /** A policy with a column renamed in its conditions; null when a subquery makes it uncertain. */
-  @Nullable RowPolicy renamed(RowPolicy policy, String table, String oldName, String newName) {
-    for (String text : new String[] {policy.using(), policy.check()}) {
-      if (text != null && !relations(text).isEmpty()) {
-        return null;
-      }
-    }
-    UnaryOperator<@Nullable String> renaming =
-        text -> text == null ? null : renamed(text, table, oldName, newName);
-    return new RowPolicy(
-        policy.tableId(),
-        policy.name(),
-        policy.permissive(),
-        policy.command(),
-        policy.roles(),
-        renaming.apply(policy.using()),
-        renaming.apply(policy.check()));
   }
-
-  private static String renamed(String text, String table, String oldName, String newName) {
-    SqlNode result =
-        PhenixParser.parseExpression(text)
-            .accept(
-                new SqlShuttle() {
-                  @Override
-                  public SqlNode visit(SqlIdentifier id) {
-                    boolean own =
-                        id.isSimple()
-                            || (id.names.size() == 2 && id.names.getFirst().equals(table));
-                    return own && id.names.getLast().equals(oldName)
-                        ? new SqlIdentifier(newName, id.getParserPosition())
-                        : id;
-                  }
-                });
-    return result == null ? text : CanonicalText.of(result);
-  }
-}

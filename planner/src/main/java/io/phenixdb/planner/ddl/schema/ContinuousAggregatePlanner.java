@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
@@ -26,7 +27,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a materialized view that is being created a continuous aggregate. Used once. */
-final class ContinuousAggregatePlanner {
+public final class ContinuousAggregatePlanner {
   private final DdlScope scope;
   private final AggregateQuery query;
 
@@ -43,7 +44,7 @@ final class ContinuousAggregatePlanner {
     for (int i = draft.columns.size(); i < additive.size(); i++) {
       DataType type = type(Objects.requireNonNull(additive.get(i).part()));
       draft.columns.add(
-          new ColumnDefinition(i, "$part" + i, type, true, null, IdentityKind.NONE, 0, null));
+          new ColumnDefinition(draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1, "$part" + i, type, true, null, IdentityKind.NONE, 0, null));
     }
     ContinuousAggregate.Age every = length(refresh.every());
     if (every != null && (every.months() != 0 || every.micros() == 0)) {
@@ -61,9 +62,26 @@ final class ContinuousAggregatePlanner {
             every == null ? 0 : every.micros(),
             length(refresh.finalAfter()));
     if (continuous.finalAfter() != null) {
-      requireRetentionByTime(refresh, continuous.timed());
+      TableDefinition source = Objects.requireNonNull(scope.catalog().table(continuous.timed().tableId()));
+ requireRetentionByTime(refresh, source, continuous.timed());
     }
     draft.continuous = continuous;
+  }
+
+  /** A continuous aggregate whose query has other names in it, with the parts of that query. */
+  public static TableDefinition withNewParts(TableDefinition view, DdlScope scope) {
+    ContinuousAggregatePlanner planner = new ContinuousAggregatePlanner(scope, Objects.requireNonNull(view.query()));
+    ContinuousAggregate old = Objects.requireNonNull(view.continuous());
+    TableDraft draft = new TableDraft(view);
+    draft.continuous =
+        new ContinuousAggregate(
+            old.staleTableId(),
+            old.bucketColumnId(),
+            old.sources(),
+            old.additive().isEmpty() ? List.of() : AdditiveColumns.of(planner.query, planner::type),
+            old.everyMicros(),
+            old.finalAfter());
+    return draft.definition();
   }
 
   private DataType type(String aggregate) {
@@ -97,9 +115,17 @@ final class ContinuousAggregatePlanner {
     }
   }
 
+  /** Refuses a retention (0A000) that the aggregates over a table could not wait for. */
+  public static void requireRetentionByTime(SqlNode place, TableDefinition table, Catalog catalog) {
+    for (TableDefinition view : catalog.tables().values()) {
+      if (view.continuous() instanceof ContinuousAggregate continuous && continuous.finalAfter() != null && continuous.timed().tableId() == table.id()) {
+        requireRetentionByTime(place, table, continuous.timed());
+      }
+    }
+  }
+
   /** Rows are kept until their buckets are final, which takes both ages to be of one column. */
-  private void requireRetentionByTime(SqlNode place, ContinuousAggregate.Source source) {
-    TableDefinition table = Objects.requireNonNull(scope.catalog().table(source.tableId()));
+  private static void requireRetentionByTime(SqlNode place, TableDefinition table, ContinuousAggregate.Source source) {
     TieringDefinition tiering = table.tiering();
     if (tiering != null
         && tiering.steps().getLast().tier() == null

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import org.apache.calcite.sql.SqlNode;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
@@ -33,6 +34,12 @@ public final class MaterializedViewPlanner {
   /** Plans CREATE MATERIALIZED VIEW. */
   public Command create(CreateMaterializedView statement) {
     CreateMaterializedView.Clauses clauses = statement.clauses();
+    if (clauses.prebuilt()) {
+      return new PrebuiltViewPlanner(scope).plan(statement);
+    }
+    if (clauses.refresh() != null && clauses.refresh().finalBefore() instanceof SqlNode time) {
+      throw StatementErrors.at(time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
+    }
     QualifiedName name = scope.names().created(clauses.name());
     if (clauses.ifNotExists() && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.time.PartitionStatement;
@@ -111,7 +112,9 @@ public final class PartitionPlanner {
           SqlState.DATATYPE_MISMATCH,
           "a partition has the columns of " + table.name() + ", and no partitions of its own");
     }
-    PartitionBounds bounds = bounds();
+    AttachedTable attached = new AttachedTable(scope, other, table);
+ attached.requireNothingLost(statement.name());
+PartitionBounds bounds = bounds();
     String condition = new PartitionConditions(table).of(bounds.written());
     String outside = rows(other.name(), "(" + condition + ") IS NOT TRUE");
     String taken = inDefault(bounds.written());
@@ -130,7 +133,7 @@ public final class PartitionPlanner {
                   Partitions.changes(with(partition), scope.catalog()),
                   List.of(copying(other.name(), table.name())),
                   dropped),
-              DdlScope.changed(statement.title(), List.of(created(partition, other.name()))));
+              new Command.ChangeCatalog(statement.title(), List.of(created(partition, other.name())), attached.notice()));
         });
   }
 
@@ -169,13 +172,27 @@ public final class PartitionPlanner {
     List<Command> steps =
         List.of(
             DdlScope.changed(statement.title(), List.of(new CatalogChange.DropView(view.id()))),
-            new CreateTablePlanner(scope)
-                .fromColumns((CreateTable) PhenixParser.parseStatement(like), view.name()),
+            withForeignKeys(new CreateTablePlanner(scope).fromColumns((CreateTable) PhenixParser.parseStatement(like), view.name())),
             new Command.ChangeAndFill(
                 List.of(), List.of(copying(table.name(), view.name()) + " WHERE " + condition)),
             new Command.Truncate(
                 List.of(), List.of(), List.of(Partitions.rows(statement, table, view.id(), scope))),
             DdlScope.changed(statement.title(), changes));
     return new Command.InSteps(statement.title(), null, values -> steps);
+  }
+
+/** A detached table keeps the foreign keys to other tables, as in PostgreSQL. */
+  private Command withForeignKeys(Command create) {
+    List<CatalogChange> changes = new ArrayList<>();
+    for (CatalogChange change : ((Command.ChangeCatalog) create).changes()) {
+      if (change instanceof CatalogChange.CreateTable created) {
+        TableDraft draft = new TableDraft(created.table());
+        table.foreignKeys().stream().filter(key -> key.referencedTableId() != table.id()).forEach(draft.foreignKeys::add);
+        changes.add(new CatalogChange.CreateTable(draft.definition()));
+      } else {
+        changes.add(change);
+      }
+    }
+    return DdlScope.changed(statement.title(), changes);
   }
 }

@@ -60,7 +60,7 @@ public final class Partitions {
   }
 
   /**
-   * Rows that leave with their partition are not deleted in the eyes of those that refer to them.
+   * The rows of a partition. They leave without the ON DELETE actions of foreign keys, so such keys refuse (0A000).
    */
   static Command.SomeRows rows(SqlNode place, TableDefinition table, long viewId, DdlScope scope) {
     for (TableDefinition other : scope.catalog().tables().values()) {
@@ -130,6 +130,19 @@ public final class Partitions {
     return changes;
   }
 
+  /** The changes that bring the views of a table's partitions up to date with the table. */
+  public static List<CatalogChange> changedViews(TableDefinition table, Catalog catalog) {
+    List<CatalogChange> changes = new ArrayList<>();
+    for (ViewDefinition old : catalog.views().values()) {
+      Partition partition = partitioning(table).ofView(old.id());
+      ViewDefinition view = partition == null ? old : view(table, partition, old.name());
+      if (!view.equals(old)) {
+        changes.add(new CatalogChange.CreateView(view, true));
+      }
+    }
+    return changes;
+  }
+
   /** A DROP that takes the rows of partitions along whose tables stay. */
   static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
     Set<Long> viewIds = new LinkedHashSet<>();
@@ -159,8 +172,9 @@ public final class Partitions {
     losing.forEach(table -> changes.addAll(changes(without(table, viewIds), scope.catalog())));
     List<Command> steps =
         List.of(
-            new Command.Truncate(List.of(), List.of(), rows),
-            new Command.ChangeCatalog(drop.tag(), changes, drop.notice()));
+            new Command.ChangeCatalog(drop.tag(), changes, drop.notice()),
+ // Afterwards: the foreign keys of the tables that are dropped too do not count.
+ new Command.Truncate(List.of(), List.of(), rows));
     return new Command.InSteps(drop.tag(), null, values -> steps);
   }
 }

@@ -1,5 +1,10 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.follow.LabelRenaming;
+import io.phenixdb.planner.ddl.follow.StoredText;
+import io.phenixdb.planner.ddl.follow.StoredTexts;
+import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.parser.ddl.DropStatement;
@@ -108,12 +113,11 @@ public final class TypePlanner {
           new QualifiedName(
               type.name().schema(), CatalogNames.last((SqlIdentifier) statement.subject()));
       requireFree(statement.subject(), name);
-      new TypeUsers(scope).requireNone(statement.name(), type, "renamed");
-      return put(
-          statement.title(),
-          TypeDefinition.of(
-              name,
-              new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels())));
+      TypeRenaming renaming = new TypeRenaming(scope, type, name);
+      List<CatalogChange> texts = new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
+      texts.addAll(renaming.functions());
+      EnumType renamed = new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels());
+      return followed(statement, texts, TypeDefinition.of(name, renamed), type.name().name());
     }
     String label = Options.text(statement.subject(), statement.subject());
     SqlNode other = statement.other();
@@ -126,11 +130,23 @@ public final class TypePlanner {
       }
       throw StatementErrors.at(statement.subject(), SqlState.DUPLICATE_OBJECT, message);
     }
-    EnumType changed =
-        renames
-            ? enumeration.renamed(position(enumeration, statement.subject(), label), added)
-            : enumeration.with(added, place(statement, enumeration, other));
-    return put(statement.title(), TypeDefinition.of(type.name(), changed));
+    if (!renames) {
+      EnumType more = enumeration.with(added, place(statement, enumeration, other));
+      return put(statement.title(), TypeDefinition.of(type.name(), more));
+    }
+    EnumType renamed = enumeration.renamed(position(enumeration, statement.subject(), label), added);
+    LabelRenaming renaming = new LabelRenaming(scope, statement.subject(), enumeration, label, added);
+    return followed(statement, StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId), TypeDefinition.of(type.name(), renamed), label);
+  }
+
+  /** A renaming together with the changes of the texts that have the old name. */
+  private Command followed(AlterType statement, List<CatalogChange> texts, TypeDefinition renamed, String oldName) {
+    List<CatalogChange> changes = new ArrayList<>(texts);
+    changes.add(new CatalogChange.PutType(renamed));
+    DependentTexts dependents = new DependentTexts(scope);
+    changes.addAll(dependents.derived(changes));
+    dependents.requireValid(statement, "rename \"" + oldName + "\"", changes, text -> DependentTexts.mentions(text.sql(), oldName));
+    return new Command.ChangeCatalog(statement.title(), changes, dependents.functionWarning(oldName, function -> true));
   }
 
   private static int place(AlterType statement, EnumType enumeration, @Nullable SqlNode neighbour) {
@@ -169,11 +185,10 @@ public final class TypePlanner {
             "\"" + found.name().name() + "\" is not a domain",
             "write DROP TYPE");
       }
-      TypeUsers users = new TypeUsers(scope);
-      users.requireNone(name, found, "dropped");
+      requireUnnamed(name, found);
       for (TableDefinition table : scope.catalog().tables().values()) {
         List<ColumnDefinition> columns =
-            table.columns().stream().filter(column -> TypeUsers.uses(column, found)).toList();
+            table.columns().stream().filter(column -> uses(column, found)).toList();
         if (!columns.isEmpty()) {
           changes.addAll(dropped(statement, name, table, columns));
         }
@@ -182,6 +197,22 @@ public final class TypePlanner {
     }
     return new Command.ChangeCatalog(
         statement.title(), changes, notices.isEmpty() ? null : String.join("; ", notices));
+  }
+
+  private static boolean uses(ColumnDefinition column, TypeDefinition type) {
+    EnumType used = column.type().anyEnumeration();
+    return column.domainId() == type.id() || (used != null && used.id() == type.id());
+  }
+
+  /** Refuses to drop a type (2BP01) that a stored text names. */
+  private void requireUnnamed(SqlNode place, TypeDefinition type) {
+    TypeRenaming finder = new TypeRenaming(scope, type, type.name());
+    for (StoredText text : StoredTexts.of(scope.catalog())) {
+      if (finder.isNamedIn(text)) {
+        throw StatementErrors.at(
+            place, SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "type " + type.name() + " cannot be dropped: " + text.owner() + " names it", "drop that first");
+      }
+    }
   }
 
   private List<CatalogChange> dropped(

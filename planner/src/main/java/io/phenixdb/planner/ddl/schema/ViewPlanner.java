@@ -98,7 +98,8 @@ public final class ViewPlanner {
     return invoker;
   }
 
-  private void requireNoCycle(SqlIdentifier place, QualifiedName name, Set<QualifiedName> read) {
+  /** Refuses a view that would read itself, directly or not (42P17). */
+ void requireNoCycle(SqlIdentifier place, QualifiedName name, Set<QualifiedName> read) {
     Set<QualifiedName> needing =
         new Dependencies(scope)
             .viewsOn(List.of(name)).stream().map(ViewDefinition::name).collect(Collectors.toSet());

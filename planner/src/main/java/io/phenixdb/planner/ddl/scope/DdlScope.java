@@ -30,6 +30,12 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
     return new DdlScope(context, queries, new CatalogNames(context));
   }
 
+  /** The scope in which a stored definition is read: that of a catalog and a schema. */
+  public DdlScope ofDefinition(Catalog catalog, String schema) {
+    PlanningContext other = context.ofDefinition(catalog, schema);
+    return of(other, queries.in(other));
+  }
+
   /** The catalog as the statement sees it. */
   public Catalog catalog() {
     return context.catalog();

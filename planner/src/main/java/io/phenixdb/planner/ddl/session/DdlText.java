@@ -212,7 +212,8 @@ public final class DdlText {
       case NO_ACTION -> "";
       case CASCADE -> " ON " + event + " CASCADE";
       case SET_NULL -> " ON " + event + " SET NULL";
-      case RESTRICT -> " ON " + event + " RESTRICT";
+      case SET_DEFAULT -> " ON " + event + " SET DEFAULT";
+case RESTRICT -> " ON " + event + " RESTRICT";
     };
   }
 

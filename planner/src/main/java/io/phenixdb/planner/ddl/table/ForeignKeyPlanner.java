@@ -60,8 +60,8 @@ final class ForeignKeyPlanner {
             ordered,
             referenced.id(),
             key.columns(),
-            action(draft, constraint, ordered, reference.onDelete()),
-            action(draft, constraint, ordered, reference.onUpdate()),
+            action(reference.onDelete()),
+            action(reference.onUpdate()),
             constraint.isDeferred()));
   }
 
@@ -118,30 +118,13 @@ final class ForeignKeyPlanner {
     }
   }
 
-  /** SET DEFAULT is SET NULL for columns without a default. */
-  private static ForeignKeyDefinition.ReferentialAction action(
-      TableDraft draft,
-      TableConstraint constraint,
-      List<Integer> columns,
-      TableConstraint.ReferentialAction action) {
-    return switch (action) {
+  private static ForeignKeyDefinition.ReferentialAction action(TableConstraint.ReferentialAction action) {
+return switch (action) {
       case NO_ACTION -> ForeignKeyDefinition.ReferentialAction.NO_ACTION;
       case RESTRICT -> ForeignKeyDefinition.ReferentialAction.RESTRICT;
       case CASCADE -> ForeignKeyDefinition.ReferentialAction.CASCADE;
       case SET_NULL -> ForeignKeyDefinition.ReferentialAction.SET_NULL;
-      case SET_DEFAULT -> {
-        for (int column : columns) {
-          if (draft.columns.get(column).defaultSql() != null) {
-            throw StatementErrors.unsupported(
-                constraint,
-                "SET DEFAULT is not supported: column \""
-                    + draft.columns.get(column).name()
-                    + "\" has a default",
-                "use SET NULL or CASCADE");
-          }
-        }
-        yield ForeignKeyDefinition.ReferentialAction.SET_NULL;
-      }
-    };
-  }
+      case SET_DEFAULT -> ForeignKeyDefinition.ReferentialAction.SET_DEFAULT;
+};
+}
 }

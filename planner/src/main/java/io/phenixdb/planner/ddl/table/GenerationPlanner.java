@@ -101,19 +101,9 @@ public final class GenerationPlanner {
             place, column, "it reads the generated column " + table.columns().get(other).name());
       }
     }
-    for (ForeignKeyDefinition key : table.foreignKeys()) {
-      if (key.onDelete() == ReferentialAction.SET_NULL
-          && key.columns().stream()
-              .anyMatch(each -> read.contains(each) || table.columns().get(each).equals(column))) {
-        throw StatementErrors.unsupported(
-            place,
-            what(column) + " cannot follow a foreign key with ON DELETE SET NULL",
-            "leave ON DELETE SET NULL out");
-      }
     }
-  }
 
-  private static int laterCalls(@Nullable SqlNode node) {
+private static int laterCalls(@Nullable SqlNode node) {
     return switch (node) {
       case SqlCall call ->
           (call.getOperator().getName().equalsIgnoreCase(LaterEmbedding.FUNCTION) ? 1 : 0)
@@ -135,7 +125,7 @@ public final class GenerationPlanner {
   }
 
   /** An expression over a table's columns, in its own type. */
-  Expression expression(TableDefinition table, String sql) {
+  public Expression expression(TableDefinition table, String sql) {
     return scope
         .queries()
         .expression(PhenixParser.parseExpression(sql), table, table.name().name());

@@ -27,7 +27,8 @@ public final class TieringPlanner {
 
   private TieringPlanner() {}
 
-  static TieringDefinition plan(TableDraft draft, TieringClause clause) {
+  /** The clause over the columns of a draft. */
+ public static TieringDefinition plan(TableDraft draft, TieringClause clause) {
     int column = CatalogNames.column(draft.definition(), clause.column());
     DataType type = draft.columns.get(column).type();
     switch (type.kind()) {

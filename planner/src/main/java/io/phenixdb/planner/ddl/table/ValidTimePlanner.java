@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.table;
 
+import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.time.PeriodDefinition;
@@ -26,19 +27,19 @@ public final class ValidTimePlanner {
   static void addPeriod(TableDraft draft, CreateTable statement) {
     for (PeriodDefinition period : statement.periods()) {
       if (!period.isSystemTime()) {
-        if (draft.validTime != null) {
-          throw StatementErrors.at(
-              period,
-              SqlState.INVALID_OBJECT_DEFINITION,
-              "a table has one period besides SYSTEM_TIME");
-        }
         add(draft, period);
       }
     }
   }
 
-  /** Both ends are there, and the first comes before the second. */
-  private static void add(TableDraft draft, PeriodDefinition period) {
+  /** Gives a table its period: both ends are there, and the first comes before the second. */
+ public static void add(TableDraft draft, PeriodDefinition period) {
+    if (period.isSystemTime()) {
+      throw StatementErrors.unsupported(period, "PERIOD FOR SYSTEM_TIME is declared by CREATE TABLE alone", "write ADD SYSTEM VERSIONING");
+    }
+    if (draft.validTime != null) {
+      throw StatementErrors.at(period, SqlState.INVALID_OBJECT_DEFINITION, "a table has one period besides SYSTEM_TIME");
+    }
     int start = CatalogNames.column(draft.definition(), period.start());
     int end = CatalogNames.column(draft.definition(), period.end());
     DataType type = draft.columns.get(start).type();
@@ -63,10 +64,11 @@ public final class ValidTimePlanner {
     ColumnDefinition from = draft.columns.get(start);
     ColumnDefinition to = draft.columns.get(end);
     String name = CatalogNames.last(period.name());
-    draft.checks.add(
-        new CheckDefinition(
-            draft.name.name() + "_" + name + "_check",
-            Identifiers.text(from.name()) + " < " + Identifiers.text(to.name())));
+    String ordered = orderedSql(from, to);
+    // A dump has the check already.
+    if (draft.checks.stream().noneMatch(check -> check.sql().equals(ordered))) {
+      draft.checks.add(new CheckDefinition(Naming.free(draft.name.name() + "_" + name + "_check", draft::isConstraint), ordered));
+    }
     draft.validTime = new ValidTime(name, from.id(), to.id(), List.of());
   }
 
@@ -130,5 +132,9 @@ public final class ValidTimePlanner {
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "column \"" + column.name() + "\" is needed by period " + draft.validTime.name());
     }
+  }
+
+private static String orderedSql(ColumnDefinition start, ColumnDefinition end) {
+    return Identifiers.text(start.name()) + " < " + Identifiers.text(end.name());
   }
 }

@@ -1,23 +1,18 @@
-package io.phenixdb.storage.transaction;
+package io.phenixdb.storage.batch;
 
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.VectorColumn;
 import java.util.Arrays;
 
 /** Whether stored values are the same, bit by bit; two NULLs are. Stateless. */
-final class SameValues {
+public final class SameValues {
   private SameValues() {}
 
   /** Compares a row of two columns of the same layout. */
-  static boolean at(ColumnVector left, ColumnVector right, int row) {
+  public static boolean at(ColumnVector left, ColumnVector right, int row) {
     return at(left, row, right, row);
   }
 
-  private static boolean at(ColumnVector left, int row, ColumnVector right, int other) {
+  /** Compares a row of one column with a row of another one of the same layout. */
+ public static boolean at(ColumnVector left, int row, ColumnVector right, int other) {
     if (left.isNull(row) || right.isNull(other)) {
       return left.isNull(row) == right.isNull(other);
     }

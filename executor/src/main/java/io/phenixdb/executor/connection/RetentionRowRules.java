@@ -1,0 +1,44 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.operator.Cancellation;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Transaction;
+import java.time.Instant;
+/**
+ * The rules of tables for referential actions that retention sets off, outside of any statement.
+ * Each evaluation has a session of its own. Thread-safe.
+ */
+public final class RetentionRowRules implements RowRules {
+  private final SessionServices services;
+
+  /** Rules for the tables of a database. */
+  public RetentionRowRules(SessionServices services) {
+    this.services = services;
+  }
+
+  @Override
+  public Batch apply(Transaction transaction, Change change, Batch rows) {
+    Instant now = services.clock().instant();
+    StatementActivity activity = new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
+    try (EmbeddedSession session = new EmbeddedSession(services, AccessControl.NO_USER, () -> {});
+        StatementResources resources = session.newResources()) {
+      ExecutionContext context =
+          new ExecutionContext(
+              transaction,
+              new Object[0],
+              now,
+              session.view(),
+              services.systemTables(),
+              activity.cancellation(),
+              activity,
+              resources,
+              null);
+      return services.referentialUpdates().within(context).apply(transaction, change, rows);
+    }
+  }
+}

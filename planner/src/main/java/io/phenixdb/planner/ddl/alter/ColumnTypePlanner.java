@@ -1,0 +1,230 @@
+package io.phenixdb.planner.ddl.alter;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.Dependencies;
+import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.ColumnPlanner;
+import io.phenixdb.planner.ddl.table.GenerationPlanner;
+import io.phenixdb.planner.ddl.table.SequencePlanner;
+import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.ddl.table.ValidTimePlanner;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.util.SqlShuttle;
+import static java.util.Objects.requireNonNull;
+/** Plans ALTER COLUMN ... TYPE. */
+final class ColumnTypePlanner {
+  private final DdlScope scope;
+
+  ColumnTypePlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** A change that keeps every stored value as it is, or one that computes all anew. */
+  void change(Alteration alteration, SetColumnType set) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    ColumnDefinition column = draft.columns.get(ordinal);
+    DataType type = scope.queries().type(set.type());
+    if (scope.domain(set.type()) != null) {
+      throw StatementErrors.unsupported(
+          set, "a column cannot become one of a domain", "add a column of the domain and fill it");
+    }
+    if (draft.tiering != null && draft.tiering.column() == ordinal && !TieringDefinition.givesAge(type)) {
+      throw StatementErrors.at(
+          set,
+          SqlState.DATATYPE_MISMATCH,
+          "column \"" + column.name() + "\" gives the age of rows for TIERING: it must be a DATE or TIMESTAMP",
+          "write ALTER TABLE ... SET TIERING NONE first");
+    }
+    if (!type.equals(column.type()) || set.using() != null) {
+      refuseFollowed(alteration.table, set, column);
+    }
+    boolean widens = ColumnChanges.widens(column.type(), type);
+    SqlNode using = set.using();
+    if (using != null || (!widens && !type.equals(column.type()))) {
+      refuseGenerating(draft, set, column);
+ convert(alteration, set, ordinal, type);
+ return;
+ }
+ draft.columns.set(ordinal, ColumnChanges.typed(column, type));
+ if (!type.equals(column.type())) {
+   widenGenerated(draft, set, column);
+ }
+    SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
+    if (sequence != null && !type.equals(column.type())) {
+      alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
+      alteration.after.add(
+          new CatalogChange.CreateSequence(
+              SequencePlanner.widened(sequence, column.type().kind(), type.kind())));
+    }
+  }
+
+  private void convert(Alteration alteration, SetColumnType set, int ordinal, DataType type) {
+    TableDraft draft = alteration.draft;
+    ColumnDefinition column = draft.columns.get(ordinal);
+    ValidTimePlanner.requireFree(draft, set, column);
+ refuseBuiltOn(alteration, set, ordinal);
+    if (draft.versioning != null) {
+      throw StatementErrors.unsupported(
+          set,
+          "values of a table that keeps its history cannot be converted: old versions would lose"
+              + " theirs",
+          "choose a type that holds the old values as they are, or add a column and fill it");
+    }
+    if (column.identity() != IdentityKind.NONE || column.isGenerated()) {
+      throw StatementErrors.unsupported(
+          set,
+          "column \""
+              + column.name()
+              + "\" is an identity or generated: its values cannot be"
+              + " converted",
+          "add a column of the new type, fill it and drop the old one");
+    }
+    List<TableDefinition> referring = new ArrayList<>(new Dependencies(scope).referring(draft.id));
+ referring.add(draft.definition());
+ for (TableDefinition other : referring) {
+      boolean needed =
+          Dependencies.foreignKeys(other, draft.id)
+              .anyMatch(key -> key.referencedColumns().contains(ordinal));
+      if (needed) {
+        throw StatementErrors.unsupported(
+            set,
+            "a foreign key of table "
+                + other.name()
+                + " refers to column \""
+                + column.name()
+                + "\"",
+            "drop the foreign key first");
+      }
+    }
+    String old = Identifiers.text(alteration.converted.add(ordinal, column));
+    SqlNode using = set.using();
+    String value = old;
+    if (using != null) {
+      SqlNode bare = requireNonNull(using.accept(new UnqualifiedColumns(draft.name.name())));
+      value = CanonicalText.of(renamed(bare, column.name()));
+    }
+    alteration.fill(set, Identifiers.text(column.name()), value, null);
+    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
+    draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
+  }
+
+  /** An expression that reads the old values of a column. */
+  private static SqlNode renamed(SqlNode expression, String column) {
+    return requireNonNull(
+        expression.accept(
+            new SqlShuttle() {
+              @Override
+              public SqlNode visit(SqlIdentifier name) {
+                return name.isSimple() && name.getSimple().equals(column)
+                    ? new SqlIdentifier(ConvertedColumns.old(column), name.getParserPosition())
+                    : name;
+              }
+            }));
+  }
+
+  /**
+   * What was generated from a wider integer or text is still right. The hidden column of an index
+   * becomes as wide as its expression.
+   */
+  private void widenGenerated(TableDraft draft, SetColumnType set, ColumnDefinition column) {
+    if (column.type().kind() == TypeKind.REAL || column.type().kind() == TypeKind.DECIMAL) {
+      // Their precision decides how results are rounded.
+      refuseGenerating(draft, set, column);
+    }
+    for (int i = 0; i < draft.columns.size(); i++) {
+      ColumnDefinition kept = draft.columns.get(i);
+      String sql = kept.generationSql();
+      if (kept.isHidden() && sql != null && Dependencies.namesIn(sql).contains(column.name())) {
+        DataType type = new GenerationPlanner(scope).expression(draft.definition(), sql).type();
+        if (!type.equals(kept.type()) && !ColumnChanges.widens(kept.type(), type)) {
+          refuseGenerating(draft, set, column);
+        }
+        draft.columns.set(i, kept.withType(type));
+      }
+    }
+  }
+
+  /** Graphs and vector and full-text indexes are built on the values of the old type. */
+  private void refuseBuiltOn(Alteration alteration, SetColumnType set, int ordinal) {
+    long tableId = alteration.table.id();
+    List<String> users = new ArrayList<>();
+    for (PropertyGraphDefinition graph : new Dependencies(scope).graphsOn(tableId)) {
+      if (new OrdinalShift(ordinal).isUsed(graph, tableId)) {
+        users.add("property graph " + graph.name());
+      }
+    }
+    for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(tableId)) {
+      if (index.column() == ordinal || index.includedColumns().contains(ordinal)) {
+        users.add("index " + index.name());
+      }
+    }
+    for (TextIndexDefinition index : scope.catalog().textIndexesOf(tableId)) {
+      if (index.columns().contains(ordinal)) {
+        users.add("index " + index.name());
+      }
+    }
+    if (!users.isEmpty()) {
+      throw StatementErrors.at(
+          set,
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "the values of column \"%s\" cannot be converted: %s needs them".formatted(CatalogNames.last(set.column()), users.getFirst()),
+          "drop that first and create it again afterwards");
+    }
+  }
+
+  /** What is generated from a column may be another value for another type. */
+  private static void refuseGenerating(
+      TableDraft draft, SetColumnType set, ColumnDefinition column) {
+    for (ColumnDefinition other : draft.columns) {
+      String sql = other.generationSql();
+      if (sql != null
+          && (other.equals(column) || Dependencies.namesIn(sql).contains(column.name()))) {
+        throw StatementErrors.unsupported(
+            set,
+            "column \""
+                + column.name()
+                + "\" cannot change its type: a generated column or an index over an expression"
+                + " reads it",
+            "drop that first");
+      }
+    }
+  }
+
+  /** What a continuous aggregate has stored is of the old type. */
+  private void refuseFollowed(TableDefinition table, SetColumnType set, ColumnDefinition column) {
+    for (ViewDefinition view : new Dependencies(scope).viewsOnColumn(table.name(), column.name())) {
+      TableDefinition stored = scope.catalog().table(view.id());
+      if (stored != null && stored.continuous() != null) {
+        throw StatementErrors.unsupported(
+            set,
+            "column \"%s\" cannot change its type: the continuous aggregate %s reads it"
+                .formatted(column.name(), view.name()),
+            "drop that first");
+      }
+    }
+  }
+
+}

@@ -1,0 +1,98 @@
+package io.phenixdb.planner.ddl.alter;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.ddl.alter.AlterTable;
+import io.phenixdb.parser.ddl.alter.RenameColumn;
+import io.phenixdb.parser.ddl.alter.RenameTable;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.follow.ColumnRenaming;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.follow.StoredText;
+import io.phenixdb.planner.ddl.follow.StoredTexts;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.ColumnPlanner;
+import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.resolve.TableRenaming;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.sql.SqlNode;
+/** Plans RENAME COLUMN and RENAME TO. The stored texts that have the old name get the new one. */
+final class RenamePlanner {
+  private final DdlScope scope;
+
+  RenamePlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  void column(Alteration alteration, RenameColumn rename) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), rename.column());
+    String oldName = draft.columns.get(ordinal).name();
+    String newName = CatalogNames.last(rename.newName());
+    ColumnPlanner.requireNewName(draft, rename.newName(), newName);
+    DdlScope now = scope.ofDefinition(alteration.catalog(), scope.context().schema());
+    ColumnRenaming renaming = new ColumnRenaming(now, rename, draft.definition(), oldName, newName);
+    alteration.follow(StoredTexts.rewritten(now.catalog(), renaming::in, scope::newId));
+    draft.columns.set(ordinal, ColumnChanges.named(draft.columns.get(ordinal), newName));
+    Set<Long> functions = new HashSet<>();
+    for (TriggerDefinition trigger : alteration.catalog().triggersOf(draft.id)) {
+      functions.add(trigger.functionId());
+      if (trigger.columns().contains(oldName)) {
+        List<String> columns = trigger.columns().stream().map(name -> name.equals(oldName) ? newName : name).toList();
+        alteration.follow(List.of(new CatalogChange.PutTrigger(trigger.with(columns, trigger.condition()))));
+      }
+    }
+    alteration.warn(
+        new DependentTexts(scope)
+            .functionWarning(oldName, function -> functions.contains(function.id()) || DependentTexts.mentions(function.body(), draft.name.name())));
+  }
+
+  void table(Alteration alteration, RenameTable rename) {
+    TableDraft draft = alteration.draft;
+    QualifiedName name = new QualifiedName(draft.name.schema(), CatalogNames.last(rename.newName()));
+    scope.requireFree(rename.newName(), name);
+    alteration.follow(renamed(alteration.catalog(), draft.name, name));
+    alteration.warn(new DependentTexts(scope).functionWarning(draft.name.name(), function -> true));
+    draft.name = name;
+  }
+
+  /** RENAME TO of a partition or a view. */
+  Command view(AlterTable statement, ViewDefinition view, RenameTable rename) {
+    QualifiedName name = new QualifiedName(view.name().schema(), CatalogNames.last(rename.newName()));
+    scope.requireFree(rename.newName(), name);
+    List<CatalogChange> changes = new ArrayList<>(renamed(scope.catalog(), view.name(), name));
+    changes.add(
+        new CatalogChange.CreateView(new ViewDefinition(view.id(), name, view.sql(), view.columnNames(), view.invoker(), view.check()), true));
+    DependentTexts dependents = new DependentTexts(scope);
+    dependents.requireValid(rename, "rename " + view.name(), changes, text -> DependentTexts.mentions(text.sql(), view.name().name()));
+    return new Command.ChangeCatalog(statement.title(), changes, dependents.functionWarning(view.name().name(), function -> true));
+  }
+
+  private List<CatalogChange> renamed(Catalog catalog, QualifiedName oldName, QualifiedName newName) {
+    TableRenaming renaming = new TableRenaming(oldName, newName);
+    return StoredTexts.rewritten(
+        catalog,
+        text -> {
+          if (!text.sql().contains(Identifiers.text(oldName.name()))) {
+            return text.sql();
+          }
+          SqlNode qualified = new NameQualifier(text.scopeIn(catalog, scope).context()).qualify(text.parse());
+String before = CanonicalText.of(qualified);
+          boolean ofRow = text.kind() != StoredText.Kind.QUERY && text.kind() != StoredText.Kind.TRIGGER && text.table() != null && text.table().name().equals(oldName);
+          String after = CanonicalText.of(ofRow ? renaming.inConditionOfTable(qualified) : renaming.in(qualified));
+          return after.equals(before) ? text.sql() : after;
+        },
+        scope::newId);
+  }
+}

@@ -1,0 +1,118 @@
+package io.phenixdb.planner.ddl.follow;
+
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.function.ConversionCall;
+import io.phenixdb.planner.function.DomainConditions;
+import io.phenixdb.planner.routine.TriggerBody;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.List;
+import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+/**
+ * An SQL text in the catalog, with what its names refer to.
+ *
+ * @param owner the definition that it is a part of, for messages
+ * @param object the table, view or domain in whose scope its names are resolved
+ * @param table the table that the definition belongs to, or null
+ * @param type the type of a {@link Kind#VALUE} or of a domain's value; else null
+ */
+public record StoredText(
+    String owner, Kind kind, String sql, QualifiedName object, long objectId, @Nullable TableDefinition table, @Nullable DataType type) {
+  private static final SqlParserPos NOWHERE = SqlParserPos.ZERO;
+
+  /** What a text is. */
+  public enum Kind {
+    /** The query of a view or of a materialized view. */
+    QUERY,
+    /** An expression over a row of the table. */
+    ROW,
+    /** An expression over a row of the table whose value is stored. */
+    GENERATED,
+    /** The condition of a trigger, over the rows {@code new} and {@code old}. */
+    TRIGGER,
+    /** A default, or a bound of a partition. */
+    VALUE,
+    /** A condition of a domain, over {@code value}. */
+    DOMAIN
+  }
+
+  /** The scope of the text's names in a catalog. */
+  public DdlScope scopeIn(Catalog catalog, DdlScope statement) {
+    PlanningContext context = statement.context().ofDefinition(catalog, object.schema()).inside(object, objectId);
+    return DdlScope.of(context, statement.queries().in(context));
+  }
+
+  /** A new syntax tree of the text. */
+  public SqlNode parse() {
+    return kind == Kind.QUERY ? PhenixParser.parseQuery(sql) : PhenixParser.parseExpression(sql);
+  }
+
+  /** Whether the database stores what the text computes, and relies on that to stay right. */
+  boolean isMaterialized() {
+    return kind == Kind.GENERATED || (kind == Kind.QUERY && table != null && table.continuous() != null);
+  }
+
+  /** A query in which the names of the text mean what they mean in its definition. */
+  SqlNode asQuery() {
+    SqlNode tree = parse();
+    return switch (kind) {
+      case QUERY -> tree;
+      case ROW -> select(tree, row(requireNonNull(table).name().name()));
+      case GENERATED -> select(type == null ? tree : assigned(tree), row(requireNonNull(table).name().name()));
+      case TRIGGER ->
+          select(
+              TriggerBody.withFields(tree, requireNonNull(table)),
+              new SqlJoin(
+                  NOWHERE,
+                  row(TriggerBody.NEW),
+                  SqlLiteral.createBoolean(false, NOWHERE),
+                  JoinType.CROSS.symbol(NOWHERE),
+                  row(TriggerBody.OLD),
+                  JoinConditionType.NONE.symbol(NOWHERE),
+                  null));
+      case VALUE -> select(assigned(tree), null);
+      case DOMAIN -> select(DomainConditions.over(tree, () -> assigned(SqlLiteral.createNull(NOWHERE))), null);
+    };
+  }
+
+  private SqlNode assigned(SqlNode value) {
+    return ConversionCall.assignment(requireNonNull(type)).createCall(NOWHERE, value);
+  }
+
+  private SqlNode row(String alias) {
+    QualifiedName name = requireNonNull(table).name();
+    return SqlStdOperatorTable.AS.createCall(
+        NOWHERE, new SqlIdentifier(List.of(name.schema(), name.name()), NOWHERE), new SqlIdentifier(alias, NOWHERE));
+  }
+
+  private static SqlNode select(SqlNode item, @Nullable SqlNode from) {
+    return Selects.of(NOWHERE, SqlNodeList.of(item), from, null);
+  }
+
+  /** The error that a change is not possible because of this text (2BP01). */
+  DatabaseException refusal(SqlNode place, String change, String reason) {
+    return StatementErrors.at(
+        place,
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+        "cannot " + change + ": " + owner + " " + reason,
+        "drop that first and create it again afterwards");
+  }
+}

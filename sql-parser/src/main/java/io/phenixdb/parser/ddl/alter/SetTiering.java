@@ -1,0 +1,48 @@
+package io.phenixdb.parser.ddl.alter;
+
+import io.phenixdb.parser.ddl.TieringClause;
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Collections;
+import java.util.List;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+/** {@code SET TIERING ON (column) (steps)} or {@code SET TIERING NONE}. */
+public final class SetTiering extends SyntaxNode {
+  private final @Nullable TieringClause clause;
+
+  /** Creates the node; the clause of NONE is null. */
+  public SetTiering(SqlParserPos position, @Nullable TieringClause clause) {
+    super(position);
+    this.clause = clause;
+  }
+
+  /** Returns the new clause of the table, or null for none. */
+  public @Nullable TieringClause clause() {
+    return clause;
+  }
+
+  @Override
+  public String title() {
+    return "SET TIERING";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Collections.singletonList(clause);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new SetTiering(position, children.find(0, TieringClause.class));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(clause == null ? "SET TIERING NONE" : "SET");
+    Texts.clause(writer, "", clause);
+  }
+}

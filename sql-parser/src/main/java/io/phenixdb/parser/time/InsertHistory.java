@@ -1,0 +1,62 @@
+package io.phenixdb.parser.time;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+/** {@code INSERT HISTORY INTO table query}. */
+public final class InsertHistory extends Statement {
+  private final SqlIdentifier table;
+  private final SqlNode query;
+
+  /** Creates the node. */
+  public InsertHistory(SqlParserPos position, SqlIdentifier table, SqlNode query) {
+    super(position);
+    this.table = table;
+    this.query = query;
+  }
+
+  /** Returns the name of the table. */
+  public SqlIdentifier table() {
+    return table;
+  }
+
+  /** Returns the query for the versions. */
+  public SqlNode query() {
+    return query;
+  }
+
+  @Override
+  public String title() {
+    return "INSERT HISTORY";
+  }
+
+  @Override
+  protected SqlKind operatorKind() {
+    return SqlKind.OTHER_DDL;
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(table, query);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new InsertHistory(position, children.name(0), children.node(1));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword("INSERT HISTORY INTO");
+    Texts.write(writer, table);
+    Texts.write(writer, query);
+  }
+}

@@ -1,0 +1,198 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.effects.RowMove;
+import java.util.function.ToLongFunction;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.engine.ColumnRange;
+import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.engine.ScanStatistics;
+import io.phenixdb.storage.engine.Staleness;
+import io.phenixdb.storage.engine.TableUpkeep;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.RowIdList;
+import io.phenixdb.storage.transaction.TransactionSystem;
+import io.phenixdb.storage.type.TypeKind;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+/**
+ * Applies the TIERING clauses of tables: deletes the rows that have expired and moves the others to
+ * the tier of their age. Rows move outwards alone: what a user has moved further out stays there.
+ */
+final class AgeRules {
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
+
+  private final DatabaseState state;
+  private final TransactionSystem transactions;
+  private final ToLongFunction<RowMove> mover;
+  private final TableUpkeep upkeep;
+  private final Clock clock;
+  private volatile RowRules rowRules = RowRules.NONE;
+
+  AgeRules(DatabaseState state, TransactionSystem transactions, ToLongFunction<RowMove> mover, TableUpkeep upkeep, Clock clock) {
+    this.state = state;
+    this.transactions = transactions;
+    this.mover = mover;
+    this.upkeep = upkeep;
+    this.clock = clock;
+  }
+
+  void setRowRules(RowRules rules) {
+    rowRules = rules;
+  }
+
+  /** Applies the clauses of all tables; returns the number of rows moved or deleted. */
+  long apply() {
+    LongAdder changed = new LongAdder();
+    for (TableDefinition table : state.published().catalog().storedTables()) {
+      TieringDefinition tiering = table.tiering();
+      if (tiering == null) {
+        continue;
+      }
+      if (tiering.steps().getLast().tier() == null) {
+        upkeep.run(table, "retention", () -> retain(table, changed));
+      }
+      if (tiering.steps().getFirst().tier() != null) {
+        changed.add(upkeep.run(table, "tiering", () -> move(table)));
+      }
+    }
+    return changed.sum();
+  }
+
+  /** Expired rows that are still referenced stay and are reported; the others are deleted. */
+  private long retain(TableDefinition table, LongAdder deleted) {
+    try {
+      deleted.add(deleteExpired(table, false));
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.FOREIGN_KEY_VIOLATION) {
+        deleted.add(deleteExpired(table, true));
+      }
+      throw e;
+    }
+    return deleted.sum();
+  }
+
+  private long deleteExpired(TableDefinition table, boolean onlyUnreferenced) {
+    TieringDefinition tiering = Objects.requireNonNull(table.tiering());
+    try (Transaction transaction = transactions.beginUnrecorded(false)) {
+      if (!table.equals(transaction.catalog().table(table.id()))) {
+        return 0; // Altered or dropped meanwhile.
+      }
+      transaction.setRowRules(rowRules);
+      long latest = Math.min(threshold(table, tiering.steps().getLast()), latestNotNeeded(table, transaction));
+      RowIdList expired = new RowIdList();
+      scan(table, transaction, EnumSet.allOf(Tier.class), latest, expired::add);
+      long[] rowIds = onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
+      if (rowIds.length > 0) {
+        int position = transaction.position();
+        transaction.delete(table, rowIds, rowIds.length);
+        transaction.completeStatement(position);
+        transaction.commit();
+      }
+      return rowIds.length;
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.SERIALIZATION_FAILURE || e.state() == SqlState.READ_ONLY_TRANSACTION) {
+        // Somebody is changing these rows: their turn comes with the next run. Or another machine
+        // leads, and deletes them.
+        return 0;
+      }
+      throw e;
+    }
+  }
+
+  private long move(TableDefinition table) {
+    long moved = 0;
+    // The outermost tier first: a row that belongs there is moved once.
+    for (TieringDefinition.Step step : Objects.requireNonNull(table.tiering()).steps().reversed()) {
+      Tier target = step.tier();
+      if (target == null || target == Tier.HOT) {
+        continue;
+      }
+      RowIdSet due = new RowIdSet();
+      try (Transaction transaction = transactions.beginUnrecorded(true)) {
+        if (table.equals(transaction.catalog().table(table.id()))) {
+          Set<Tier> nearer = EnumSet.range(Tier.HOT, Tier.values()[target.ordinal() - 1]);
+          scan(table, transaction, nearer, threshold(table, step), due::add);
+        }
+      }
+      if (due.size() > 0) {
+        moved += mover.applyAsLong(new RowMove(table.id(), due, TierPlace.of(target), "their age, by the TIERING clause of the table"));
+      }
+    }
+    return moved;
+  }
+
+  /** Finds the rows of some tiers whose time is at most {@code latest}; other blocks are not read. */
+  private static void scan(
+      TableDefinition table, Transaction transaction, Set<Tier> tiers, long latest, LongConsumer found) {
+    int column = Objects.requireNonNull(table.tiering()).column();
+    ScanRequest request =
+        new ScanRequest(new int[] {column, ScanRequest.ROW_ID}, List.of(new ColumnRange(column, null, latest)), tiers);
+    try (BatchCursor cursor = transaction.read(table).scan(request, new ScanStatistics())) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        LongColumn times = (LongColumn) batch.column(0);
+        LongColumn rowIds = (LongColumn) batch.column(1);
+        for (int row = 0; row < batch.size(); row++) {
+          if (!times.isNull(row) && times.get(row) <= latest) {
+            found.accept(rowIds.get(row));
+          }
+        }
+      }
+    }
+  }
+
+  /** Continuous aggregates whose buckets become final need the rows of those that are not yet. */
+  private long latestNotNeeded(TableDefinition table, Transaction transaction) {
+    long latest = Long.MAX_VALUE;
+    for (StaleTable.Follower follower : state.published().catalog().followersOf(table.id())) {
+      if (follower.becomesFinal()
+          && follower.source().timeColumnId() != ContinuousAggregate.Source.NO_TIME) {
+        // One that is newer than the transaction keeps it from committing.
+        TableDefinition stale = transaction.catalog().table(follower.stale().id());
+        Long before =
+            stale == null
+                ? null
+                : Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
+        latest = Math.min(latest, before == null ? Long.MIN_VALUE : before - 1);
+      }
+    }
+    return latest;
+  }
+
+
+  /** The largest value of the age column that a step's age has reached by now. */
+  private long threshold(TableDefinition table, TieringDefinition.Step step) {
+    ColumnDefinition column = table.columns().get(Objects.requireNonNull(table.tiering()).column());
+    if (!TieringDefinition.givesAge(column.type())) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "the TIERING column %s is %s; change its type to DATE or TIMESTAMP, or SET TIERING NONE"
+              .formatted(column.name(), column.type()));
+    }
+    LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), ZoneOffset.UTC);
+    LocalDateTime then = now.minusMonths(step.afterMonths()).minus(step.afterMicros(), ChronoUnit.MICROS);
+    long micros = ChronoUnit.MICROS.between(LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC), then);
+    return column.type().kind() == TypeKind.DATE ? Math.floorDiv(micros, MICROS_PER_DAY) : micros;
+  }
+}

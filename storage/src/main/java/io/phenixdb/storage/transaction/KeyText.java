@@ -1,0 +1,90 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.StringJoiner;
+/** Writes the values of a key as users write them, for messages. Stateless. */
+final class KeyText {
+  private static final int MAX_CHARACTERS = 80;
+  private static final DateTimeFormatter TIMESTAMP =
+      new DateTimeFormatterBuilder()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE)
+          .appendLiteral(' ')
+          .append(DateTimeFormatter.ISO_LOCAL_TIME)
+          .toFormatter(Locale.ROOT);
+
+  private KeyText() {}
+
+  /** The values of a row in parentheses. */
+  static String of(ColumnVector[] columns, int row) {
+    StringJoiner values = new StringJoiner(", ", "(", ")");
+    for (ColumnVector column : columns) {
+      String text = column.isNull(row) ? "NULL" : of(column, row);
+      values.add(text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...");
+    }
+    return values.toString();
+  }
+
+  private static String of(ColumnVector column, int row) {
+    return switch (column) {
+      case LongColumn longs -> of(column.type(), longs.get(row));
+      case DoubleColumn doubles ->
+          column.type().kind() == TypeKind.REAL ? Float.toString((float) doubles.get(row)) : Double.toString(doubles.get(row));
+      case BytesColumn bytes -> of(bytes, row);
+      default -> column.type().toString();
+    };
+  }
+
+  private static String of(DataType type, long value) {
+    try {
+      return switch (type.kind()) {
+        case BOOLEAN -> Boolean.toString(value != 0);
+        case DECIMAL -> BigDecimal.valueOf(value, type.scale()).toPlainString();
+        case DATE -> LocalDate.ofEpochDay(value).toString();
+        case TIME -> DateTimeFormatter.ISO_LOCAL_TIME.format(timestamp(value));
+        case TIMESTAMP -> TIMESTAMP.format(timestamp(value));
+        case TIMESTAMP_TZ -> TIMESTAMP.format(timestamp(value)) + "+00";
+        case INTERVAL_MONTH -> value + " months";
+        case INTERVAL_MICROS -> BigDecimal.valueOf(value, 6).stripTrailingZeros().toPlainString() + " seconds";
+        case ENUM -> Objects.requireNonNull(type.enumeration()).text(value);
+        default -> Long.toString(value);
+      };
+    } catch (DateTimeException | DatabaseException unknown) {
+      // Out of range, or a label that is newer than the rows: the violation is reported anyway.
+      return Long.toString(value);
+    }
+  }
+
+  private static LocalDateTime timestamp(long micros) {
+    return LocalDate.EPOCH.atStartOfDay().plus(micros, ChronoUnit.MICROS);
+  }
+
+  private static String of(BytesColumn column, int row) {
+    int start = column.start(row);
+    int length = column.length(row);
+    ByteBuffer bytes = ByteBuffer.wrap(column.bytes(), start, length);
+    return switch (column.type().kind()) {
+      case DECIMAL -> new BigDecimal(new BigInteger(column.bytes(), start, length), column.type().scale()).toPlainString();
+      case UUID -> new java.util.UUID(bytes.getLong(), bytes.getLong()).toString();
+      case VARBINARY -> "\\x" + HexFormat.of().formatHex(column.bytes(), start, start + Math.min(length, MAX_CHARACTERS));
+      default -> column.string(row);
+    };
+  }
+}
