@@ -1,5 +1,6 @@
 package io.phenixdb.planner.postgres;
 
+import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
@@ -307,14 +308,18 @@ final class ExpressionText {
     }
     SqlNode lower = window.getLowerBound();
     if (lower != null) {
-      String rows = window.isRows() ? "ROWS " : "RANGE ";
-      @Nullable SqlNode upper = window.getUpperBound();
-      parts.add(
-          rows
-              + (upper == null
-                  ? CanonicalText.of(lower)
-                  : "BETWEEN " + CanonicalText.of(lower) + " AND " + CanonicalText.of(upper)));
+      SqlNode upper = window.getUpperBound();
+      boolean groups = GroupFrames.isMarked(lower) || GroupFrames.isMarked(upper);
+      parts.add(groups ? "GROUPS" : window.isRows() ? "ROWS" : "RANGE");
+      parts.add(upper == null ? bound(lower) : "BETWEEN " + bound(lower) + " AND " + bound(upper));
+      if (!SqlWindow.isExcludeNoOthers(window.getExclude())) {
+        parts.add(String.valueOf(window.getExclude().getValue()));
+      }
     }
     return String.join(" ", parts);
+  }
+
+private static String bound(SqlNode bound) {
+    return CanonicalText.of(GroupFrames.unmarked(bound));
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.postgres;
 
+import org.apache.calcite.sql.SqlAsofJoin;
+import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.CanonicalText;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +88,8 @@ final class QueryText {
 
   /** Whether there is nothing in it that PostgreSQL has no words for. */
   private static boolean isPlain(SqlSelect select) {
-    return select.getQualify() == null && !select.hasHints();
+    return select.getQualify() == null && !select.hasHints() && !(select.getFetch() instanceof SqlCall)
+ && ((SqlNodeList) select.getOperandList().getFirst()).stream().allMatch(SqlLiteral.class::isInstance);
   }
 
   private static boolean isSet(SqlCall call) {
@@ -192,7 +195,8 @@ final class QueryText {
   private String from(SqlNode source) {
     return switch (source) {
       case SqlIdentifier table -> name(table);
-      case SqlJoin join -> join(join);
+      case SqlAsofJoin nearest -> CanonicalText.of(nearest);
+case SqlJoin join -> join(join);
       case SqlCall as when as.getKind() == SqlKind.AS -> aliased(as);
       case SqlCall lateral when lateral.getKind() == SqlKind.LATERAL ->
           "LATERAL " + from(lateral.operand(0));

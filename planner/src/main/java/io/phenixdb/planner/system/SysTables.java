@@ -250,6 +250,7 @@ final class SysTables {
             time("final_before"),
             text("error")),
         table("upkeep_failures", text("schema_name"), text("table_name"), text("task"), text("sqlstate"), text("error"), bigint("attempts"), time("failing_since"), time("last_attempt")),
+table("dump", bigint("step"), text("statement"), text("rows_query"), text("warning")),
 table(
             "replication",
             text("node_id"),

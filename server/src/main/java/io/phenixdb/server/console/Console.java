@@ -104,6 +104,16 @@ final class Console {
     return new ScriptRunner(this, err, false).runFile(file);
   }
 
+  /** Writes the whole database as a script. */
+  void dump(String argument) throws SQLException {
+    new DumpCommand(this, err).run(argument);
+  }
+
+  /** Whether statements run in a transaction of the user's. */
+  boolean inTransaction() throws SQLException {
+    return copies.inTransaction();
+  }
+
   /** Whether the user has asked to leave. */
   boolean isQuit() {
     return quit;

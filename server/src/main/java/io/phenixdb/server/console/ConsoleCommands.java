@@ -50,7 +50,8 @@ final class ConsoleCommands {
         command("schema", "[TABLE]", "the statements that make the tables", this::schema),
         command("indexes indices di", "TABLE", "indexes of a table", this::indexes),
         command("schemas dn", "", "schemas", argument -> schemas()),
-        command("read i ir", "FILE", "run a script", this::read),
+        command("dump", "[> FILE]", "the whole database as SQL", console::dump),
+command("read i ir", "FILE", "run a script", this::read),
         command(
             "copy",
             "TABLE FROM 'FILE'",

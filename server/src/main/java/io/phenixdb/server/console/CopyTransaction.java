@@ -69,8 +69,13 @@ final class CopyTransaction {
     }
   }
 
+  /** Whether statements run in a transaction of the user's. */
+  boolean inTransaction() throws SQLException {
+    return inTransaction || !connection.getAutoCommit();
+  }
+
   private void begin() throws SQLException {
-    own = !inTransaction && connection.getAutoCommit();
+    own = !inTransaction();
     execute(own ? "BEGIN" : "SAVEPOINT " + SAVEPOINT);
     begun = true;
   }

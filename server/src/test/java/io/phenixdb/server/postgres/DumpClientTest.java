@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres;
 
+import java.io.InputStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,5 +105,25 @@ class DumpClientTest {
     assertEquals("", psql(target, schema));
     assertEquals("", psql(target, data));
     assertEquals(data, dump(target, "--data-only", "--inserts"));
+  }
+
+@Test
+  void whatPostgresHasNoWordsForComesBackOrIsNamed() throws Exception {
+    assertEquals("", psql(source, resource("features.sql")));
+    String dump = dump(source);
+
+    assertEquals("", psql(target, dump));
+    String questions = resource("features-answers.sql");
+    assertEquals(programs(source).run(questions, "psql", "-X"), programs(target).run(questions, "psql", "-X"));
+    assertTrue(dump.contains("-- WARNING: pg_dump leaves out the old row versions of main.pay"), dump);
+    assertTrue(dump.contains("-- WARNING: pg_dump leaves out the PARTITION BY of main.log"), dump);
+    assertTrue(dump.contains("GROUPS BETWEEN 1 PRECEDING"), dump);
+    assertFalse(programs(source).run("\\d reading", "psql", "-X").contains("Rules"));
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = DumpClientTest.class.getResourceAsStream("/dump/" + name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 }

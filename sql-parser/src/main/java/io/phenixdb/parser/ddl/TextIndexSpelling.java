@@ -1,5 +1,7 @@
 package io.phenixdb.parser.ddl;
 
+import java.util.ArrayList;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import io.phenixdb.parser.tree.OptionEntry;
 import java.util.List;
 import java.util.Locale;
@@ -36,8 +38,8 @@ final class TextIndexSpelling {
     }
     List<SqlNode> operands = call.getOperandList();
     SqlNode language = operands.size() == 2 ? withoutCast(operands.getFirst()) : null;
-    if (!(operands.getLast() instanceof SqlIdentifier column)
-        || (operands.size() == 2 && !(language instanceof SqlLiteral))) {
+    List<SqlNode> columns = new ArrayList<>();
+ if (!addColumns(operands.getLast(), columns) || (operands.size() == 2 && !(language instanceof SqlLiteral))) {
       return null;
     }
     SqlParserPos position = call.getParserPosition();
@@ -46,13 +48,26 @@ final class TextIndexSpelling {
         clauses.name(),
         clauses.table(),
         clauses.ifNotExists(),
-        new SqlNodeList(List.of(column), position),
+        new SqlNodeList(columns, position),
         language == null
             ? null
             : new SqlNodeList(
                 List.of(
                     new OptionEntry(position, new SqlIdentifier("language", position), language)),
                 position));
+  }
+
+  /** Adds the columns of {@code a || ' ' || b}; false for another expression. */
+  private static boolean addColumns(SqlNode text, List<SqlNode> columns) {
+    if (text instanceof SqlCall joined && joined.getOperator().getName().equals("||")) {
+      return joined.operand(0) instanceof SqlCall before
+          && before.getOperator().getName().equals("||")
+          && withoutCast(before.operand(1)) instanceof SqlCharStringLiteral blank
+          && " ".equals(blank.getValueAs(String.class))
+          && addColumns(before.operand(0), columns)
+          && addColumns(joined.operand(1), columns);
+    }
+    return text instanceof SqlIdentifier && columns.add(text);
   }
 
   /** The text before {@code ::regconfig}. */

@@ -43,4 +43,22 @@ public final class GroupFrames {
     }
     return bound;
   }
+
+/** Whether a bound counts groups of peers. */
+  public static boolean isMarked(@Nullable SqlNode bound) {
+    return bound instanceof SqlCall call
+        && hasOffset(call)
+        && call.operand(0) instanceof SqlNumericLiteral offset
+        && offset.bigDecimalValue().compareTo(BigDecimal.valueOf(MARK)) >= 0;
+  }
+
+  /** The bound as it was written. */
+  public static SqlNode unmarked(SqlNode bound) {
+    if (!isMarked(bound)) {
+      return bound;
+    }
+    SqlCall call = (SqlCall) bound;
+    BigDecimal offset = call.<SqlNumericLiteral>operand(0).bigDecimalValue().subtract(BigDecimal.valueOf(MARK));
+    return call.getOperator().createCall(call.getParserPosition(), SqlLiteral.createExactNumeric(offset.toPlainString(), call.getParserPosition()));
+  }
 }

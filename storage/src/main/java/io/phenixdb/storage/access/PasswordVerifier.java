@@ -60,6 +60,19 @@ public final class PasswordVerifier {
         + ScramVerifier.of(password, salt(random), ScramVerifier.ITERATIONS).text();
   }
 
+  /** Whether a text is a verifier with this release's costs, as a dump has it for a password. */
+  public static boolean isVerifier(String text) {
+    String[] parts = text.split("\\$", -1);
+    try {
+      return text.startsWith(PREFIX)
+          && (parts.length == 6 || (parts.length == 9 && parts[7].startsWith(ScramVerifier.ITERATIONS + ":") && scram(text) != null))
+          && Base64.getDecoder().decode(parts[4]).length == SALT_BYTES
+          && Base64.getDecoder().decode(parts[5]).length == DIGEST_BYTES;
+    } catch (IllegalArgumentException | DatabaseException malformed) {
+      return false;
+    }
+  }
+
   private static byte[] salt(SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);

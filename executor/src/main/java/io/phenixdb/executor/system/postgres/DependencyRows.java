@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
@@ -16,7 +17,8 @@ final class DependencyRows {
   /** The kinds of dependencies: on a part of it, on something that it belongs to, on another. */
   private static final char INTERNAL = 'i';
 
-  private static final char NORMAL = 'n';
+  private static final char AUTOMATIC = 'a';
+private static final char NORMAL = 'n';
 
   private final CatalogObjects objects;
   private final SchemaNames schemas;
@@ -28,6 +30,7 @@ final class DependencyRows {
 
   /** What makes views what they are: PostgreSQL has a rule for each. */
   void rules(CatalogRows rows) {
+ new DumpRules(objects, schemas).rules(rows);
     for (Relation view : objects.relations()) {
       if (isView(view)) {
         rows.add(
@@ -49,11 +52,12 @@ final class DependencyRows {
     }
   }
 
-  private static boolean isView(Relation relation) {
-    return relation.sql() != null && relation.kind() != Relation.GRAPH;
+  private boolean isView(Relation relation) {
+ return relation.sql() != null && relation.kind() != Relation.GRAPH && !new DumpRules(objects, schemas).showsAsTable(relation);
   }
 
   void dependencies(CatalogRows rows) {
+ new DumpRules(objects, schemas).dependencies(rows);
     for (Relation relation : objects.relations()) {
       if (isView(relation)) {
         view(rows, relation);
@@ -100,6 +104,10 @@ final class DependencyRows {
       for (Relation sequence : mentioned.found) {
         long oid = RelationRows.defaultOid(table, column);
         dependency(rows, "pg_attrdef", oid, sequence.oid(), NORMAL);
+        SequenceDefinition owned = objects.catalog().sequence(sequence.name());
+        if (owned != null && ObjectIds.of(owned.ownerTableId()) == table.oid()) {
+          rows.add("classid", RelationRows.tableOid("pg_class"), "objid", sequence.oid(), "refclassid", RelationRows.tableOid("pg_class"), "refobjid", table.oid(), "refobjsubid", column.number(), "deptype", AUTOMATIC);
+        }
       }
     }
   }

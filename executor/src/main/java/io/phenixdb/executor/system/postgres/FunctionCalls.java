@@ -29,6 +29,7 @@ final class FunctionCalls implements CatalogCalls {
   private static final int UTF8 = 6;
 
   private final CatalogObjects objects;
+  private final Transaction transaction;
   private final SchemaNames schemas;
   private final TypeNames types;
   private final ObjectNames names;
@@ -38,7 +39,6 @@ final class FunctionCalls implements CatalogCalls {
   private final Sizes sizes;
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
-  private final Transaction transaction;
 
   /**
    * Functions over the objects of a version of the catalog.
@@ -218,7 +218,9 @@ final class FunctionCalls implements CatalogCalls {
 
   private @Nullable String rule(long oid) {
     Relation view = objects.relation(ObjectIds.viewOf(oid));
-    return view == null || view.sql() == null ? null : DefinitionTexts.rule(view, objects, naming);
+    return view == null || view.sql() == null
+ ? new DumpRules(objects, schemas).text(oid, transaction)
+ : DefinitionTexts.rule(view, objects, naming);
   }
 
   private @Nullable String trigger(@Nullable Long oid) {

@@ -1,5 +1,8 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
+import java.util.Locale;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -58,7 +61,8 @@ final class RelationRows {
           "relhasindex", indexed.contains(id),
           "relpersistence",
               schemas.shown(relation.name().schema()).startsWith("pg_temp") ? 't' : 'p',
-          "relkind", relation.kind(),
+          "relkind", new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind(),
+ "reloptions", options(relation),
           "relnatts", relation.columns().size(),
           "relchecks", table == null ? 0 : table.checks().size(),
           "relhastriggers", triggered.contains(id),
@@ -68,6 +72,19 @@ final class RelationRows {
           "relreplident", stored ? 'd' : 'n',
           "relacl", AccessLists.of(objects, relation.secured()));
     }
+  }
+
+  /** The options of a view. A partition passes its reader's rights on, as an invoker's view does. */
+  private @Nullable List<String> options(Relation relation) {
+    ViewDefinition view = objects.catalog().view(relation.name());
+    List<String> options = new ArrayList<>();
+    if (view != null && view.check() != null) {
+      options.add("check_option=" + view.check().name().toLowerCase(Locale.ROOT));
+    }
+    if (view != null && (view.invoker() || objects.catalog().partitioned(view.id()) != null)) {
+      options.add("security_invoker=true");
+    }
+    return options.isEmpty() ? null : options;
   }
 
   void attributes(CatalogRows rows) {

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
  *
  * @param defaultName the name of the default schema
  * @param searchPath the schemas of names without one, as the catalog knows them, in their order
+ * @param forDump whether the client is pg_dump, which is shown the {@link DumpRules}
  */
-record SchemaNames(String defaultName, List<String> searchPath) {
+record SchemaNames(String defaultName, List<String> searchPath, boolean forDump) {
   private static final String TEMPORARY = "pg_temp_";
 
   SchemaNames {
@@ -35,7 +36,7 @@ record SchemaNames(String defaultName, List<String> searchPath) {
       path.add(context.schema());
     }
     path.add(SystemTableDefinitions.PG_CATALOG);
-    return new SchemaNames(context.schemaName(Catalog.DEFAULT_SCHEMA), path);
+    return new SchemaNames(context.schemaName(Catalog.DEFAULT_SCHEMA), path, context.setting(SettingDefinition.APPLICATION_NAME).equals("pg_dump"));
   }
 
   /** What the session calls a schema of the catalog. */

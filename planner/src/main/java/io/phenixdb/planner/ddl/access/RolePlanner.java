@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.access;
 
+import java.util.Objects;
 import io.phenixdb.parser.access.DropRole;
 import io.phenixdb.parser.access.RoleOption;
 import io.phenixdb.parser.access.RoleStatement;
@@ -104,10 +105,11 @@ public final class RolePlanner {
   }
 
   private static @Nullable String password(@Nullable SqlNode literal, @Nullable String before) {
-    return literal instanceof SqlCharStringLiteral text
-        ? PasswordVerifier.of(
-            java.util.Objects.requireNonNull(text.getValueAs(String.class)), RANDOM)
-        : before;
+    if (!(literal instanceof SqlCharStringLiteral text)) {
+      return before;
+    }
+    String password = Objects.requireNonNull(text.getValueAs(String.class));
+    return PasswordVerifier.isVerifier(password) ? password : PasswordVerifier.of(password, RANDOM);
   }
 
   /** Plans DROP ROLE. */

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.session;
 
+import io.phenixdb.storage.catalog.TierDefinition;
+import java.util.Locale;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -127,7 +129,8 @@ public final class DdlText {
         + (partitioning.widthSql() == null ? ")" : ") " + partitioning.widthSql());
   }
 
-  private static String refresh(@Nullable ContinuousAggregate continuous) {
+  /** The REFRESH clause with a blank before it; empty for none. */
+ public static String refresh(@Nullable ContinuousAggregate continuous) {
     if (continuous == null) {
       return "";
     }
@@ -138,7 +141,8 @@ public final class DdlText {
         + (age == null ? "" : " FINAL AFTER " + new TierAge(age.months(), age.micros()).sql());
   }
 
-  private static String ages(SystemVersioning versioning) {
+  /** The rules of a history with a blank before them; empty for none. */
+ public static String ages(SystemVersioning versioning) {
     return versioning.ages().isEmpty() ? "" : ' ' + steps(versioning.ages());
   }
 
@@ -171,7 +175,8 @@ public final class DdlText {
     return text.toString();
   }
 
-  private static String key(TableDefinition table, KeyDefinition key, String words) {
+  /** A key as a constraint; {@code words} is PRIMARY KEY or UNIQUE. */
+ public static String key(TableDefinition table, KeyDefinition key, String words) {
     String text = "CONSTRAINT " + Identifiers.text(key.name()) + ' ' + words + ' ';
     ValidTime time = table.validTime();
     boolean apart =
@@ -188,7 +193,8 @@ public final class DdlText {
         + " WITHOUT OVERLAPS)";
   }
 
-  private String foreignKey(TableDefinition table, ForeignKeyDefinition key) {
+  /** A foreign key as a constraint. */
+ public String foreignKey(TableDefinition table, ForeignKeyDefinition key) {
     TableDefinition referenced =
         key.referencedTableId() == table.id() ? table : table(key.referencedTableId());
     String text =
@@ -221,7 +227,8 @@ case RESTRICT -> " ON " + event + " RESTRICT";
     return Objects.requireNonNull(catalog.table(id), () -> "table " + id);
   }
 
-  private static String tiering(TableDefinition table, TieringDefinition tiering) {
+  /** The TIERING clause. */
+ public static String tiering(TableDefinition table, TieringDefinition tiering) {
     return "TIERING ON ("
         + Identifiers.text(table.columns().get(tiering.column()).name())
         + ") "
@@ -272,7 +279,16 @@ case RESTRICT -> " ON " + event + " RESTRICT";
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " (", ")"));
     String check = view.check() == null ? "" : " WITH " + view.check() + " CHECK OPTION";
-    return "CREATE VIEW " + ObjectText.name(view.name()) + columns + " AS " + view.sql() + check;
+    return "CREATE VIEW " + ObjectText.name(view.name()) + columns + (view.invoker() ? " WITH (security_invoker = true)" : "") + " AS " + view.sql() + check;
+  }
+
+  /** {@code CREATE TIER}. */
+  public static String of(TierDefinition tier) {
+    return "CREATE TIER IF NOT EXISTS %s WITH (location = %s%s)"
+        .formatted(
+            Identifiers.text(tier.name()),
+            ObjectText.literal(tier.location()),
+            tier.mirror() == null ? "" : ", mirror = '" + tier.mirror().name().toLowerCase(Locale.ROOT) + "'");
   }
 
   /** {@code CREATE SEQUENCE}. */

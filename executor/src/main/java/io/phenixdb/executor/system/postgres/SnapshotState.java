@@ -1,0 +1,27 @@
+package io.phenixdb.executor.system.postgres;
+
+import io.phenixdb.executor.time.AggregateRefresh;
+import io.phenixdb.executor.value.CastText;
+import io.phenixdb.planner.dump.DumpState;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.SequencePlace;
+import io.phenixdb.storage.engine.Staleness;
+import io.phenixdb.storage.engine.Transaction;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
+/** The state of sequences and continuous aggregates as a transaction sees it. */
+public record SnapshotState(Transaction transaction) implements DumpState {
+  @Override
+  public SequencePlace place(SequenceDefinition sequence) {
+    return transaction.sequencePlace(sequence.id());
+  }
+
+  @Override
+  public @Nullable String finalBefore(TableDefinition view) {
+    TableDefinition stale = AggregateRefresh.staleTable(view, transaction.catalog());
+    Long time = Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
+    return time == null ? null : CastText.text(stale.columns().get(StaleTable.FINAL_BEFORE).type(), time, ZoneOffset.UTC);
+  }
+}

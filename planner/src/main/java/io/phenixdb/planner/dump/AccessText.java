@@ -1,0 +1,143 @@
+package io.phenixdb.planner.dump;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.access.PrivilegeGrant;
+import io.phenixdb.storage.access.RoleDefinition;
+import io.phenixdb.storage.access.RowPolicy;
+import io.phenixdb.storage.access.RowSecurity;
+import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import static java.util.Objects.requireNonNull;
+/** Writes roles, row policies, owners and privileges as statements. Immutable. */
+final class AccessText {
+  private final Catalog catalog;
+  private final AccessControl access;
+
+  /** The permanent objects with their names in SQL. */
+  private final Map<SecuredObject, String> names = new LinkedHashMap<>();
+
+  AccessText(Catalog catalog) {
+    this.catalog = catalog;
+    this.access = catalog.access();
+    catalog.schemas().stream().filter(DumpScript::isPermanent).forEach(schema -> names.put(SecuredObject.schema(schema), Identifiers.text(schema)));
+    catalog.tables().values().forEach(table -> add(SecuredObject.Kind.TABLE, table.id(), table.name()));
+    catalog.views().values().forEach(view -> add(SecuredObject.Kind.VIEW, view.id(), view.name()));
+    catalog.sequences().values().forEach(each -> add(SecuredObject.Kind.SEQUENCE, each.id(), each.name()));
+    catalog.graphs().values().forEach(graph -> add(SecuredObject.Kind.GRAPH, graph.id(), graph.name()));
+  }
+
+  private void add(SecuredObject.Kind kind, long id, QualifiedName name) {
+    if (DumpScript.isPermanent(name.schema())) {
+      names.put(SecuredObject.of(kind, id), ObjectText.name(name));
+    }
+  }
+
+  /** Superusers come first: the first role ends the open access of a new database. */
+  List<String> roles() {
+    List<RoleDefinition> roles =
+        access.roles().stream().sorted(Comparator.comparing((RoleDefinition role) -> !role.superuser()).thenComparing(RoleDefinition::name)).toList();
+    List<String> statements = new ArrayList<>();
+    for (RoleDefinition role : roles) {
+      statements.add(
+          "CREATE ROLE IF NOT EXISTS "
+              + Identifiers.text(role.name())
+              + (role.login() ? " LOGIN" : "")
+              + (role.superuser() ? " SUPERUSER" : "")
+              + (role.createRole() ? " CREATEROLE" : "")
+              + (role.password() == null ? "" : " PASSWORD " + ObjectText.literal(role.password())));
+    }
+    for (RoleDefinition role : roles) {
+      for (RoleDefinition.Membership member : role.memberOf()) {
+        statements.add("GRANT " + Identifiers.text(member.role()) + " TO " + Identifiers.text(role.name()) + (member.admin() ? " WITH ADMIN OPTION" : ""));
+      }
+    }
+    return statements;
+  }
+
+  List<String> rowSecurity(TableDefinition table) {
+    List<String> statements = new ArrayList<>();
+    String name = ObjectText.name(table.name());
+    for (RowPolicy policy : catalog.rowPolicies().of(table.id()).stream().sorted(Comparator.comparing(RowPolicy::name)).toList()) {
+      statements.add(
+          "CREATE POLICY %s ON %s%s FOR %s TO %s%s%s"
+              .formatted(
+                  Identifiers.text(policy.name()),
+                  name,
+                  policy.permissive() ? "" : " AS RESTRICTIVE",
+                  policy.command(),
+                  policy.roles().stream().map(Identifiers::text).collect(Collectors.joining(", ")),
+                  policy.using() == null ? "" : " USING (" + policy.using() + ")",
+                  policy.check() == null ? "" : " WITH CHECK (" + policy.check() + ")"));
+    }
+    RowSecurity security = catalog.rowPolicies().security(table.id());
+    if (security.enabled()) {
+      statements.add("ALTER TABLE " + name + " ENABLE ROW LEVEL SECURITY");
+    }
+    if (security.forced()) {
+      statements.add("ALTER TABLE " + name + " FORCE ROW LEVEL SECURITY");
+    }
+    return statements;
+  }
+
+  List<String> owners() {
+    List<String> statements = new ArrayList<>();
+    names.forEach((object, name) -> {
+      String owner = access.owner(object);
+      if (!owner.equals(AccessControl.NO_USER)) {
+        statements.add("ALTER " + object.kind().words().toUpperCase(Locale.ROOT) + " " + name + " OWNER TO " + Identifiers.text(owner));
+      }
+    });
+    return statements;
+  }
+
+  /** Each privilege is granted in the name of its grantor, once that role may grant it. */
+  List<String> grants() {
+    List<PrivilegeGrant> open = new ArrayList<>(access.grants());
+    open.removeIf(grant -> !names.containsKey(grant.object()));
+    open.sort(Comparator.comparing(this::grant));
+    List<PrivilegeGrant> given = new ArrayList<>();
+    List<String> statements = new ArrayList<>();
+    while (!open.isEmpty()) {
+      AccessControl soFar = new AccessControl(access.roles(), given, access.owners());
+      Map<Boolean, List<PrivilegeGrant>> possible =
+          open.stream().collect(Collectors.partitioningBy(each -> soFar.mayGrant(each.grantor(), each.privilege(), each.object())));
+      List<PrivilegeGrant> next = requireNonNull(possible.get(true));
+      if (next.isEmpty()) {
+        // Their grantors have lost the right to grant them.
+        open.forEach(grant -> statements.add(grant(grant)));
+        break;
+      }
+      for (PrivilegeGrant grant : next) {
+        statements.addAll(
+            access.role(grant.grantor()) == null
+                ? List.of(grant(grant))
+                : List.of("SET ROLE " + Identifiers.text(grant.grantor()), grant(grant), "RESET ROLE"));
+      }
+      given.addAll(next);
+      open = requireNonNull(possible.get(false));
+    }
+    return statements;
+  }
+
+  private String grant(PrivilegeGrant grant) {
+    SecuredObject.Kind kind = grant.object().kind();
+    return "GRANT %s ON %s %s TO %s%s"
+        .formatted(
+            grant.privilege(),
+            kind == SecuredObject.Kind.VIEW ? "TABLE" : kind.words().toUpperCase(Locale.ROOT),
+            names.get(grant.object()),
+            Identifiers.text(grant.grantee()),
+            grant.grantable() ? " WITH GRANT OPTION" : "");
+  }
+}

@@ -1,0 +1,230 @@
+package io.phenixdb.planner.dump;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.session.DdlText;
+import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.engine.SequencePlace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+/**
+ * The script that makes an equal database of an empty one. Used once.
+ *
+ * <ol>
+ *   <li>Schemas, tiers, sequences, types, functions, and tables with their keys and partitions. A
+ *       materialized view is a plain table at first.
+ *   <li>The rows.
+ *   <li>Indexes, graphs and views.
+ *   <li>What would act on rows while they are loaded, or may need all of the above: identities,
+ *       foreign keys, defaults and checks that call functions, triggers and retention.
+ *   <li>Roles, policies, owners and privileges.
+ * </ol>
+ */
+public final class DumpScript {
+  private final Catalog catalog;
+  private final DumpState state;
+  private final DdlText text;
+  private final List<TableDefinition> tables;
+  private final List<DumpStep> steps = new ArrayList<>();
+  private String schema = "";
+
+  private DumpScript(Catalog catalog, DumpState state) {
+    this.catalog = catalog;
+    this.state = state;
+    this.text = new DdlText(catalog);
+    this.tables = permanent(catalog.tables());
+  }
+
+  /** The steps for a catalog, in their order. Temporary objects are not among them. */
+  public static List<DumpStep> of(Catalog catalog, DumpState state) {
+    DumpScript script = new DumpScript(catalog, state);
+    script.definitions();
+    script.tables.forEach(script::table);
+    script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, state)));
+    script.indexesAndViews();
+    script.rules();
+    script.access();
+    return script.steps;
+  }
+
+  static boolean isPermanent(String schema) {
+    return !schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
+  }
+
+  private static <T> List<T> permanent(Map<QualifiedName, T> objects) {
+    return objects.entrySet().stream().filter(each -> isPermanent(each.getKey().schema())).map(Map.Entry::getValue).toList();
+  }
+
+  private void add(String statement) {
+    use(Catalog.DEFAULT_SCHEMA);
+    steps.add(DumpStep.of(statement));
+  }
+
+  /** A statement with expressions, which may name other objects of its schema without the schema. */
+  private void add(QualifiedName object, String statement) {
+    boolean local =
+        Stream.of(catalog.tables(), catalog.views(), catalog.sequences(), catalog.types(), catalog.functions())
+            .flatMap(objects -> objects.keySet().stream())
+            .filter(name -> name.schema().equals(object.schema()) && !name.equals(object))
+            .anyMatch(name -> DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
+    use(local ? object.schema() : Catalog.DEFAULT_SCHEMA);
+    steps.add(DumpStep.of(statement));
+  }
+
+  private void use(String wanted) {
+    if (!schema.equals(wanted)) {
+      schema = wanted;
+      steps.add(DumpStep.of("SET SCHEMA " + Identifiers.text(wanted)));
+    }
+  }
+
+  private boolean callsFunction(@Nullable String sql) {
+    return sql != null && catalog.functions().keySet().stream().anyMatch(name -> DependentTexts.mentions(sql, name.name()));
+  }
+
+  private void definitions() {
+    for (String name : catalog.schemas()) {
+      if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
+        add("CREATE SCHEMA " + Identifiers.text(name));
+      }
+    }
+    catalog.tiers().stream().sorted(Comparator.comparing(TierDefinition::name)).forEach(tier -> add(DdlText.of(tier)));
+    Set<Long> identities = new HashSet<>();
+    tables.forEach(table -> table.columns().forEach(column -> identities.add(column.sequenceId())));
+    permanent(catalog.sequences()).stream().filter(sequence -> !identities.contains(sequence.id())).forEach(sequence -> add(text.of(sequence)));
+    List<TypeDefinition> types = permanent(catalog.types());
+    types.stream().filter(type -> !type.isDomain()).forEach(type -> add(text.of(type)));
+    for (TypeDefinition domain : types.stream().filter(TypeDefinition::isDomain).toList()) {
+      String defaultSql = callsFunction(domain.defaultSql()) ? null : domain.defaultSql();
+      add(domain.name(), text.of(new TypeDefinition(domain.id(), domain.name(), domain.type(), domain.nullable(), defaultSql, checks(domain.checks(), false), null)));
+    }
+    permanent(catalog.functions()).forEach(function -> add(function.name(), RoutineText.of(function)));
+  }
+
+  private List<CheckDefinition> checks(List<CheckDefinition> all, boolean callingFunctions) {
+    return all.stream().filter(check -> callsFunction(check.sql()) == callingFunctions).sorted(Comparator.comparing(CheckDefinition::name)).toList();
+  }
+
+  private void table(TableDefinition table) {
+    TableDraft plain = new TableDraft(table);
+    plain.columns.replaceAll(column -> ColumnChanges.identified(callsFunction(column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column, IdentityKind.NONE, 0));
+    plain.uniqueKeys.sort(Comparator.comparing(KeyDefinition::name));
+    plain.foreignKeys.clear();
+    plain.checks.clear();
+    plain.checks.addAll(checks(table.checks(), false));
+    plain.tiering = null;
+    plain.validTime = null;
+    plain.query = null;
+    add(table.name(), text.of(plain.definition()));
+    TableStatements statements = new TableStatements(table, catalog);
+    statements.period().forEach(this::add);
+    statements.comments().forEach(this::add);
+    if (table.partitioning() instanceof Partitioning all) {
+      catalog.views().values().stream().filter(view -> all.ofView(view.id()) != null).forEach(view -> add(text.of(view)));
+    }
+  }
+
+  private void indexesAndViews() {
+    tables.stream().filter(table -> table.continuous() == null).forEach(this::indexes);
+    for (PropertyGraphDefinition graph : permanent(catalog.graphs())) {
+      add(graph.name(), text.of(graph));
+      if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
+        steps.add(DumpStep.warning("the learned edge probabilities of graph " + graph.name() + " are left out"));
+      }
+    }
+    for (QualifiedName name : ViewOrder.of(catalog)) {
+      TableDefinition table = catalog.table(name);
+      add(name, table == null ? text.of(requireNonNull(catalog.view(name))) : new TableStatements(table, catalog).materialization(state));
+    }
+    tables.stream().filter(table -> table.continuous() != null).forEach(this::indexes);
+  }
+
+  private void indexes(TableDefinition table) {
+    new TableStatements(table, catalog).indexes().forEach(statement -> add(table.name(), statement));
+  }
+
+  private void rules() {
+    for (TypeDefinition domain : permanent(catalog.types())) {
+      String alter = "ALTER DOMAIN " + ObjectText.name(domain.name());
+      if (callsFunction(domain.defaultSql())) {
+        add(domain.name(), alter + " SET DEFAULT " + domain.defaultSql());
+      }
+      checks(domain.checks(), true).forEach(check -> add(domain.name(), alter + " " + added(check)));
+    }
+    tables.forEach(this::constraints);
+    permanent(catalog.sequences()).forEach(this::sequenceState);
+    for (TableDefinition table : tables) {
+      catalog.triggersOf(table.id()).forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
+      TableStatements statements = new TableStatements(table, catalog);
+      statements.tiering().forEach(statement -> add(table.name(), statement));
+      if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
+        steps.add(DumpStep.warning("the TIERING clause of " + table.name() + " is left out: its column is no time"));
+      }
+    }
+  }
+
+  private static String added(CheckDefinition check) {
+    return "ADD CONSTRAINT " + Identifiers.text(check.name()) + " CHECK (" + check.sql() + ")";
+  }
+
+  private void constraints(TableDefinition table) {
+    TableStatements statements = new TableStatements(table, catalog);
+    for (ColumnDefinition column : table.columns()) {
+      if (column.identity() != IdentityKind.NONE) {
+        add(statements.identity(column));
+      } else if (callsFunction(column.defaultSql())) {
+        add(table.name(), statements.alter("ALTER COLUMN " + Identifiers.text(column.name()) + " SET DEFAULT " + column.defaultSql()));
+      }
+    }
+    checks(table.checks(), true).forEach(check -> add(table.name(), statements.alter(added(check))));
+    table.foreignKeys().stream()
+        .sorted(Comparator.comparing(ForeignKeyDefinition::name))
+        .forEach(key -> add(statements.alter("ADD " + text.foreignKey(table, key))));
+  }
+
+  private void sequenceState(SequenceDefinition sequence) {
+    String name = ObjectText.name(sequence.name());
+    TableDefinition owner = catalog.table(sequence.ownerTableId());
+    if (owner != null && owner.columns().stream().noneMatch(column -> column.sequenceId() == sequence.id())) {
+      // The catalog keeps the owning table alone, so any column says the same.
+      ColumnDefinition column = owner.columns().stream().filter(each -> !each.isHidden()).findFirst().orElseThrow();
+      add("ALTER SEQUENCE " + name + " OWNED BY " + ObjectText.name(owner.name()) + "." + Identifiers.text(column.name()));
+    }
+    SequencePlace place = state.place(sequence);
+    if (place.taken() || place.value() != sequence.start()) {
+      add("SELECT setval(" + ObjectText.literal(name) + ", " + place.value() + ", " + place.taken() + ")");
+    }
+  }
+
+  private void access() {
+    AccessText access = new AccessText(catalog);
+    access.roles().forEach(this::add);
+    tables.forEach(table -> access.rowSecurity(table).forEach(statement -> add(table.name(), statement)));
+    access.owners().forEach(this::add);
+    access.grants().forEach(this::add);
+    use(Catalog.DEFAULT_SCHEMA);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Writes a database as SQL. {@code DumpScript} is the script behind {@code sys.dump} and the
+ * console's {@code .dump}; {@code PostgresSupplement} is what pg_dump would otherwise leave out.
+ */
+@NullMarked
+package io.phenixdb.planner.dump;
+
+import org.jspecify.annotations.NullMarked;

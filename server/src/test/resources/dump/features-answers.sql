@@ -1,0 +1,25 @@
+-- Questions and changes that a database made by features.sql and its reloaded dump answer alike.
+INSERT INTO reading (at, v) VALUES ('2090-01-01', 2), ('2020-01-05', 2) RETURNING id, lv, p;
+SELECT * FROM z_daily ORDER BY 1;
+SELECT * FROM a_monthly ORDER BY 1;
+SHOW CREATE TABLE reading;
+SHOW CREATE MATERIALIZED VIEW a_monthly;
+SHOW CREATE TABLE room;
+INSERT INTO room VALUES (1, '2026-01-05', '2026-01-20');
+SELECT * FROM all_pay ORDER BY 1;
+SELECT * FROM log_1 UNION ALL SELECT * FROM log_rest ORDER BY 1;
+SHOW CREATE INDEX doc_near;
+SHOW CREATE INDEX doc_words;
+SELECT * FROM about_cats, cited;
+SELECT * FROM frames ORDER BY 1;
+SELECT * FROM firsts ORDER BY 1;
+SELECT * FROM nearest ORDER BY 1;
+SELECT * FROM forms ORDER BY 1;
+SELECT * FROM tied ORDER BY 1;
+INSERT INTO small VALUES (3, 500);
+SELECT reloptions FROM pg_class WHERE relname = 'small';
+SELECT delete_rule FROM information_schema.referential_constraints WHERE constraint_name = 'doc_parent_fkey';
+INSERT INTO queue DEFAULT VALUES;
+SELECT * FROM queue ORDER BY 1;
+DROP TABLE queue;
+SELECT nextval('tickets');
