@@ -1,5 +1,6 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.planner.validate.LabelFinder;
 import io.phenixdb.planner.query.LabelUses;
 import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.parser.CanonicalText;
@@ -439,7 +440,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
   @Override
   public LabelUses labelUses(SqlNode query, EnumType enumeration) {
     Validated validated = validate(query);
-    return LabelUses.in(validated.node(), validated.validator(), enumeration);
+    return LabelFinder.in(validated.node(), validated.validator(), enumeration);
   }
 
   @Override

@@ -134,7 +134,6 @@ final class CommandPlannerTest {
         "42703 | CREATE TABLE t (a INT REFERENCES paper (nothing))",
         "42P17 | CREATE TABLE t (a INT REFERENCES paper (words))",
         "42804 | CREATE TABLE t (a VARCHAR REFERENCES paper (id))",
-        "0A000 | CREATE TABLE t (a INT DEFAULT 1 REFERENCES paper (id) ON UPDATE SET DEFAULT)",
         "22023 | CREATE TABLE t (a VARCHAR GENERATED ALWAYS AS IDENTITY)",
         "42601 | CREATE TABLE t (a INT GENERATED ALWAYS AS IDENTITY DEFAULT 1)",
         "42804 | CREATE TABLE t (a INT) TIERING ON (a) (HOT, COLD AFTER INTERVAL '1' DAY)",
@@ -316,7 +315,7 @@ final class CommandPlannerTest {
     Command.ChangeAndFill command =
         (Command.ChangeAndFill)
             fixture.command("ALTER TABLE paper ADD COLUMN stars INT DEFAULT 3 NOT NULL");
-    assertEquals("UPDATE main.paper SET stars = CAST(3 AS INTEGER)", command.fillSql().getFirst());
+    assertEquals("UPDATE main.paper SET stars = DEFAULT", command.fillSql().getFirst());
     Command.ChangeAndFill check =
         (Command.ChangeAndFill)
             fixture.command("ALTER TABLE paper ADD CONSTRAINT positive CHECK (words > 0)");

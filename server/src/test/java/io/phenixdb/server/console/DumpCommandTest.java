@@ -1,5 +1,7 @@
 package io.phenixdb.server.console;
 
+import java.sql.DriverManager;
+import java.util.Properties;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -65,10 +67,10 @@ class DumpCommandTest {
     }
     assertTrue(Files.readString(file).contains("-- WARNING: the learned edge probabilities"));
     assertFalse(Files.readString(file).contains("secret"));
-    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inDirectory(Path.of(target)))) {
-      RoleDefinition ann = Objects.requireNonNull(database.engine().catalog().access().role("ann"));
-      assertTrue(PasswordVerifier.matches("secret", ann.password()));
-    }
+    Properties login = new Properties();
+    login.setProperty("user", "ann");
+    login.setProperty("password", "secret");
+    DriverManager.getConnection("jdbc:phenix:" + target, login).close();
   }
 
   @Test

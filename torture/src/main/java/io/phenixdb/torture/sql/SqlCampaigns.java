@@ -1,5 +1,6 @@
 package io.phenixdb.torture.sql;
 
+import io.phenixdb.torture.schema.SchemaChangeCampaign;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.tenants.TenantIsolationCampaign;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class SqlCampaigns {
     return List.of(
         new RandomQueriesCampaign(),
         new DyingClientsCampaign(),
-        new AggregatesCampaign(),
+        new AggregatesCampaign(), new SchemaChangeCampaign(),
         new TenantIsolationCampaign());
   }
 }

@@ -5,7 +5,7 @@ import io.phenixdb.parser.ddl.alter.AddPeriod;
 import io.phenixdb.parser.ddl.alter.SetTiering;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.schema.ContinuousAggregatePlanner;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import java.util.HashSet;
 import java.util.Set;
 import io.phenixdb.storage.catalog.TieringDefinition;

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.ddl.follow;
 
-import io.phenixdb.planner.ddl.schema.ContinuousAggregatePlanner;
-import io.phenixdb.planner.ddl.schema.Partitions;
+import io.phenixdb.planner.ddl.table.PartitionViews;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -39,7 +39,7 @@ public final class DependentTexts {
         continue;
       }
       if (table.partitioning() != null) {
-        more.addAll(Partitions.changedViews(table, after));
+        more.addAll(PartitionViews.changes(table, after));
       }
       if (table.continuous() != null && !Objects.equals(table.query(), before.query())) {
         DdlScope then = scope.ofDefinition(after, table.name().schema());

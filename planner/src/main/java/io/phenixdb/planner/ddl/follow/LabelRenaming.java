@@ -35,7 +35,7 @@ public record LabelRenaming(DdlScope scope, SqlNode place, EnumType enumeration,
  } catch (DatabaseException | CalciteException invalidAlready) {
 return text.sql();
     }
-    Strings labels = new Strings(uses::isLabel);
+    Strings labels = new Strings(uses.positions()::contains);
     SqlNode renamed = requireNonNull(text.parse().accept(labels));
     if (uses.convertsToText() && (text.isMaterialized() || labels.replaced < candidates.replaced)) {
       throw text.refusal(place, "rename the label \"" + oldLabel + "\"", "uses the labels of " + enumeration.name() + " as text");

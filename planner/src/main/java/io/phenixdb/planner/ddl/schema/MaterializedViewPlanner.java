@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import org.apache.calcite.sql.SqlNode;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.CreateTable;
@@ -100,7 +101,7 @@ public final class PartitionPlanner {
   }
 
   private CatalogChange created(Partition partition, QualifiedName name) {
-    return new CatalogChange.CreateView(Partitions.view(with(partition), partition, name), false);
+    return new CatalogChange.CreateView(PartitionViews.of(with(partition), partition, name), false);
   }
 
   /** The rows move into the table, and a view takes the place of the one that they were in. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.command.Command;
@@ -104,40 +105,13 @@ public final class Partitions {
             .toList());
   }
 
-  /** The view of a partition: it has the columns that the table has at any time. */
-  static ViewDefinition view(TableDefinition table, Partition partition, QualifiedName name) {
-    String query =
-        "SELECT * FROM %s WHERE %s"
-            .formatted(ObjectText.name(table.name()), new PartitionConditions(table).of(partition));
-    return new ViewDefinition(
-        partition.viewId(),
-        name,
-        CanonicalText.of(PhenixParser.parseQuery(query)),
-        List.of(),
-        false,
-        ViewDefinition.CheckOption.LOCAL);
-  }
-
   /** A table's new definition, and that of the partition which has what no other has. */
   static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
     for (ViewDefinition view : catalog.views().values()) {
       if (partitioning(table).ofView(view.id()) instanceof Partition rest
           && rest.values().isEmpty()) {
-        changes.add(new CatalogChange.CreateView(view(table, rest, view.name()), true));
-      }
-    }
-    return changes;
-  }
-
-  /** The changes that bring the views of a table's partitions up to date with the table. */
-  public static List<CatalogChange> changedViews(TableDefinition table, Catalog catalog) {
-    List<CatalogChange> changes = new ArrayList<>();
-    for (ViewDefinition old : catalog.views().values()) {
-      Partition partition = partitioning(table).ofView(old.id());
-      ViewDefinition view = partition == null ? old : view(table, partition, old.name());
-      if (!view.equals(old)) {
-        changes.add(new CatalogChange.CreateView(view, true));
+        changes.add(new CatalogChange.CreateView(PartitionViews.of(table, rest, view.name()), true));
       }
     }
     return changes;

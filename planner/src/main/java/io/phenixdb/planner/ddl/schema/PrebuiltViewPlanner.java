@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;

@@ -1,12 +1,10 @@
-package io.phenixdb.planner.ddl.schema;
+package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.table.TableDraft;
-import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.physical.RepeatableRows;
 import io.phenixdb.planner.time.AdditiveColumns;
@@ -32,13 +30,13 @@ public final class ContinuousAggregatePlanner {
   private final AggregateQuery query;
 
   /** Plans for a query with full names; 0A000 for one that cannot be kept up bucket by bucket. */
-  ContinuousAggregatePlanner(DdlScope scope, String sql) {
+  public ContinuousAggregatePlanner(DdlScope scope, String sql) {
     this.scope = scope;
     this.query = new AggregateQuery(sql, scope.catalog());
   }
 
   /** Adds the hidden columns, and what the view follows. */
-  void plan(TableDraft draft, ContinuousRefresh refresh) {
+  public void plan(TableDraft draft, ContinuousRefresh refresh) {
     requireRepeatable();
     List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
     for (int i = draft.columns.size(); i < additive.size(); i++) {

@@ -1,0 +1,47 @@
+package io.phenixdb.planner.ddl.table;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+/** The views that stand for the partitions of a table. Stateless. */
+public final class PartitionViews {
+ private PartitionViews() {}
+
+/** The view of a partition: it has the columns that the table has at any time. */
+  public static ViewDefinition of(TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
+    String query =
+        "SELECT * FROM %s WHERE %s"
+            .formatted(ObjectText.name(table.name()), new PartitionConditions(table).of(partition));
+    return new ViewDefinition(
+        partition.viewId(),
+        name,
+        CanonicalText.of(PhenixParser.parseQuery(query)),
+        List.of(),
+        false,
+        ViewDefinition.CheckOption.LOCAL);
+  }
+
+  /** The changes that bring the views of a table's partitions up to date with the table. */
+  public static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
+    List<CatalogChange> changes = new ArrayList<>();
+    for (ViewDefinition old : catalog.views().values()) {
+      Partitioning.Partition partition = Objects.requireNonNull(table.partitioning()).ofView(old.id());
+      ViewDefinition view = partition == null ? old : of(table, partition, old.name());
+      if (!view.equals(old)) {
+        changes.add(new CatalogChange.CreateView(view, true));
+      }
+    }
+    return changes;
+  }
+
+  }
