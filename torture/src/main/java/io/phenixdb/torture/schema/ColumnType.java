@@ -34,7 +34,7 @@ record ColumnType(String sql, Family family, List<String> values, @Nullable Stri
   static final List<ColumnType> ALL =
       List.of(
           TEXT,
-          scalar("BOOLEAN", null, "TRUE", "FALSE"),
+          scalar("BOOLEAN", null, "true", "false"),
           scalar("TINYINT", "SMALLINT", "-128", "7", "127"),
           scalar("SMALLINT", "INTEGER", "-32768", "0", "9"),
           scalar("INTEGER", "BIGINT", "2147483647", "-1", "9"),
