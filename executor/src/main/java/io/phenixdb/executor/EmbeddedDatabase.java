@@ -1,7 +1,5 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.executor.connection.RetentionRowRules;
-import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -10,6 +8,7 @@ import io.phenixdb.executor.command.TierPolicyRun;
 import io.phenixdb.executor.compile.PlanCompiler;
 import io.phenixdb.executor.connection.ContentionQueue;
 import io.phenixdb.executor.connection.EmbeddedSession;
+import io.phenixdb.executor.connection.RetentionRowRules;
 import io.phenixdb.executor.connection.SessionServices;
 import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
@@ -20,6 +19,7 @@ import io.phenixdb.executor.forwarding.ForwardedSession;
 import io.phenixdb.executor.metrics.EngineMeters;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.mirror.TierMirrors;
+import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -130,8 +130,8 @@ public final class EmbeddedDatabase implements Database {
             planner,
             statistics,
             runner,
- new ReferentialUpdates(planner, runner),
- new SystemTableProvider(
+            new ReferentialUpdates(planner, runner),
+            new SystemTableProvider(
                 engine,
                 registry,
                 meters,
@@ -161,7 +161,7 @@ public final class EmbeddedDatabase implements Database {
             hurried -> refreshes.run(sessions, closed::get));
     engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
     engine.retentionAppliesRules(new RetentionRowRules(services));
-EngineMeters.bind(meters, engine, registry::size);
+    EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);
     EngineMeters.bindSpills(meters, temporaryFolder);
     EngineMeters.bindAccesses(meters, engine);

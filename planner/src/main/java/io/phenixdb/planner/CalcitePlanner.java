@@ -1,8 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.engine.RowRules;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -15,15 +12,18 @@ import io.phenixdb.planner.convert.GraphSupport;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.ddl.CommandPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
+import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.file.FileTables;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.planner.parameter.ParameterUses;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.RowRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

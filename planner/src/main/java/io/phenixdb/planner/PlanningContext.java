@@ -1,9 +1,9 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
+import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -153,10 +153,22 @@ public record PlanningContext(
 
   /** The same for reading stored texts: in a catalog and a schema, with all privileges. */
   public PlanningContext ofDefinition(Catalog other, String otherSchema) {
-    return new PlanningContext(other, otherSchema, "", AccessControl.NO_USER, statistics, newObjectId, internal, rewrites, postgresNames, externalAccess, generatedKeys, null);
-}
+    return new PlanningContext(
+        other,
+        otherSchema,
+        "",
+        AccessControl.NO_USER,
+        statistics,
+        newObjectId,
+        internal,
+        rewrites,
+        postgresNames,
+        externalAccess,
+        generatedKeys,
+        null);
+  }
 
- /** The same for another user, such as the owner of a view. */
+  /** The same for another user, such as the owner of a view. */
   public PlanningContext withUser(String other) {
     return new PlanningContext(
         catalog,

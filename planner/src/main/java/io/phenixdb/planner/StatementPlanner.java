@@ -1,10 +1,10 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
+import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.storage.engine.RowRules;
 import java.util.Map;
 
 /** Plans SQL statements; keeps a cache of plans. Thread-safe. */
@@ -27,6 +27,6 @@ public interface StatementPlanner {
   /** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);
 
-/** Plans what follows for the rows that a referential action changes. */
+  /** Plans what follows for the rows that a referential action changes. */
   ReferentialUpdate plan(RowRules.Change change, PlanningContext context);
 }

@@ -65,13 +65,13 @@ class ArchitectureTest {
           List.of("postgres"),
           List.of("ddl.scope"),
           List.of("ddl.table"),
- List.of("ddl.follow"),
+          List.of("ddl.follow"),
           List.of("ddl.alter"),
           List.of("ddl.schema"),
           List.of("ddl.graph"),
           List.of("ddl.access"),
           List.of("ddl.session"),
- List.of("dump"),
+          List.of("dump"),
           List.of("ddl"));
 
   private static JavaClasses classes;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command;
 
-import java.util.ArrayList;
 import io.phenixdb.executor.copy.FileExport;
 import io.phenixdb.executor.copy.FileImport;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -15,6 +14,7 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ public final class Commands implements CommandRunner {
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
       case Command.SetFinalBefore ignored -> Placement.WRITING;
-case Command.Truncate ignored -> Placement.WRITING;
+      case Command.Truncate ignored -> Placement.WRITING;
       case Command.RestartSequence ignored -> Placement.WRITING;
       case Command.CopyFrom ignored -> Placement.WRITING;
       case Command.CopyTo ignored -> Placement.READING;
@@ -121,10 +121,10 @@ case Command.Truncate ignored -> Placement.WRITING;
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);
       case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
       case Command.SetFinalBefore set -> {
- definitions.setFinalBefore(set, context);
- yield Outcome.DONE;
-}
-case Command.Truncate truncate -> definitions.truncate(truncate, context);
+        definitions.setFinalBefore(set, context);
+        yield Outcome.DONE;
+      }
+      case Command.Truncate truncate -> definitions.truncate(truncate, context);
       case Command.RestartSequence restart -> definitions.restart(restart, context);
       case Command.Begin begin -> context.begin(begin.isolation(), begin.readOnly());
       case Command.Commit commit -> transactions.commit(commit, context);

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.storage.engine.Transaction;
-import java.util.Objects;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -20,11 +18,11 @@ import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
+import io.phenixdb.storage.engine.Transaction;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +148,8 @@ final class DefinitionCommands {
     return true;
   }
 
-  private @Nullable String initial(String constant, ColumnDefinition column, CommandContext context) {
+  private @Nullable String initial(
+      String constant, ColumnDefinition column, CommandContext context) {
     Batch row = rows(context.planUnlimited("SELECT " + constant), context).getFirst();
     return InitialValue.text(row.column(0), column.type());
   }
@@ -241,7 +240,8 @@ final class DefinitionCommands {
     truncate.tables().forEach(transaction::truncate);
     int position = transaction.position();
     for (Command.SomeRows partition : truncate.partitions()) {
-      TableDefinition table = Objects.requireNonNull(transaction.catalog().table(partition.table().id()));
+      TableDefinition table =
+          Objects.requireNonNull(transaction.catalog().table(partition.table().id()));
       for (Batch ids : rows(context.planUnlimited(partition.rowIdsSql()), context)) {
         transaction.delete(table, ((LongColumn) ids.column(0)).values(), ids.size());
       }

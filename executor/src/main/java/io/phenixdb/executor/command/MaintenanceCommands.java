@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command;
 
-import java.util.ArrayList;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
@@ -16,6 +15,7 @@ import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

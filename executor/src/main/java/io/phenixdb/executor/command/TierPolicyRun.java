@@ -11,11 +11,8 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies tier policies: each asks for its rows by a query in a session of its own, and has the
@@ -40,7 +37,12 @@ public final class TierPolicyRun {
   /** Moves the rows that are due by now; returns how many. */
   public long run() {
     Catalog catalog = engine.catalog();
- engine.upkeep().forget((tableId, task) -> task.startsWith(TASK) && catalog.tierPolicies().stream().noneMatch(policy -> policy.tableId() == tableId && task(policy).equals(task)));
+    engine
+        .upkeep()
+        .forget((tableId, task) ->
+            task.startsWith(TASK)
+                && catalog.tierPolicies().stream()
+                    .noneMatch(policy -> policy.tableId() == tableId && task(policy).equals(task)));
     if (catalog.tierPolicies().isEmpty()) {
       return 0;
     }

@@ -1,10 +1,5 @@
 package io.phenixdb.executor.compile;
 
-import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.function.BiFunction;
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
 import io.phenixdb.executor.modify.InsertModification;
@@ -16,13 +11,18 @@ import io.phenixdb.executor.modify.TriggeredModification;
 import io.phenixdb.executor.modify.UpdateModification;
 import io.phenixdb.executor.modify.WithModifications;
 import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.physical.SubqueryPlans;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles modifications. */
@@ -99,16 +99,21 @@ final class ModificationCompiler {
   }
 
   private RowEvaluators evaluators(ModifyPlan.OfTable plan) {
-    return new RowEvaluators(plan.table(), checks(plan.checks()), expressions.compileAll(plan.returning()));
+    return new RowEvaluators(
+        plan.table(), checks(plan.checks()), expressions.compileAll(plan.returning()));
   }
 
-  BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan) {
-    return new RowEvaluators(table, checks(plan.checks()), expressions.compileAll(plan.row()))::completed;
+  BiFunction<Batch, ExecutionContext, Batch> compile(
+      TableDefinition table, ReferentialUpdate plan) {
+    return new RowEvaluators(table, checks(plan.checks()), expressions.compileAll(plan.row()))
+        ::completed;
   }
 
   private List<RowEvaluators.Check> checks(List<ModifyPlan.Check> checks) {
     return checks.stream()
-        .map(check -> new RowEvaluators.Check(check.name(), expressions.compile(check.condition()), check.rule()))
+        .map(check ->
+            new RowEvaluators.Check(
+                check.name(), expressions.compile(check.condition()), check.rule()))
         .toList();
   }
 

@@ -1,10 +1,5 @@
 package io.phenixdb.executor.compile;
 
-import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.function.BiFunction;
 import io.phenixdb.executor.aggregate.AggregateOperator;
 import io.phenixdb.executor.aggregate.RecursiveUnionOperator;
 import io.phenixdb.executor.aggregate.SetOperationOperator;
@@ -27,6 +22,7 @@ import io.phenixdb.executor.join.HashJoinOperator;
 import io.phenixdb.executor.join.KeyLookupJoinOperator;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.FilterOperator;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.OnceOperator;
@@ -58,13 +54,17 @@ import io.phenixdb.planner.physical.PathOutput;
 import io.phenixdb.planner.physical.PathSpecification;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.physical.RepeatedParts;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +103,8 @@ public final class PlanCompiler implements PlanRunner {
   }
 
   @Override
-  public BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan) {
+  public BiFunction<Batch, ExecutionContext, Batch> compile(
+      TableDefinition table, ReferentialUpdate plan) {
     return new ModificationCompiler(this, expressions).compile(table, plan);
   }
 

@@ -9,6 +9,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import java.time.Instant;
+
 /**
  * The rules of tables for referential actions that retention sets off, outside of any statement.
  * Each evaluation has a session of its own. Thread-safe.
@@ -24,7 +25,8 @@ public final class RetentionRowRules implements RowRules {
   @Override
   public Batch apply(Transaction transaction, Change change, Batch rows) {
     Instant now = services.clock().instant();
-    StatementActivity activity = new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
+    StatementActivity activity =
+        new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
     try (EmbeddedSession session = new EmbeddedSession(services, AccessControl.NO_USER, () -> {});
         StatementResources resources = session.newResources()) {
       ExecutionContext context =

@@ -97,20 +97,21 @@ final class RunningStatement {
 
   /** A context to run a plan in. */
   ExecutionContext context(@Nullable Object[] parameters, @Nullable QueryProfile profile) {
-    ExecutionContext context = new ExecutionContext(
-        unit.transaction(),
-        parameters,
-        start,
-        view,
-        services.systemTables(),
-        activity.cancellation(),
-        activity,
-        resources,
-        profile);
- if (plan.writes()) {
-   unit.transaction().setRowRules(services.referentialUpdates().within(context));
- }
- return context;
+    ExecutionContext context =
+        new ExecutionContext(
+            unit.transaction(),
+            parameters,
+            start,
+            view,
+            services.systemTables(),
+            activity.cancellation(),
+            activity,
+            resources,
+            profile);
+    if (plan.writes()) {
+      unit.transaction().setRowRules(services.referentialUpdates().within(context));
+    }
+    return context;
   }
 
   /** Ends it well; a failing commit makes it a failed statement. */

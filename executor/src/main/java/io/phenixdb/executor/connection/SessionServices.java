@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.metrics.StatementMetrics;
+import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.SystemTables;
@@ -41,7 +41,7 @@ public record SessionServices(
     StatementPlanner planner,
     SampledStatistics statistics,
     PlanRunner runner,
- ReferentialUpdates referentialUpdates,
+    ReferentialUpdates referentialUpdates,
     SystemTables systemTables,
     CommandRunner commands,
     ValueConversion values,

@@ -106,9 +106,9 @@ public final class EngineMeters {
         "phenix.background.failures",
         "Failures of checkpoints, compaction and other background work, which is tried again",
         EngineMetrics::backgroundFailures);
- Gauge.builder("phenix.upkeep.failing", () -> engine.upkeep().failures().size())
-   .description("Tasks of single tables whose last run failed; sys.upkeep_failures lists them")
-   .register(registry);
+    Gauge.builder("phenix.upkeep.failing", () -> engine.upkeep().failures().size())
+        .description("Tasks of single tables whose last run failed; sys.upkeep_failures lists them")
+        .register(registry);
     gauge(
         registry,
         engine,

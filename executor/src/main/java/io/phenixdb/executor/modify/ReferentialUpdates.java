@@ -13,6 +13,7 @@ import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
 import java.util.function.BiFunction;
+
 /** Plans and keeps the {@link RowRules} of tables. Thread-safe. */
 public final class ReferentialUpdates {
   private static final int KEPT_PLANS = 1_000;
@@ -23,7 +24,8 @@ public final class ReferentialUpdates {
       Caffeine.newBuilder().maximumSize(KEPT_PLANS).build();
 
   /** A transaction that has changed the catalog has a version that no other one has. */
-  private record Key(long catalogVersion, long tableId, List<Integer> columns, boolean toDefaults) {}
+  private record Key(
+      long catalogVersion, long tableId, List<Integer> columns, boolean toDefaults) {}
 
   /** Rules that a planner plans and a runner compiles. */
   public ReferentialUpdates(StatementPlanner planner, PlanRunner runner) {
@@ -35,12 +37,17 @@ public final class ReferentialUpdates {
   public RowRules within(ExecutionContext context) {
     return (transaction, change, rows) -> {
       Key key =
-          new Key(transaction.catalog().version(), change.table().id(), change.columns(), change.toDefaults());
+          new Key(
+              transaction.catalog().version(),
+              change.table().id(),
+              change.columns(),
+              change.toDefaults());
       return plans.get(key, unused -> compile(change, transaction)).apply(rows, context);
     };
   }
 
-  private BiFunction<Batch, ExecutionContext, Batch> compile(RowRules.Change change, Transaction transaction) {
+  private BiFunction<Batch, ExecutionContext, Batch> compile(
+      RowRules.Change change, Transaction transaction) {
     PlanningContext context =
         new PlanningContext(
             transaction.catalog(),

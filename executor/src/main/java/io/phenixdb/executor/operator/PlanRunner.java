@@ -1,14 +1,14 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.function.BiFunction;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Runs physical plans; {@code compile.PlanCompiler} is the implementation. Thread-safe.

@@ -273,7 +273,7 @@ final class ConstraintRows {
       case NO_ACTION -> DatabaseMetaData.importedKeyNoAction;
       case CASCADE -> DatabaseMetaData.importedKeyCascade;
       case SET_NULL -> DatabaseMetaData.importedKeySetNull;
- case SET_DEFAULT -> DatabaseMetaData.importedKeySetDefault;
+      case SET_DEFAULT -> DatabaseMetaData.importedKeySetDefault;
       case RESTRICT -> DatabaseMetaData.importedKeyRestrict;
     };
   }

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;

@@ -57,8 +57,8 @@ public final class SystemTableProvider implements SystemTables {
     own("replication", replication::replication);
     own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
     own("upkeep_failures", new UpkeepRows(engine)::failures);
-own("dump", DumpRows::steps);
-own("settings", new SettingRows(settings)::settings);
+    own("dump", DumpRows::steps);
+    own("settings", new SettingRows(settings)::settings);
   }
 
   private void informationSchema(InformationSchemaRows rows) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableUpkeep;
 import java.time.ZoneId;
+
 /** Rows about the upkeep of tables. */
 final class UpkeepRows {
   private final StorageEngine engine;

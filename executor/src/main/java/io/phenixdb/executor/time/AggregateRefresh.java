@@ -112,7 +112,9 @@ public final class AggregateRefresh {
     @Nullable Long[] state = StaleTable.row(Kind.STATE);
     state[StaleTable.FINAL_BEFORE] = time;
     transaction.truncate(stale);
-    var unused = transaction.insert(stale, StaleTable.batch(stale, List.of(state, StaleTable.row(Kind.EVERYTHING))));
+    var unused =
+        transaction.insert(
+            stale, StaleTable.batch(stale, List.of(state, StaleTable.row(Kind.EVERYTHING))));
   }
 
   /** The {@link StaleTable} of a view as a catalog has it. */

@@ -36,8 +36,8 @@ public final class AccessCheck {
           "sys.embeddings",
           "sys.heat_map_segment",
           "sys.tier_moves",
- "sys.dump",
- "sys.upkeep_failures",
+          "sys.dump",
+          "sys.upkeep_failures",
           "sys.cache_use");
 
   private final Catalog catalog;

@@ -129,7 +129,7 @@ public final class StatementAuthorization {
       case Command.RefreshView refresh -> owner(refresh.view());
       case Command.RefreshContinuous refresh -> owner(refresh.view());
       case Command.SetFinalBefore set -> owner(set.view());
-case Command.PrepareNamed ignored -> {} // what it names is planned when it is executed
+      case Command.PrepareNamed ignored -> {} // what it names is planned when it is executed
       case Command.ExecuteNamed ignored -> {}
       case Command.DeallocateNamed ignored -> {}
       case Command.Truncate truncate -> {
@@ -408,8 +408,7 @@ case Command.PrepareNamed ignored -> {} // what it names is planned when it is e
       case CatalogChange.CreateSchema create -> SecuredObject.schema(create.name());
       case CatalogChange.CreateTable create -> SecuredObject.of(Kind.TABLE, create.table().id());
       case CatalogChange.CreateView create ->
-          replaced(create.view()) != null ? null
-              : SecuredObject.of(Kind.VIEW, create.view().id());
+          replaced(create.view()) != null ? null : SecuredObject.of(Kind.VIEW, create.view().id());
       case CatalogChange.CreateSequence create ->
           SecuredObject.of(Kind.SEQUENCE, create.sequence().id());
       case CatalogChange.CreateGraph create ->

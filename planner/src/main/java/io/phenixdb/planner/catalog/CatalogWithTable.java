@@ -1,9 +1,9 @@
 package io.phenixdb.planner.catalog;
 
-import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -171,7 +171,7 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
     return base.rowPolicies();
   }
 
-@Override
+  @Override
   public Catalog after(List<CatalogChange> changes) {
     return new CatalogWithTable(base.after(changes), table);
   }

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.changes;
 
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.error.StatementErrors;
@@ -95,8 +95,7 @@ public final class ChangesRewriter {
           "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
     }
     String text = Objects.requireNonNull(literal.getValueAs(String.class));
-    SqlIdentifier name =
-        new SqlIdentifier(Identifiers.parts(text), literal.getParserPosition());
+    SqlIdentifier name = new SqlIdentifier(Identifiers.parts(text), literal.getParserPosition());
     TableDefinition table = names.allStored(name, "tell its changes");
     new AccessCheck(context).require(Privilege.SELECT, table);
     if (RowConditions.of(context, table) != null) {

@@ -100,7 +100,9 @@ public sealed interface Command extends PlannedStatement {
     }
   }
 
-  /** Says which buckets of a new continuous aggregate are final: those before a query's one value. */
+  /**
+   * Says which buckets of a new continuous aggregate are final: those before a query's one value.
+   */
   record SetFinalBefore(TableDefinition view, String timeSql) implements Command {}
 
   /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */

@@ -70,7 +70,7 @@ public final class StatementTag {
       case Command.CreateTableAs ignored -> SELECT;
       case Command.RefreshView ignored -> "REFRESH MATERIALIZED VIEW";
       case Command.SetFinalBefore ignored -> "CREATE MATERIALIZED VIEW";
-case Command.RefreshContinuous ignored -> "REFRESH MATERIALIZED VIEW";
+      case Command.RefreshContinuous ignored -> "REFRESH MATERIALIZED VIEW";
       case Command.Truncate ignored -> "TRUNCATE TABLE";
       case Command.RestartSequence ignored -> "ALTER SEQUENCE";
       case Command.CopyFrom ignored -> COPY;

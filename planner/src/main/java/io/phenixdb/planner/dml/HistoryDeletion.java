@@ -1,6 +1,5 @@
 package io.phenixdb.planner.dml;
 
-import org.apache.calcite.sql.SqlIdentifier;
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.access.AccessCheck;
@@ -19,6 +18,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -30,8 +30,8 @@ final class HistoryDeletion {
 
   static PlannedStatement.Modification plan(DeleteHistory statement, StatementScope scope) {
     TableDefinition table = ownedVersionedTable(statement.table(), scope);
- SystemVersioning versioning = Objects.requireNonNull(table.versioning());
-ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
+    SystemVersioning versioning = Objects.requireNonNull(table.versioning());
+    ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments before = new PastMoments(statement.before(), null);
     String condition =
         statement.before() == null
@@ -56,13 +56,15 @@ ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnI
     return new PlannedStatement.Modification(plan, List.of(), scope.parameters());
   }
 
-/** The table of a name, which must keep its history (42809) and be the user's own (42501). */
+  /** The table of a name, which must keep its history (42809) and be the user's own (42501). */
   static TableDefinition ownedVersionedTable(SqlIdentifier name, StatementScope scope) {
     TableDefinition table = new CatalogNames(scope.context()).table(name);
     if (table.versioning() == null) {
-      throw StatementErrors.at(name, SqlState.WRONG_OBJECT_TYPE, "table " + table.name() + " keeps no history");
+      throw StatementErrors.at(
+          name, SqlState.WRONG_OBJECT_TYPE, "table " + table.name() + " keeps no history");
     }
-    new AccessCheck(scope.context()).requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
+    new AccessCheck(scope.context())
+        .requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
     return table;
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.time.InsertHistory;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -14,7 +16,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Plans INSERT HISTORY, which loads the versions of rows with their times and is for the owner of a
  * table alone. The rows go to the history table; storage passes those that have not ended on to the
@@ -29,12 +31,16 @@ final class HistoryInsertion {
       throw StatementErrors.at(
           statement.table(),
           SqlState.INSUFFICIENT_PRIVILEGE,
-          "permission denied: INSERT HISTORY would bypass the row level security of " + table.name());
+          "permission denied: INSERT HISTORY would bypass the row level security of "
+              + table.name());
     }
     TableDefinition history =
-        requireNonNull(scope.context().catalog().table(requireNonNull(table.versioning()).historyTableId()));
+        requireNonNull(
+            scope.context().catalog().table(requireNonNull(table.versioning()).historyTableId()));
     List<SqlIdentifier> columns =
-        HistoryTable.versionColumns(table).stream().map(column -> new SqlIdentifier(column.name(), SqlParserPos.ZERO)).toList();
+        HistoryTable.versionColumns(table).stream()
+            .map(column -> new SqlIdentifier(column.name(), SqlParserPos.ZERO))
+            .toList();
     InsertStatement insert =
         new InsertStatement(
             statement.getParserPosition(),
@@ -42,8 +48,12 @@ final class HistoryInsertion {
             new SqlNodeList(columns, SqlParserPos.ZERO),
             statement.query(),
             new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
-    PhysicalPlan versions = new InsertPlanner(insert, new TargetTable(history, table.name().name(), null, null), scope).input();
-    ModifyPlan.Insert plan = new ModifyPlan.Insert(history, versions, null, List.of(), List.of(), List.of(), List.of(), versions.notes());
+    PhysicalPlan versions =
+        new InsertPlanner(insert, new TargetTable(history, table.name().name(), null, null), scope)
+            .input();
+    ModifyPlan.Insert plan =
+        new ModifyPlan.Insert(
+            history, versions, null, List.of(), List.of(), List.of(), List.of(), versions.notes());
     scope.authorize(plan);
     return new PlannedStatement.Modification(plan, List.of(), scope.parameters());
   }

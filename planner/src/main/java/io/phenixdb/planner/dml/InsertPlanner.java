@@ -46,7 +46,10 @@ final class InsertPlanner {
   private final List<Integer> columns;
 
   InsertPlanner(InsertStatement statement, StatementScope scope) {
-    this(statement, TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT), scope);
+    this(
+        statement,
+        TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT),
+        scope);
   }
 
   InsertPlanner(InsertStatement statement, TargetTable target, StatementScope scope) {
@@ -122,7 +125,7 @@ final class InsertPlanner {
   }
 
   /** The rows to insert, with a value for each column of the table. */
- PhysicalPlan input() {
+  PhysicalPlan input() {
     if (statement.isDefaultValues()) {
       return values(List.of(fullRow(List.of())));
     }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.time.InsertHistory;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
@@ -10,6 +9,7 @@ import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.time.AdvanceConsumer;
 import io.phenixdb.parser.time.DeleteHistory;
+import io.phenixdb.parser.time.InsertHistory;
 import io.phenixdb.planner.changes.Consumers;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
@@ -34,7 +34,7 @@ public final class ModificationPlanner {
       case UpdateStatement update -> new ChangePlanner(scope).update(update);
       case DeleteStatement delete -> new ChangePlanner(scope).delete(delete);
       case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
- case InsertHistory insert -> HistoryInsertion.plan(insert, scope);
+      case InsertHistory insert -> HistoryInsertion.plan(insert, scope);
       case AdvanceConsumer advance -> {
         Consumers consumers = Consumers.of(advance.table(), scope.context());
         yield consumers.areKept()

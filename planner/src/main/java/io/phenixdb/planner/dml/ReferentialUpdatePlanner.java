@@ -8,6 +8,7 @@ import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+
 /** Plans the rules of a table for rows that a referential action changes. Stateless. */
 public final class ReferentialUpdatePlanner {
   private ReferentialUpdatePlanner() {}

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dump;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.storage.access.AccessControl;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import static java.util.Objects.requireNonNull;
+
 /** Writes roles, row policies, owners and privileges as statements. Immutable. */
 final class AccessText {
   private final Catalog catalog;
@@ -30,11 +32,22 @@ final class AccessText {
   AccessText(Catalog catalog) {
     this.catalog = catalog;
     this.access = catalog.access();
-    catalog.schemas().stream().filter(DumpScript::isPermanent).forEach(schema -> names.put(SecuredObject.schema(schema), Identifiers.text(schema)));
-    catalog.tables().values().forEach(table -> add(SecuredObject.Kind.TABLE, table.id(), table.name()));
+    catalog.schemas().stream()
+        .filter(DumpScript::isPermanent)
+        .forEach(schema -> names.put(SecuredObject.schema(schema), Identifiers.text(schema)));
+    catalog
+        .tables()
+        .values()
+        .forEach(table -> add(SecuredObject.Kind.TABLE, table.id(), table.name()));
     catalog.views().values().forEach(view -> add(SecuredObject.Kind.VIEW, view.id(), view.name()));
-    catalog.sequences().values().forEach(each -> add(SecuredObject.Kind.SEQUENCE, each.id(), each.name()));
-    catalog.graphs().values().forEach(graph -> add(SecuredObject.Kind.GRAPH, graph.id(), graph.name()));
+    catalog
+        .sequences()
+        .values()
+        .forEach(each -> add(SecuredObject.Kind.SEQUENCE, each.id(), each.name()));
+    catalog
+        .graphs()
+        .values()
+        .forEach(graph -> add(SecuredObject.Kind.GRAPH, graph.id(), graph.name()));
   }
 
   private void add(SecuredObject.Kind kind, long id, QualifiedName name) {
@@ -46,7 +59,11 @@ final class AccessText {
   /** Superusers come first: the first role ends the open access of a new database. */
   List<String> roles() {
     List<RoleDefinition> roles =
-        access.roles().stream().sorted(Comparator.comparing((RoleDefinition role) -> !role.superuser()).thenComparing(RoleDefinition::name)).toList();
+        access.roles().stream()
+            .sorted(
+                Comparator.comparing((RoleDefinition role) -> !role.superuser())
+                    .thenComparing(RoleDefinition::name))
+            .toList();
     List<String> statements = new ArrayList<>();
     for (RoleDefinition role : roles) {
       statements.add(
@@ -55,11 +72,18 @@ final class AccessText {
               + (role.login() ? " LOGIN" : "")
               + (role.superuser() ? " SUPERUSER" : "")
               + (role.createRole() ? " CREATEROLE" : "")
-              + (role.password() == null ? "" : " PASSWORD " + ObjectText.literal(role.password())));
+              + (role.password() == null
+                  ? ""
+                  : " PASSWORD " + ObjectText.literal(role.password())));
     }
     for (RoleDefinition role : roles) {
       for (RoleDefinition.Membership member : role.memberOf()) {
-        statements.add("GRANT " + Identifiers.text(member.role()) + " TO " + Identifiers.text(role.name()) + (member.admin() ? " WITH ADMIN OPTION" : ""));
+        statements.add(
+            "GRANT "
+                + Identifiers.text(member.role())
+                + " TO "
+                + Identifiers.text(role.name())
+                + (member.admin() ? " WITH ADMIN OPTION" : ""));
       }
     }
     return statements;
@@ -68,7 +92,10 @@ final class AccessText {
   List<String> rowSecurity(TableDefinition table) {
     List<String> statements = new ArrayList<>();
     String name = ObjectText.name(table.name());
-    for (RowPolicy policy : catalog.rowPolicies().of(table.id()).stream().sorted(Comparator.comparing(RowPolicy::name)).toList()) {
+    for (RowPolicy policy :
+        catalog.rowPolicies().of(table.id()).stream()
+            .sorted(Comparator.comparing(RowPolicy::name))
+            .toList()) {
       statements.add(
           "CREATE POLICY %s ON %s%s FOR %s TO %s%s%s"
               .formatted(
@@ -95,7 +122,13 @@ final class AccessText {
     names.forEach((object, name) -> {
       String owner = access.owner(object);
       if (!owner.equals(AccessControl.NO_USER)) {
-        statements.add("ALTER " + object.kind().words().toUpperCase(Locale.ROOT) + " " + name + " OWNER TO " + Identifiers.text(owner));
+        statements.add(
+            "ALTER "
+                + object.kind().words().toUpperCase(Locale.ROOT)
+                + " "
+                + name
+                + " OWNER TO "
+                + Identifiers.text(owner));
       }
     });
     return statements;
@@ -111,7 +144,10 @@ final class AccessText {
     while (!open.isEmpty()) {
       AccessControl soFar = new AccessControl(access.roles(), given, access.owners());
       Map<Boolean, List<PrivilegeGrant>> possible =
-          open.stream().collect(Collectors.partitioningBy(each -> soFar.mayGrant(each.grantor(), each.privilege(), each.object())));
+          open.stream()
+              .collect(
+                  Collectors.partitioningBy(
+                      each -> soFar.mayGrant(each.grantor(), each.privilege(), each.object())));
       List<PrivilegeGrant> next = requireNonNull(possible.get(true));
       if (next.isEmpty()) {
         // Their grantors have lost the right to grant them.
@@ -122,7 +158,8 @@ final class AccessText {
         statements.addAll(
             access.role(grant.grantor()) == null
                 ? List.of(grant(grant))
-                : List.of("SET ROLE " + Identifiers.text(grant.grantor()), grant(grant), "RESET ROLE"));
+                : List.of(
+                    "SET ROLE " + Identifiers.text(grant.grantor()), grant(grant), "RESET ROLE"));
       }
       given.addAll(next);
       open = requireNonNull(possible.get(false));

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dump;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -29,7 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /**
  * The script that makes an equal database of an empty one. Used once.
  *
@@ -75,7 +77,10 @@ public final class DumpScript {
   }
 
   private static <T> List<T> permanent(Map<QualifiedName, T> objects) {
-    return objects.entrySet().stream().filter(each -> isPermanent(each.getKey().schema())).map(Map.Entry::getValue).toList();
+    return objects.entrySet().stream()
+        .filter(each -> isPermanent(each.getKey().schema()))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   private void add(String statement) {
@@ -83,13 +88,21 @@ public final class DumpScript {
     steps.add(DumpStep.of(statement));
   }
 
-  /** A statement with expressions, which may name other objects of its schema without the schema. */
+  /**
+   * A statement with expressions, which may name other objects of its schema without the schema.
+   */
   private void add(QualifiedName object, String statement) {
     boolean local =
-        Stream.of(catalog.tables(), catalog.views(), catalog.sequences(), catalog.types(), catalog.functions())
+        Stream.of(
+                catalog.tables(),
+                catalog.views(),
+                catalog.sequences(),
+                catalog.types(),
+                catalog.functions())
             .flatMap(objects -> objects.keySet().stream())
             .filter(name -> name.schema().equals(object.schema()) && !name.equals(object))
-            .anyMatch(name -> DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
+            .anyMatch(name ->
+                DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
     use(local ? object.schema() : Catalog.DEFAULT_SCHEMA);
     steps.add(DumpStep.of(statement));
   }
@@ -102,7 +115,9 @@ public final class DumpScript {
   }
 
   private boolean callsFunction(@Nullable String sql) {
-    return sql != null && catalog.functions().keySet().stream().anyMatch(name -> DependentTexts.mentions(sql, name.name()));
+    return sql != null
+        && catalog.functions().keySet().stream()
+            .anyMatch(name -> DependentTexts.mentions(sql, name.name()));
   }
 
   private void definitions() {
@@ -111,26 +126,48 @@ public final class DumpScript {
         add("CREATE SCHEMA " + Identifiers.text(name));
       }
     }
-    catalog.tiers().stream().sorted(Comparator.comparing(TierDefinition::name)).forEach(tier -> add(DdlText.of(tier)));
+    catalog.tiers().stream()
+        .sorted(Comparator.comparing(TierDefinition::name))
+        .forEach(tier -> add(DdlText.of(tier)));
     Set<Long> identities = new HashSet<>();
     tables.forEach(table -> table.columns().forEach(column -> identities.add(column.sequenceId())));
-    permanent(catalog.sequences()).stream().filter(sequence -> !identities.contains(sequence.id())).forEach(sequence -> add(text.of(sequence)));
+    permanent(catalog.sequences()).stream()
+        .filter(sequence -> !identities.contains(sequence.id()))
+        .forEach(sequence -> add(text.of(sequence)));
     List<TypeDefinition> types = permanent(catalog.types());
     types.stream().filter(type -> !type.isDomain()).forEach(type -> add(text.of(type)));
     for (TypeDefinition domain : types.stream().filter(TypeDefinition::isDomain).toList()) {
       String defaultSql = callsFunction(domain.defaultSql()) ? null : domain.defaultSql();
-      add(domain.name(), text.of(new TypeDefinition(domain.id(), domain.name(), domain.type(), domain.nullable(), defaultSql, checks(domain.checks(), false), null)));
+      add(
+          domain.name(),
+          text.of(
+              new TypeDefinition(
+                  domain.id(),
+                  domain.name(),
+                  domain.type(),
+                  domain.nullable(),
+                  defaultSql,
+                  checks(domain.checks(), false),
+                  null)));
     }
-    permanent(catalog.functions()).forEach(function -> add(function.name(), RoutineText.of(function)));
+    permanent(catalog.functions())
+        .forEach(function -> add(function.name(), RoutineText.of(function)));
   }
 
   private List<CheckDefinition> checks(List<CheckDefinition> all, boolean callingFunctions) {
-    return all.stream().filter(check -> callsFunction(check.sql()) == callingFunctions).sorted(Comparator.comparing(CheckDefinition::name)).toList();
+    return all.stream()
+        .filter(check -> callsFunction(check.sql()) == callingFunctions)
+        .sorted(Comparator.comparing(CheckDefinition::name))
+        .toList();
   }
 
   private void table(TableDefinition table) {
     TableDraft plain = new TableDraft(table);
-    plain.columns.replaceAll(column -> ColumnChanges.identified(callsFunction(column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column, IdentityKind.NONE, 0));
+    plain.columns.replaceAll(column ->
+        ColumnChanges.identified(
+            callsFunction(column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column,
+            IdentityKind.NONE,
+            0));
     plain.uniqueKeys.sort(Comparator.comparing(KeyDefinition::name));
     plain.foreignKeys.clear();
     plain.checks.clear();
@@ -143,7 +180,9 @@ public final class DumpScript {
     statements.period().forEach(this::add);
     statements.comments().forEach(this::add);
     if (table.partitioning() instanceof Partitioning all) {
-      catalog.views().values().stream().filter(view -> all.ofView(view.id()) != null).forEach(view -> add(text.of(view)));
+      catalog.views().values().stream()
+          .filter(view -> all.ofView(view.id()) != null)
+          .forEach(view -> add(text.of(view)));
     }
   }
 
@@ -152,18 +191,26 @@ public final class DumpScript {
     for (PropertyGraphDefinition graph : permanent(catalog.graphs())) {
       add(graph.name(), text.of(graph));
       if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
-        steps.add(DumpStep.warning("the learned edge probabilities of graph " + graph.name() + " are left out"));
+        steps.add(
+            DumpStep.warning(
+                "the learned edge probabilities of graph " + graph.name() + " are left out"));
       }
     }
     for (QualifiedName name : ViewOrder.of(catalog)) {
       TableDefinition table = catalog.table(name);
-      add(name, table == null ? text.of(requireNonNull(catalog.view(name))) : new TableStatements(table, catalog).materialization(state));
+      add(
+          name,
+          table == null
+              ? text.of(requireNonNull(catalog.view(name)))
+              : new TableStatements(table, catalog).materialization(state));
     }
     tables.stream().filter(table -> table.continuous() != null).forEach(this::indexes);
   }
 
   private void indexes(TableDefinition table) {
-    new TableStatements(table, catalog).indexes().forEach(statement -> add(table.name(), statement));
+    new TableStatements(table, catalog)
+        .indexes()
+        .forEach(statement -> add(table.name(), statement));
   }
 
   private void rules() {
@@ -172,16 +219,21 @@ public final class DumpScript {
       if (callsFunction(domain.defaultSql())) {
         add(domain.name(), alter + " SET DEFAULT " + domain.defaultSql());
       }
-      checks(domain.checks(), true).forEach(check -> add(domain.name(), alter + " " + added(check)));
+      checks(domain.checks(), true)
+          .forEach(check -> add(domain.name(), alter + " " + added(check)));
     }
     tables.forEach(this::constraints);
     permanent(catalog.sequences()).forEach(this::sequenceState);
     for (TableDefinition table : tables) {
-      catalog.triggersOf(table.id()).forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
+      catalog
+          .triggersOf(table.id())
+          .forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
       TableStatements statements = new TableStatements(table, catalog);
       statements.tiering().forEach(statement -> add(table.name(), statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
-        steps.add(DumpStep.warning("the TIERING clause of " + table.name() + " is left out: its column is no time"));
+        steps.add(
+            DumpStep.warning(
+                "the TIERING clause of " + table.name() + " is left out: its column is no time"));
       }
     }
   }
@@ -196,10 +248,17 @@ public final class DumpScript {
       if (column.identity() != IdentityKind.NONE) {
         add(statements.identity(column));
       } else if (callsFunction(column.defaultSql())) {
-        add(table.name(), statements.alter("ALTER COLUMN " + Identifiers.text(column.name()) + " SET DEFAULT " + column.defaultSql()));
+        add(
+            table.name(),
+            statements.alter(
+                "ALTER COLUMN "
+                    + Identifiers.text(column.name())
+                    + " SET DEFAULT "
+                    + column.defaultSql()));
       }
     }
-    checks(table.checks(), true).forEach(check -> add(table.name(), statements.alter(added(check))));
+    checks(table.checks(), true)
+        .forEach(check -> add(table.name(), statements.alter(added(check))));
     table.foreignKeys().stream()
         .sorted(Comparator.comparing(ForeignKeyDefinition::name))
         .forEach(key -> add(statements.alter("ADD " + text.foreignKey(table, key))));
@@ -208,21 +267,37 @@ public final class DumpScript {
   private void sequenceState(SequenceDefinition sequence) {
     String name = ObjectText.name(sequence.name());
     TableDefinition owner = catalog.table(sequence.ownerTableId());
-    if (owner != null && owner.columns().stream().noneMatch(column -> column.sequenceId() == sequence.id())) {
+    if (owner != null
+        && owner.columns().stream().noneMatch(column -> column.sequenceId() == sequence.id())) {
       // The catalog keeps the owning table alone, so any column says the same.
-      ColumnDefinition column = owner.columns().stream().filter(each -> !each.isHidden()).findFirst().orElseThrow();
-      add("ALTER SEQUENCE " + name + " OWNED BY " + ObjectText.name(owner.name()) + "." + Identifiers.text(column.name()));
+      ColumnDefinition column =
+          owner.columns().stream().filter(each -> !each.isHidden()).findFirst().orElseThrow();
+      add(
+          "ALTER SEQUENCE "
+              + name
+              + " OWNED BY "
+              + ObjectText.name(owner.name())
+              + "."
+              + Identifiers.text(column.name()));
     }
     SequencePlace place = state.place(sequence);
     if (place.taken() || place.value() != sequence.start()) {
-      add("SELECT setval(" + ObjectText.literal(name) + ", " + place.value() + ", " + place.taken() + ")");
+      add(
+          "SELECT setval("
+              + ObjectText.literal(name)
+              + ", "
+              + place.value()
+              + ", "
+              + place.taken()
+              + ")");
     }
   }
 
   private void access() {
     AccessText access = new AccessText(catalog);
     access.roles().forEach(this::add);
-    tables.forEach(table -> access.rowSecurity(table).forEach(statement -> add(table.name(), statement)));
+    tables.forEach(
+        table -> access.rowSecurity(table).forEach(statement -> add(table.name(), statement)));
     access.owners().forEach(this::add);
     access.grants().forEach(this::add);
     use(Catalog.DEFAULT_SCHEMA);

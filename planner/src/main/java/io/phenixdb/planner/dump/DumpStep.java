@@ -1,6 +1,7 @@
 package io.phenixdb.planner.dump;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * One step of a dump.
  *
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param rowsQuery for a COPY FROM STDIN, the COPY TO STDOUT that returns its rows; else null
  * @param warning what the dump leaves out, or null
  */
-public record DumpStep(@Nullable String statement, @Nullable String rowsQuery, @Nullable String warning) {
+public record DumpStep(
+    @Nullable String statement, @Nullable String rowsQuery, @Nullable String warning) {
 
   static DumpStep of(String statement) {
     return new DumpStep(statement, null, null);

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What pg_dump cannot learn from pg_catalog about a table, as statements to run after its rows are
  * loaded, and warnings about the rest. pg_dump writes the text of a rule as it is, so each table
@@ -42,9 +43,12 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
         }
       };
 
-  /** Whether pg_dump must copy the rows of a materialized view, since no refresh brings them back. */
+  /**
+   * Whether pg_dump must copy the rows of a materialized view, since no refresh brings them back.
+   */
   public boolean isDumpedAsTable() {
-    return table.continuous() instanceof ContinuousAggregate continuous && continuous.finalAfter() != null;
+    return table.continuous() instanceof ContinuousAggregate continuous
+        && continuous.finalAfter() != null;
   }
 
   /** Whether there is anything to add. */
@@ -55,7 +59,8 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
   /** The statements with their semicolons, and the warnings as comments. */
   public String text(DumpState state) {
     return steps(state).stream()
-        .map(step -> step.statement() == null ? "-- WARNING: " + step.warning() : step.statement() + ";")
+        .map(step ->
+            step.statement() == null ? "-- WARNING: " + step.warning() : step.statement() + ";")
         .collect(Collectors.joining("\n"));
   }
 
@@ -75,18 +80,24 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
       all.add(statements.alter("ADD SYSTEM VERSIONING" + DdlText.ages(versioning)));
     }
     for (VectorIndexDefinition index : catalog.vectorIndexesOf(table.id())) {
-      if (index.targetAccuracyPercent() != USUAL_ACCURACY_PERCENT || index.distance() == Distance.EUCLIDEAN_SQUARED) {
+      if (index.targetAccuracyPercent() != USUAL_ACCURACY_PERCENT
+          || index.distance() == Distance.EUCLIDEAN_SQUARED) {
         all.add("DROP INDEX " + ObjectText.name(index.name()));
         all.add(text.of(index));
       }
     }
     catalog.tiers().stream()
-        .filter(tier -> statements.tierPolicies().stream().anyMatch(policy -> policy.target().equals(tier.place())))
+        .filter(tier ->
+            statements.tierPolicies().stream()
+                .anyMatch(policy -> policy.target().equals(tier.place())))
         .forEach(tier -> all.add(DdlText.of(tier)));
     all.addAll(statements.tiering());
-    List<PropertyGraphDefinition> graphs = catalog.graphs().values().stream().filter(graph -> tableOf(graph) == table.id()).toList();
+    List<PropertyGraphDefinition> graphs =
+        catalog.graphs().values().stream().filter(graph -> tableOf(graph) == table.id()).toList();
     graphs.forEach(graph -> all.add(text.of(graph)));
-    return Stream.concat(omissions(graphs).stream().map(DumpStep::warning), all.stream().map(DumpStep::of)).toList();
+    return Stream.concat(
+            omissions(graphs).stream().map(DumpStep::warning), all.stream().map(DumpStep::of))
+        .toList();
   }
 
   private boolean declaresTimes(SystemVersioning versioning) {
@@ -96,7 +107,10 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
   private List<String> omissions(List<PropertyGraphDefinition> graphs) {
     List<String> omitted = new ArrayList<>();
     if (table.versioning() instanceof SystemVersioning versioning) {
-      omitted.add("the old row versions" + (declaresTimes(versioning) ? " and the SYSTEM VERSIONING of " : " of ") + table.name());
+      omitted.add(
+          "the old row versions"
+              + (declaresTimes(versioning) ? " and the SYSTEM VERSIONING of " : " of ")
+              + table.name());
     }
     if (table.partitioning() != null) {
       omitted.add("the PARTITION BY of " + table.name() + " (its partitions are written as views)");
@@ -104,12 +118,20 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
     for (ColumnDefinition column : table.columns()) {
       TypeKind kind = Objects.requireNonNullElse(column.type().component(), column.type()).kind();
       if (!column.isHidden() && kind == TypeKind.TINYINT) {
-        omitted.add("the type TINYINT of " + table.name() + "." + column.name() + " (it is written as smallint)");
+        omitted.add(
+            "the type TINYINT of "
+                + table.name()
+                + "."
+                + column.name()
+                + " (it is written as smallint)");
       }
     }
     for (PropertyGraphDefinition graph : graphs) {
       SecuredObject object = SecuredObject.of(SecuredObject.Kind.GRAPH, graph.id());
-      if (!catalog.access().isOpen() && (!catalog.access().owner(object).isEmpty() || catalog.access().grants().stream().anyMatch(grant -> grant.object().equals(object)))) {
+      if (!catalog.access().isOpen()
+          && (!catalog.access().owner(object).isEmpty()
+              || catalog.access().grants().stream()
+                  .anyMatch(grant -> grant.object().equals(object)))) {
         omitted.add("the owner and the privileges of graph " + graph.name());
       }
       if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dump;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.Catalog;
@@ -8,7 +10,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import static java.util.Objects.requireNonNull;
+
 /** Writes functions and triggers as the statements that create them. Stateless. */
 final class RoutineText {
   private RoutineText() {}
@@ -39,22 +41,38 @@ final class RoutineText {
 
   private static String parameters(List<FunctionDefinition.Parameter> parameters) {
     return parameters.stream()
-        .map(each -> (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ") + each.type() + (each.defaultSql() == null ? "" : " DEFAULT " + each.defaultSql()))
+        .map(each ->
+            (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
+                + each.type()
+                + (each.defaultSql() == null ? "" : " DEFAULT " + each.defaultSql()))
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
   static String of(TriggerDefinition trigger, Catalog catalog) {
-    String columns = trigger.columns().isEmpty() ? "" : trigger.columns().stream().map(Identifiers::text).collect(Collectors.joining(", ", " OF ", ""));
-    FunctionDefinition function = catalog.functions().values().stream().filter(each -> each.id() == trigger.functionId()).findAny().orElseThrow();
+    String columns =
+        trigger.columns().isEmpty()
+            ? ""
+            : trigger.columns().stream()
+                .map(Identifiers::text)
+                .collect(Collectors.joining(", ", " OF ", ""));
+    FunctionDefinition function =
+        catalog.functions().values().stream()
+            .filter(each -> each.id() == trigger.functionId())
+            .findAny()
+            .orElseThrow();
     return "CREATE TRIGGER %s %s %s ON %s FOR EACH %s%s EXECUTE FUNCTION %s(%s)"
         .formatted(
             Identifiers.text(trigger.name()),
             trigger.before() ? "BEFORE" : "AFTER",
-            trigger.events().stream().map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : "")).collect(Collectors.joining(" OR ")),
+            trigger.events().stream()
+                .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
+                .collect(Collectors.joining(" OR ")),
             ObjectText.name(requireNonNull(catalog.table(trigger.tableId())).name()),
             trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")",
             ObjectText.name(function.name()),
-            trigger.arguments().stream().map(ObjectText::literal).collect(Collectors.joining(", ")));
+            trigger.arguments().stream()
+                .map(ObjectText::literal)
+                .collect(Collectors.joining(", ")));
   }
 }

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+
 /** The steps of a dump that copy the rows of a table. Stateless. */
 final class RowSteps {
   private static final String VERSIONS = "dumped_versions";
@@ -21,9 +22,15 @@ final class RowSteps {
       return versions(table);
     }
     String name = ObjectText.name(table.name());
-    String columns = names(table.columns().stream().filter(column -> !column.isHidden() && !column.isGenerated()).toList());
+    String columns =
+        names(
+            table.columns().stream()
+                .filter(column -> !column.isHidden() && !column.isGenerated())
+                .toList());
     if (columns.isEmpty()) {
-      return List.of(DumpStep.warning("the rows of " + table.name() + " are left out: all of its columns are generated"));
+      return List.of(
+          DumpStep.warning(
+              "the rows of " + table.name() + " are left out: all of its columns are generated"));
     }
     String rows = "SELECT " + columns + " FROM " + name;
     if (table.continuous() instanceof ContinuousAggregate continuous) {
@@ -32,7 +39,10 @@ final class RowSteps {
         return List.of();
       }
       ColumnDefinition bucket = table.columns().get(table.ordinalOf(continuous.bucketColumnId()));
-      rows += " WHERE %s < CAST(%s AS %s)".formatted(Identifiers.text(bucket.name()), ObjectText.literal(finalBefore), bucket.type());
+      rows +=
+          " WHERE %s < CAST(%s AS %s)"
+              .formatted(
+                  Identifiers.text(bucket.name()), ObjectText.literal(finalBefore), bucket.type());
     }
     return List.of(copy(name + " (" + columns + ")", rows));
   }
@@ -59,6 +69,8 @@ final class RowSteps {
   }
 
   private static String names(List<ColumnDefinition> columns) {
-    return columns.stream().map(column -> Identifiers.text(column.name())).collect(Collectors.joining(", "));
+    return columns.stream()
+        .map(column -> Identifiers.text(column.name()))
+        .collect(Collectors.joining(", "));
   }
 }

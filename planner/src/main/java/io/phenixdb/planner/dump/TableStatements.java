@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dump;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.session.DdlText;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
+
 /** The statements that add to a plain table what CREATE TABLE in a dump leaves out. Immutable. */
 record TableStatements(TableDefinition table, Catalog catalog) {
 
@@ -29,13 +31,23 @@ record TableStatements(TableDefinition table, Catalog catalog) {
     if (time == null) {
       return List.of();
     }
-    List<Integer> ends = List.of(table.ordinalOf(time.startColumnId()), table.ordinalOf(time.endColumnId()));
+    List<Integer> ends =
+        List.of(table.ordinalOf(time.startColumnId()), table.ordinalOf(time.endColumnId()));
     List<String> statements = new ArrayList<>();
-    statements.add(alter("ADD PERIOD FOR " + Identifiers.text(time.name()) + " " + ObjectText.columns(table, ends)));
+    statements.add(
+        alter(
+            "ADD PERIOD FOR "
+                + Identifiers.text(time.name())
+                + " "
+                + ObjectText.columns(table, ends)));
     for (KeyDefinition key : table.keys()) {
       if (time.keys().stream().anyMatch(each -> each.name().equals(key.name()))) {
         statements.add(alter("DROP CONSTRAINT " + Identifiers.text(key.name())));
-        statements.add(alter("ADD " + DdlText.key(table, key, key.equals(table.primaryKey()) ? "PRIMARY KEY" : "UNIQUE")));
+        statements.add(
+            alter(
+                "ADD "
+                    + DdlText.key(
+                        table, key, key.equals(table.primaryKey()) ? "PRIMARY KEY" : "UNIQUE")));
       }
     }
     return statements;
@@ -57,7 +69,10 @@ record TableStatements(TableDefinition table, Catalog catalog) {
   }
 
   List<TierPolicy> tierPolicies() {
-    return catalog.tierPolicies().stream().filter(policy -> policy.tableId() == table.id()).sorted(Comparator.comparing(TierPolicy::name)).toList();
+    return catalog.tierPolicies().stream()
+        .filter(policy -> policy.tableId() == table.id())
+        .sorted(Comparator.comparing(TierPolicy::name))
+        .toList();
   }
 
   /** Makes the table the materialized view that it stands for. */
@@ -95,7 +110,13 @@ record TableStatements(TableDefinition table, Catalog catalog) {
     }
     for (ColumnDefinition column : table.columns()) {
       if (column.comment() != null) {
-        statements.add("COMMENT ON COLUMN " + name + "." + Identifiers.text(column.name()) + " IS " + ObjectText.literal(column.comment()));
+        statements.add(
+            "COMMENT ON COLUMN "
+                + name
+                + "."
+                + Identifiers.text(column.name())
+                + " IS "
+                + ObjectText.literal(column.comment()));
       }
     }
     return statements;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
 /** Orders views and materialized views so that each comes after those that it reads. Used once. */
 final class ViewOrder {
   private final Catalog catalog;
@@ -56,7 +57,9 @@ final class ViewOrder {
   private void visitThroughFunctions(String text, Set<Long> seen) {
     for (FunctionDefinition function : catalog.functions().values()) {
       if (DependentTexts.mentions(text, function.name().name()) && seen.add(function.id())) {
-        queries.keySet().stream().filter(view -> DependentTexts.mentions(function.body(), view.name())).forEach(this::visit);
+        queries.keySet().stream()
+            .filter(view -> DependentTexts.mentions(function.body(), view.name()))
+            .forEach(this::visit);
         visitThroughFunctions(function.body(), seen);
       }
     }

@@ -239,10 +239,10 @@ public final class ConversionCall extends SqlFunction {
         switch (target.getSqlTypeName()) {
           case CHAR, VARCHAR -> true;
           case DECIMAL -> SqlTypeUtil.canCastFrom(target, source, true);
- case UUID -> source.getSqlTypeName() == SqlTypeName.UUID || isUntypedOrText(source);
+          case UUID -> source.getSqlTypeName() == SqlTypeName.UUID || isUntypedOrText(source);
           default -> isUntypedOrText(source);
-};
-if (!fine
+        };
+    if (!fine
         || (source instanceof VectorSqlType
             && target.getSqlTypeName() != SqlTypeName.ARRAY
             && target.getSqlTypeName() != SqlTypeName.VARCHAR

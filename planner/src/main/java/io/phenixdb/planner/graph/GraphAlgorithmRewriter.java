@@ -1,10 +1,10 @@
 package io.phenixdb.planner.graph;
 
-import io.phenixdb.parser.tree.Identifiers;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.graph.LabelExpression;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.error.StatementErrors;
@@ -135,8 +135,7 @@ final class GraphAlgorithmRewriter {
           argument, SqlState.INVALID_ARGUMENT, "GRAPH must be a string literal");
     }
     String text = requireNonNull(literal.getValueAs(String.class));
-    return names.graph(
-        new SqlIdentifier(Identifiers.parts(text), argument.getParserPosition()));
+    return names.graph(new SqlIdentifier(Identifiers.parts(text), argument.getParserPosition()));
   }
 
   private static SqlNode value(String name, Argument kind, SqlNode value, ElementTables tables) {

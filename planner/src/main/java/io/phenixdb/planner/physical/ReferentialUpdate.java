@@ -2,6 +2,7 @@ package io.phenixdb.planner.physical;
 
 import io.phenixdb.planner.expression.Expression;
 import java.util.List;
+
 /**
  * What follows for the rows that a referential action changes. All expressions are over the columns
  * of the table.

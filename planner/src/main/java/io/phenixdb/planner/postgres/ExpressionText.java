@@ -1,7 +1,7 @@
 package io.phenixdb.planner.postgres;
 
-import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,6 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlPosixRegexOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Writes expressions with parentheses around every operator. Confined to one text. */
 final class ExpressionText {
@@ -319,7 +318,7 @@ final class ExpressionText {
     return String.join(" ", parts);
   }
 
-private static String bound(SqlNode bound) {
+  private static String bound(SqlNode bound) {
     return CanonicalText.of(GroupFrames.unmarked(bound));
   }
 }

@@ -1,17 +1,17 @@
 package io.phenixdb.planner.postgres;
 
-import org.apache.calcite.sql.SqlAsofJoin;
-import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.CanonicalText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.SqlAsofJoin;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -88,8 +88,11 @@ final class QueryText {
 
   /** Whether there is nothing in it that PostgreSQL has no words for. */
   private static boolean isPlain(SqlSelect select) {
-    return select.getQualify() == null && !select.hasHints() && !(select.getFetch() instanceof SqlCall)
- && ((SqlNodeList) select.getOperandList().getFirst()).stream().allMatch(SqlLiteral.class::isInstance);
+    return select.getQualify() == null
+        && !select.hasHints()
+        && !(select.getFetch() instanceof SqlCall)
+        && ((SqlNodeList) select.getOperandList().getFirst())
+            .stream().allMatch(SqlLiteral.class::isInstance);
   }
 
   private static boolean isSet(SqlCall call) {
@@ -196,7 +199,7 @@ final class QueryText {
     return switch (source) {
       case SqlIdentifier table -> name(table);
       case SqlAsofJoin nearest -> CanonicalText.of(nearest);
-case SqlJoin join -> join(join);
+      case SqlJoin join -> join(join);
       case SqlCall as when as.getKind() == SqlKind.AS -> aliased(as);
       case SqlCall lateral when lateral.getKind() == SqlKind.LATERAL ->
           "LATERAL " + from(lateral.operand(0));

@@ -2,6 +2,7 @@ package io.phenixdb.planner.query;
 
 import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
+
 /**
  * Where a query uses the labels of one enumeration.
  *

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.query;
 
 import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.EnumType;
 import java.util.List;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;

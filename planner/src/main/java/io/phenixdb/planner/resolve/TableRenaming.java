@@ -1,20 +1,18 @@
 package io.phenixdb.planner.resolve;
 
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlJoin;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.util.SqlShuttle;
-import org.apache.calcite.sql.validate.SqlValidatorUtil;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
 import java.util.Objects;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.util.SqlShuttle;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a table another name in the texts of views, which hold full names. Its columns may be
@@ -51,7 +49,9 @@ public final class TableRenaming {
     @Override
     public @Nullable SqlNode visit(SqlCall call) {
       SqlNode query = call instanceof SqlOrderBy ordered ? ordered.query : call;
-      return query instanceof SqlSelect select && hasOldName(select.getFrom()) ? call : super.visit(call);
+      return query instanceof SqlSelect select && hasOldName(select.getFrom())
+          ? call
+          : super.visit(call);
     }
 
     private boolean hasOldName(@Nullable SqlNode from) {

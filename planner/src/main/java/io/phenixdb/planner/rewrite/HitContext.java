@@ -14,7 +14,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -194,8 +193,7 @@ final class HitContext {
   }
 
   private PropertyGraphDefinition graph(String name, PlanningContext context) {
-    PropertyGraphDefinition graph =
-        context.find(Identifiers.parts(name), context.catalog()::graph);
+    PropertyGraphDefinition graph = context.find(Identifiers.parts(name), context.catalog()::graph);
     if (graph == null) {
       throw StatementErrors.at(
           arguments.get("GRAPH"),

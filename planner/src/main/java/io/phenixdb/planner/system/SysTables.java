@@ -249,9 +249,18 @@ final class SysTables {
             real("refresh_millis"),
             time("final_before"),
             text("error")),
-        table("upkeep_failures", text("schema_name"), text("table_name"), text("task"), text("sqlstate"), text("error"), bigint("attempts"), time("failing_since"), time("last_attempt")),
-table("dump", bigint("step"), text("statement"), text("rows_query"), text("warning")),
-table(
+        table(
+            "upkeep_failures",
+            text("schema_name"),
+            text("table_name"),
+            text("task"),
+            text("sqlstate"),
+            text("error"),
+            bigint("attempts"),
+            time("failing_since"),
+            time("last_attempt")),
+        table("dump", bigint("step"), text("statement"), text("rows_query"), text("warning")),
+        table(
             "replication",
             text("node_id"),
             text("role"),

@@ -21,6 +21,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.jspecify.annotations.Nullable;
+
 /** Finds where a validated query uses the labels of one enumeration. Confined to one thread. */
 public final class LabelFinder {
   private final SqlValidator validator;
@@ -98,7 +99,8 @@ public final class LabelFinder {
       mark(select.getSelectList().get(column));
     } else if (query instanceof SqlCall row && row.getKind() == SqlKind.ROW) {
       mark(row.operand(column));
-    } else if (query instanceof SqlCall call && (call.isA(SqlKind.SET_QUERY) || call.getKind() == SqlKind.VALUES)) {
+    } else if (query instanceof SqlCall call
+        && (call.isA(SqlKind.SET_QUERY) || call.getKind() == SqlKind.VALUES)) {
       call.getOperandList().forEach(operand -> markColumn(operand, column));
     }
   }

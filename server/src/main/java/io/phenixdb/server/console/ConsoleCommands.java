@@ -51,7 +51,7 @@ final class ConsoleCommands {
         command("indexes indices di", "TABLE", "indexes of a table", this::indexes),
         command("schemas dn", "", "schemas", argument -> schemas()),
         command("dump", "[> FILE]", "the whole database as SQL", console::dump),
-command("read i ir", "FILE", "run a script", this::read),
+        command("read i ir", "FILE", "run a script", this::read),
         command(
             "copy",
             "TABLE FROM 'FILE'",

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The command {@code .dump}: writes the steps of {@code sys.dump} and the rows that they ask for,
  * all from one snapshot. Rows are written as they arrive. Confined to the console's thread.
@@ -21,7 +22,8 @@ final class DumpCommand {
   private final Console console;
   private final PrintWriter err;
 
-  private record Step(@Nullable String statement, @Nullable String rowsQuery, @Nullable String warning) {}
+  private record Step(
+      @Nullable String statement, @Nullable String rowsQuery, @Nullable String warning) {}
 
   DumpCommand(Console console, PrintWriter err) {
     this.console = console;
@@ -37,7 +39,8 @@ final class DumpCommand {
       boolean quoted = name.length() > 1 && name.startsWith("'") && name.endsWith("'");
       toFile(quoted ? name.substring(1, name.length() - 1) : name);
     } else {
-      throw new SQLException("a dump is of the whole database; write .dump or .dump > FILE", "0A000");
+      throw new SQLException(
+          "a dump is of the whole database; write .dump or .dump > FILE", "0A000");
     }
   }
 
@@ -45,7 +48,9 @@ final class DumpCommand {
   private void toFile(String name) throws SQLException {
     try {
       Path file = Path.of(name).toAbsolutePath();
-      Path partial = Files.createTempFile(Objects.requireNonNullElse(file.getParent(), file), ".dump", ".partial");
+      Path partial =
+          Files.createTempFile(
+              Objects.requireNonNullElse(file.getParent(), file), ".dump", ".partial");
       try {
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(partial))) {
           dump(out);
@@ -61,13 +66,16 @@ final class DumpCommand {
 
   private void dump(PrintWriter out) throws SQLException {
     if (console.inTransaction()) {
-      throw new SQLException("a dump takes a snapshot of its own; end the transaction and turn auto-commit on", "25001");
+      throw new SQLException(
+          "a dump takes a snapshot of its own; end the transaction and turn auto-commit on",
+          "25001");
     }
     try (Statement statement = console.connection().createStatement()) {
       statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
       try {
         List<Step> steps = steps(statement);
-        out.print("-- PhenixDB dump. Load it into an empty database: ./phenix sql DATABASE -f FILE\n");
+        out.print(
+            "-- PhenixDB dump. Load it into an empty database: ./phenix sql DATABASE -f FILE\n");
         for (Step step : steps) {
           write(step, out);
         }
@@ -83,7 +91,9 @@ final class DumpCommand {
 
   private static List<Step> steps(Statement statement) throws SQLException {
     List<Step> steps = new ArrayList<>();
-    try (ResultSet rows = statement.executeQuery("SELECT statement, rows_query, warning FROM sys.dump ORDER BY step")) {
+    try (ResultSet rows =
+        statement.executeQuery(
+            "SELECT statement, rows_query, warning FROM sys.dump ORDER BY step")) {
       while (rows.next()) {
         steps.add(new Step(rows.getString(1), rows.getString(2), rows.getString(3)));
       }

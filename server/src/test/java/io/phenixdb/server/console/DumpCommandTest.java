@@ -1,14 +1,14 @@
 package io.phenixdb.server.console;
 
-import java.sql.DriverManager;
-import java.util.Properties;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
-import io.phenixdb.storage.access.PasswordVerifier;
-import io.phenixdb.storage.access.RoleDefinition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -16,15 +16,15 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** What {@code .dump} writes makes an equal database. */
 @Tag("long")
 class DumpCommandTest {
@@ -37,7 +37,12 @@ class DumpCommandTest {
     StringWriter err = new StringWriter();
     List<String> all = new ArrayList<>(List.of(database, "--format", "csv"));
     all.addAll(List.of(arguments));
-    int exitCode = ConsoleCommand.run(InputStream.nullInputStream(), new PrintWriter(out, true), new PrintWriter(err, true), all);
+    int exitCode =
+        ConsoleCommand.run(
+            InputStream.nullInputStream(),
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            all);
     return new Run(exitCode, out.toString(), err.toString());
   }
 
@@ -49,7 +54,8 @@ class DumpCommandTest {
 
   private String script(String name) throws IOException {
     try (InputStream in = DumpCommandTest.class.getResourceAsStream("/dump/" + name)) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8).replace("@FOLDER@", folder.toString());
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+          .replace("@FOLDER@", folder.toString());
     }
   }
 
@@ -58,12 +64,21 @@ class DumpCommandTest {
     String source = folder.resolve("source").toString();
     String target = folder.resolve("target").toString();
     Path file = folder.resolve("dump.sql");
-    out(source, "-e", script("features.sql"), "-e", script("own-features.sql"), "-e", ".dump > " + file);
+    out(
+        source,
+        "-e",
+        script("features.sql"),
+        "-e",
+        script("own-features.sql"),
+        "-e",
+        ".dump > " + file);
     out(target, "-f", file.toString());
 
     assertEquals(Files.readString(file), out(target, "-e", ".dump"));
     for (String questions : List.of("features-answers.sql", "own-features-answers.sql")) {
-      assertEquals(run(source, "--continue", "-e", script(questions)), run(target, "--continue", "-e", script(questions)));
+      assertEquals(
+          run(source, "--continue", "-e", script(questions)),
+          run(target, "--continue", "-e", script(questions)));
     }
     assertTrue(Files.readString(file).contains("-- WARNING: the learned edge probabilities"));
     assertFalse(Files.readString(file).contains("secret"));
@@ -80,7 +95,12 @@ class DumpCommandTest {
         PhenixServer from = PhenixServer.start(source, ServerOptions.onLoopback(0));
         PhenixServer to = PhenixServer.start(target, ServerOptions.onLoopback(0))) {
       String url = "//127.0.0.1:" + from.port();
-      out(url, "-e", script("features.sql"), "-e", "CREATE TABLE many AS SELECT * FROM generate_series(1, 25000) AS s (n)");
+      out(
+          url,
+          "-e",
+          script("features.sql"),
+          "-e",
+          "CREATE TABLE many AS SELECT * FROM generate_series(1, 25000) AS s (n)");
       String dump = out(url, "-e", ".dump");
       out("//127.0.0.1:" + to.port(), "-e", dump);
 

@@ -1,11 +1,11 @@
 package io.phenixdb.server.postgres;
 
-import java.io.InputStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,15 +107,18 @@ class DumpClientTest {
     assertEquals(data, dump(target, "--data-only", "--inserts"));
   }
 
-@Test
+  @Test
   void whatPostgresHasNoWordsForComesBackOrIsNamed() throws Exception {
     assertEquals("", psql(source, resource("features.sql")));
     String dump = dump(source);
 
     assertEquals("", psql(target, dump));
     String questions = resource("features-answers.sql");
-    assertEquals(programs(source).run(questions, "psql", "-X"), programs(target).run(questions, "psql", "-X"));
-    assertTrue(dump.contains("-- WARNING: pg_dump leaves out the old row versions of main.pay"), dump);
+    assertEquals(
+        programs(source).run(questions, "psql", "-X"),
+        programs(target).run(questions, "psql", "-X"));
+    assertTrue(
+        dump.contains("-- WARNING: pg_dump leaves out the old row versions of main.pay"), dump);
     assertTrue(dump.contains("-- WARNING: pg_dump leaves out the PARTITION BY of main.log"), dump);
     assertTrue(dump.contains("GROUPS BETWEEN 1 PRECEDING"), dump);
     assertFalse(programs(source).run("\\d reading", "psql", "-X").contains("Rules"));

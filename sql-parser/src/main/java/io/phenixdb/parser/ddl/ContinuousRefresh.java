@@ -22,15 +22,18 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   private final @Nullable SqlNode every;
   private final @Nullable SqlNode finalAfter;
- private final @Nullable SqlNode finalBefore;
+  private final @Nullable SqlNode finalBefore;
 
   /** Creates the node; an interval that is not written is null. */
   public ContinuousRefresh(
-      SqlParserPos position, @Nullable SqlNode every, @Nullable SqlNode finalAfter, @Nullable SqlNode finalBefore) {
+      SqlParserPos position,
+      @Nullable SqlNode every,
+      @Nullable SqlNode finalAfter,
+      @Nullable SqlNode finalBefore) {
     super(position);
     this.every = every;
     this.finalAfter = finalAfter;
- this.finalBefore = finalBefore;
+    this.finalBefore = finalBefore;
   }
 
   /** Refuses another word than CONTINUOUS behind REFRESH. */
@@ -90,7 +93,8 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ContinuousRefresh(position, children.findNode(0), children.findNode(1), children.findNode(2));
+    return new ContinuousRefresh(
+        position, children.findNode(0), children.findNode(1), children.findNode(2));
   }
 
   @Override
@@ -98,6 +102,6 @@ public final class ContinuousRefresh extends SyntaxNode {
     writer.keyword(title());
     Texts.clause(writer, "EVERY", every);
     Texts.clause(writer, "FINAL AFTER", finalAfter);
- Texts.clause(writer, "FINAL BEFORE", finalBefore);
+    Texts.clause(writer, "FINAL BEFORE", finalBefore);
   }
 }

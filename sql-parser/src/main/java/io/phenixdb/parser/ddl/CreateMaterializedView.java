@@ -26,7 +26,7 @@ public final class CreateMaterializedView extends Statement {
    * @param columns simple names, or null where the query names the columns
    * @param refresh how a continuous aggregate follows its sources; null for other views
    * @param withData whether the view is filled at once
- * @param prebuilt whether a table of the name becomes the view, with the rows that it has
+   * @param prebuilt whether a table of the name becomes the view, with the rows that it has
    */
   public record Clauses(
       SqlIdentifier name,
@@ -34,7 +34,8 @@ public final class CreateMaterializedView extends Statement {
       @Nullable SqlNodeList columns,
       @Nullable ContinuousRefresh refresh,
       SqlNode query,
-      boolean withData, boolean prebuilt) {}
+      boolean withData,
+      boolean prebuilt) {}
 
   private final Clauses clauses;
 
@@ -47,7 +48,10 @@ public final class CreateMaterializedView extends Statement {
   /** Refuses another word than PREBUILT between ON and TABLE. */
   public static void requirePrebuilt(SqlIdentifier word) {
     if (!word.getSimple().equalsIgnoreCase("PREBUILT")) {
-      throw ParseError.syntax(word.getParserPosition(), "\"" + word.getSimple() + "\" is not expected here", "write ON PREBUILT TABLE");
+      throw ParseError.syntax(
+          word.getParserPosition(),
+          "\"" + word.getSimple() + "\" is not expected here",
+          "write ON PREBUILT TABLE");
     }
   }
 
@@ -76,7 +80,8 @@ public final class CreateMaterializedView extends Statement {
             children.findList(1),
             children.find(2, ContinuousRefresh.class),
             children.node(3),
-            clauses.withData(), clauses.prebuilt()));
+            clauses.withData(),
+            clauses.prebuilt()));
   }
 
   @Override
@@ -91,7 +96,7 @@ public final class CreateMaterializedView extends Statement {
     Texts.write(writer, clauses.name());
     Texts.listClause(writer, "", clauses.columns());
     Texts.wordsIf(clauses.prebuilt(), writer, "ON PREBUILT TABLE");
-Texts.clause(writer, "", clauses.refresh());
+    Texts.clause(writer, "", clauses.refresh());
     Texts.queryClause(writer, clauses.query());
     Texts.wordsIf(!clauses.withData(), writer, "WITH NO DATA");
   }

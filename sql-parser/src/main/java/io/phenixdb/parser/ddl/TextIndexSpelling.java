@@ -1,12 +1,12 @@
 package io.phenixdb.parser.ddl;
 
-import java.util.ArrayList;
-import org.apache.calcite.sql.SqlCharStringLiteral;
 import io.phenixdb.parser.tree.OptionEntry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
@@ -39,7 +39,8 @@ final class TextIndexSpelling {
     List<SqlNode> operands = call.getOperandList();
     SqlNode language = operands.size() == 2 ? withoutCast(operands.getFirst()) : null;
     List<SqlNode> columns = new ArrayList<>();
- if (!addColumns(operands.getLast(), columns) || (operands.size() == 2 && !(language instanceof SqlLiteral))) {
+    if (!addColumns(operands.getLast(), columns)
+        || (operands.size() == 2 && !(language instanceof SqlLiteral))) {
       return null;
     }
     SqlParserPos position = call.getParserPosition();

@@ -44,7 +44,7 @@ public final class GroupFrames {
     return bound;
   }
 
-/** Whether a bound counts groups of peers. */
+  /** Whether a bound counts groups of peers. */
   public static boolean isMarked(@Nullable SqlNode bound) {
     return bound instanceof SqlCall call
         && hasOffset(call)
@@ -58,7 +58,11 @@ public final class GroupFrames {
       return bound;
     }
     SqlCall call = (SqlCall) bound;
-    BigDecimal offset = call.<SqlNumericLiteral>operand(0).bigDecimalValue().subtract(BigDecimal.valueOf(MARK));
-    return call.getOperator().createCall(call.getParserPosition(), SqlLiteral.createExactNumeric(offset.toPlainString(), call.getParserPosition()));
+    BigDecimal offset =
+        call.<SqlNumericLiteral>operand(0).bigDecimalValue().subtract(BigDecimal.valueOf(MARK));
+    return call.getOperator()
+        .createCall(
+            call.getParserPosition(),
+            SqlLiteral.createExactNumeric(offset.toPlainString(), call.getParserPosition()));
   }
 }

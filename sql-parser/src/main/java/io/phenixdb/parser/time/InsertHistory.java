@@ -11,6 +11,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
+
 /** {@code INSERT HISTORY INTO table query}. */
 public final class InsertHistory extends Statement {
   private final SqlIdentifier table;

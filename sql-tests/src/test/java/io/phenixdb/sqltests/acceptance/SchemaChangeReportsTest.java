@@ -1,5 +1,9 @@
 package io.phenixdb.sqltests.acceptance;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -10,9 +14,7 @@ import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** What changes of definitions tell their users: messages, warnings and the change feed. */
 class SchemaChangeReportsTest {
   private static void run(Statement statement, String... statements) throws SQLException {
@@ -22,7 +24,8 @@ class SchemaChangeReportsTest {
   }
 
   private static String error(Statement statement, String sql) {
-    return String.valueOf(assertThrows(SQLException.class, () -> statement.execute(sql)).getMessage());
+    return String.valueOf(
+        assertThrows(SQLException.class, () -> statement.execute(sql)).getMessage());
   }
 
   private static void assertContains(String part, String text) {
@@ -67,10 +70,15 @@ class SchemaChangeReportsTest {
           "CREATE FUNCTION total() RETURNS BIGINT RETURN (SELECT SUM(v) FROM t)",
           "ALTER TABLE t RENAME COLUMN v TO w");
       assertContains("main.total", String.valueOf(statement.getWarnings()));
-      run(statement, "CREATE TABLE part (id INT, w INT CONSTRAINT single UNIQUE)", "ALTER TABLE t ATTACH PARTITION part FOR VALUES IN (1)");
+      run(
+          statement,
+          "CREATE TABLE part (id INT, w INT CONSTRAINT single UNIQUE)",
+          "ALTER TABLE t ATTACH PARTITION part FOR VALUES IN (1)");
       assertContains("dropped: single", String.valueOf(statement.getWarnings()));
       run(statement, "CREATE PROPERTY GRAPH g VERTEX TABLES (t)");
-      assertContains("column \"w\" cannot be converted: property graph main.g", error(statement, "ALTER TABLE t ALTER COLUMN w TYPE TEXT"));
+      assertContains(
+          "column \"w\" cannot be converted: property graph main.g",
+          error(statement, "ALTER TABLE t ALTER COLUMN w TYPE TEXT"));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.phenixdb.sqltests.released;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
@@ -235,18 +235,24 @@ class ReleasedDataTest {
     }
   }
 
-/** Release 0cf23f79 stored the label of an added column's default where its code belongs. */
+  /** Release 0cf23f79 stored the label of an added column's default where its code belongs. */
   @Test
   void columnsOfAnEnumerationThatWereAddedWithADefaultOpenWhole() throws Exception {
     String url = "jdbc:phenix:" + unzipped("enum-default-0cf23f79.zip", folder.resolve("database"));
     for (int opening = 0; opening < 2; opening++) {
       try (Connection connection = DriverManager.getConnection(url);
           Statement statement = connection.createStatement()) {
-        assertEquals("1|done|done 2|done|done", answer(statement, "SELECT id, st, seen[1] FROM frozen ORDER BY 1"));
-        assertEquals("1|done 2|done 3|open", answer(statement, "SELECT id, st FROM logged FOR SYSTEM_TIME ALL ORDER BY 1"));
+        assertEquals(
+            "1|done|done 2|done|done",
+            answer(statement, "SELECT id, st, seen[1] FROM frozen ORDER BY 1"));
+        assertEquals(
+            "1|done 2|done 3|open",
+            answer(statement, "SELECT id, st FROM logged FOR SYSTEM_TIME ALL ORDER BY 1"));
         statement.execute("CHECKPOINT");
         statement.execute("BACKUP DATABASE TO '" + folder.resolve("backup" + opening) + "'");
-        assertEquals("aged|retention|42804", answer(statement, "SELECT table_name, task, sqlstate FROM sys.upkeep_failures"));
+        assertEquals(
+            "aged|retention|42804",
+            answer(statement, "SELECT table_name, task, sqlstate FROM sys.upkeep_failures"));
         assertEquals("1", answer(statement, "SELECT COUNT(*) FROM aged"));
       }
     }
@@ -257,7 +263,8 @@ class ReleasedDataTest {
     String url = "jdbc:phenix:" + unzipped("enum-default-0cf23f79.zip", folder.resolve("database"));
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
-      SQLException unknown = assertThrows(SQLException.class, () -> answer(statement, "SELECT d FROM stale"));
+      SQLException unknown =
+          assertThrows(SQLException.class, () -> answer(statement, "SELECT d FROM stale"));
       assertEquals("55000", unknown.getSQLState());
       statement.execute("ALTER TYPE door RENAME VALUE 'locked' TO 'shut'");
       statement.execute("ALTER TYPE door RENAME VALUE 'shut' TO 'locked'");

@@ -65,7 +65,10 @@ public final class PasswordVerifier {
     String[] parts = text.split("\\$", -1);
     try {
       return text.startsWith(PREFIX)
-          && (parts.length == 6 || (parts.length == 9 && parts[7].startsWith(ScramVerifier.ITERATIONS + ":") && scram(text) != null))
+          && (parts.length == 6
+              || (parts.length == 9
+                  && parts[7].startsWith(ScramVerifier.ITERATIONS + ":")
+                  && scram(text) != null))
           && Base64.getDecoder().decode(parts[4]).length == SALT_BYTES
           && Base64.getDecoder().decode(parts[5]).length == DIGEST_BYTES;
     } catch (IllegalArgumentException | DatabaseException malformed) {

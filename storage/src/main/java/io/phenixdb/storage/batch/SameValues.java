@@ -12,7 +12,7 @@ public final class SameValues {
   }
 
   /** Compares a row of one column with a row of another one of the same layout. */
- public static boolean at(ColumnVector left, int row, ColumnVector right, int other) {
+  public static boolean at(ColumnVector left, int row, ColumnVector right, int other) {
     if (left.isNull(row) || right.isNull(other)) {
       return left.isNull(row) == right.isNull(other);
     }

@@ -78,8 +78,11 @@ final class CatalogEditor {
           requireFreeRelation(create.view().name());
         }
         // One with the id of an existing view renames that.
- views.values().removeIf(old -> old.id() == create.view().id() && !old.name().equals(create.view().name()));
- ViewDefinition replaced = views.put(create.view().name(), create.view());
+        views
+            .values()
+            .removeIf(
+                old -> old.id() == create.view().id() && !old.name().equals(create.view().name()));
+        ViewDefinition replaced = views.put(create.view().name(), create.view());
         if (replaced != null) {
           inherit(SecuredObject.Kind.VIEW, replaced.id(), create.view().id());
         }

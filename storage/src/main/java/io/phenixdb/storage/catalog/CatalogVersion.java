@@ -122,7 +122,10 @@ public final class CatalogVersion implements Catalog {
   public static CatalogVersion of(CatalogContents contents) {
     CatalogEditor editor = new CatalogEditor();
     editor.schemas.addAll(contents.schemas());
-    contents.tables().forEach(table -> editor.tables.put(table.name(), TypeUses.current(table, contents.types())));
+    contents
+        .tables()
+        .forEach(
+            table -> editor.tables.put(table.name(), TypeUses.current(table, contents.types())));
     contents.views().forEach(view -> editor.views.put(view.name(), view));
     contents.sequences().forEach(sequence -> editor.sequences.put(sequence.name(), sequence));
     contents.types().forEach(type -> editor.types.put(type.name(), type));
@@ -374,7 +377,7 @@ public final class CatalogVersion implements Catalog {
     return rowPolicies;
   }
 
-@Override
+  @Override
   public Catalog after(List<CatalogChange> changes) {
     CatalogEditor editor = new CatalogEditor(this);
     changes.forEach(editor::apply);

@@ -56,6 +56,6 @@ public record ForeignKeyDefinition(
     SET_NULL,
     /** As NO_ACTION, but at once: it is not put off with a deferred key. */
     RESTRICT,
- SET_DEFAULT
-}
+    SET_DEFAULT
+  }
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +35,12 @@ public final class HistoryTable {
   /** The columns of a version as INSERT HISTORY takes them: the visible ones, then hidden times. */
   public static List<ColumnDefinition> versionColumns(TableDefinition table) {
     Stream<ColumnDefinition> times =
-        Stream.of(SystemVersioning.START, SystemVersioning.END).map(table::columnOrdinal).filter(ordinal -> ordinal >= 0).map(table.columns()::get);
-    return Stream.concat(table.columns().stream().filter(column -> !column.isHidden()), times).toList();
+        Stream.of(SystemVersioning.START, SystemVersioning.END)
+            .map(table::columnOrdinal)
+            .filter(ordinal -> ordinal >= 0)
+            .map(table.columns()::get);
+    return Stream.concat(table.columns().stream().filter(column -> !column.isHidden()), times)
+        .toList();
   }
 
   /** Old versions may hold what the table no longer allows. */

@@ -17,7 +17,9 @@ public record TieringDefinition(int column, List<Step> steps) {
 
   /** Whether a column of a type can give the age of rows. */
   public static boolean givesAge(DataType type) {
-    return type.kind() == TypeKind.DATE || type.kind() == TypeKind.TIMESTAMP || type.kind() == TypeKind.TIMESTAMP_TZ;
+    return type.kind() == TypeKind.DATE
+        || type.kind() == TypeKind.TIMESTAMP
+        || type.kind() == TypeKind.TIMESTAMP_TZ;
   }
 
   /**

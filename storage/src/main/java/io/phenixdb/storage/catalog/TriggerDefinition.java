@@ -34,7 +34,17 @@ public record TriggerDefinition(
 
   /** The trigger with other columns and another condition. */
   public TriggerDefinition with(List<String> otherColumns, @Nullable String otherCondition) {
-    return new TriggerDefinition(id, name, tableId, before, events, otherColumns, otherCondition, eachRow, functionId, arguments);
+    return new TriggerDefinition(
+        id,
+        name,
+        tableId,
+        before,
+        events,
+        otherColumns,
+        otherCondition,
+        eachRow,
+        functionId,
+        arguments);
   }
 
   /** What happens to rows. */

@@ -1,13 +1,13 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.codec.InitialValue;
-import java.util.Objects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 
 /** Keeps columns in step with the types that users have defined. Stateless. */
 final class TypeUses {
@@ -31,8 +31,10 @@ final class TypeUses {
               }
               DataType type = find(used.id(), types, column).type();
               DataType current = column.type().with(Objects.requireNonNull(type.enumeration()));
- return column.withType(current).withInitial(InitialValue.withCodes(column.initial(), current));
-})
+              return column
+                  .withType(current)
+                  .withInitial(InitialValue.withCodes(column.initial(), current));
+            })
             .toList();
     return table.withColumns(columns);
   }

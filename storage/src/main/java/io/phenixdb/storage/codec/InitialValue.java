@@ -2,14 +2,14 @@ package io.phenixdb.storage.codec;
 
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.EnumType;
-import java.util.Objects;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.EnumType;
 import java.util.Base64;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

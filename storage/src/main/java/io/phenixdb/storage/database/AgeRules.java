@@ -1,7 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.effects.RowMove;
-import java.util.function.ToLongFunction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
@@ -12,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.ColumnRange;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.RowRules;
@@ -36,6 +35,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
+
 /**
  * Applies the TIERING clauses of tables: deletes the rows that have expired and moves the others to
  * the tier of their age. Rows move outwards alone: what a user has moved further out stays there.
@@ -50,7 +51,12 @@ final class AgeRules {
   private final Clock clock;
   private volatile RowRules rowRules = RowRules.NONE;
 
-  AgeRules(DatabaseState state, TransactionSystem transactions, ToLongFunction<RowMove> mover, TableUpkeep upkeep, Clock clock) {
+  AgeRules(
+      DatabaseState state,
+      TransactionSystem transactions,
+      ToLongFunction<RowMove> mover,
+      TableUpkeep upkeep,
+      Clock clock) {
     this.state = state;
     this.transactions = transactions;
     this.mover = mover;
@@ -100,10 +106,13 @@ final class AgeRules {
         return 0; // Altered or dropped meanwhile.
       }
       transaction.setRowRules(rowRules);
-      long latest = Math.min(threshold(table, tiering.steps().getLast()), latestNotNeeded(table, transaction));
+      long latest =
+          Math.min(
+              threshold(table, tiering.steps().getLast()), latestNotNeeded(table, transaction));
       RowIdList expired = new RowIdList();
       scan(table, transaction, EnumSet.allOf(Tier.class), latest, expired::add);
-      long[] rowIds = onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
+      long[] rowIds =
+          onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
       if (rowIds.length > 0) {
         int position = transaction.position();
         transaction.delete(table, rowIds, rowIds.length);
@@ -112,7 +121,8 @@ final class AgeRules {
       }
       return rowIds.length;
     } catch (DatabaseException e) {
-      if (e.state() == SqlState.SERIALIZATION_FAILURE || e.state() == SqlState.READ_ONLY_TRANSACTION) {
+      if (e.state() == SqlState.SERIALIZATION_FAILURE
+          || e.state() == SqlState.READ_ONLY_TRANSACTION) {
         // Somebody is changing these rows: their turn comes with the next run. Or another machine
         // leads, and deletes them.
         return 0;
@@ -137,18 +147,33 @@ final class AgeRules {
         }
       }
       if (due.size() > 0) {
-        moved += mover.applyAsLong(new RowMove(table.id(), due, TierPlace.of(target), "their age, by the TIERING clause of the table"));
+        moved +=
+            mover.applyAsLong(
+                new RowMove(
+                    table.id(),
+                    due,
+                    TierPlace.of(target),
+                    "their age, by the TIERING clause of the table"));
       }
     }
     return moved;
   }
 
-  /** Finds the rows of some tiers whose time is at most {@code latest}; other blocks are not read. */
+  /**
+   * Finds the rows of some tiers whose time is at most {@code latest}; other blocks are not read.
+   */
   private static void scan(
-      TableDefinition table, Transaction transaction, Set<Tier> tiers, long latest, LongConsumer found) {
+      TableDefinition table,
+      Transaction transaction,
+      Set<Tier> tiers,
+      long latest,
+      LongConsumer found) {
     int column = Objects.requireNonNull(table.tiering()).column();
     ScanRequest request =
-        new ScanRequest(new int[] {column, ScanRequest.ROW_ID}, List.of(new ColumnRange(column, null, latest)), tiers);
+        new ScanRequest(
+            new int[] {column, ScanRequest.ROW_ID},
+            List.of(new ColumnRange(column, null, latest)),
+            tiers);
     try (BatchCursor cursor = transaction.read(table).scan(request, new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         LongColumn times = (LongColumn) batch.column(0);
@@ -180,7 +205,6 @@ final class AgeRules {
     return latest;
   }
 
-
   /** The largest value of the age column that a step's age has reached by now. */
   private long threshold(TableDefinition table, TieringDefinition.Step step) {
     ColumnDefinition column = table.columns().get(Objects.requireNonNull(table.tiering()).column());
@@ -191,8 +215,10 @@ final class AgeRules {
               .formatted(column.name(), column.type()));
     }
     LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), ZoneOffset.UTC);
-    LocalDateTime then = now.minusMonths(step.afterMonths()).minus(step.afterMicros(), ChronoUnit.MICROS);
-    long micros = ChronoUnit.MICROS.between(LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC), then);
+    LocalDateTime then =
+        now.minusMonths(step.afterMonths()).minus(step.afterMicros(), ChronoUnit.MICROS);
+    long micros =
+        ChronoUnit.MICROS.between(LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC), then);
     return column.type().kind() == TypeKind.DATE ? Math.floorDiv(micros, MICROS_PER_DAY) : micros;
   }
 }

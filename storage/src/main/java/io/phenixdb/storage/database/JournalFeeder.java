@@ -280,10 +280,10 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
         TableDefinition definition = after.table(table.tableId());
         if (definition != null && after.table(definition.name()) != null) {
           FedTable changed = RemovedRows.changes(state, definition, table);
- boolean altered = !definition.equals(catalog.table(table.tableId()));
- if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
-   tables.add(changed);
- }
+          boolean altered = !definition.equals(catalog.table(table.tableId()));
+          if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
+            tables.add(changed);
+          }
         }
       }
       changes.append(index, effects.commitTimestamp(), tables);

@@ -1,8 +1,7 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.SameValues;
-import java.util.Iterator;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.TableEffects;
@@ -14,6 +13,7 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,7 +74,8 @@ final class RemovedRows {
   }
 
   /** The removed rows have the columns of the table in their order. */
-  private static boolean looksSame(TableDefinition table, ChangedRows removed, int row, ChangedRows added, int other) {
+  private static boolean looksSame(
+      TableDefinition table, ChangedRows removed, int row, ChangedRows added, int other) {
     int[] ids = added.columnIds();
     for (int i = 0; i < ids.length; i++) {
       int ordinal = table.ordinalOf(ids[i]);

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.segment.Segment;
@@ -32,7 +32,7 @@ final class SegmentCompaction {
   private final SegmentDepot depot;
   private final int segmentRows;
   private final IoBudget budget;
- private final TableUpkeep upkeep;
+  private final TableUpkeep upkeep;
   private volatile Set<Long> replacing = Set.of();
 
   /**
@@ -45,9 +45,10 @@ final class SegmentCompaction {
       Checkpointer checkpointer,
       SegmentDepot depot,
       int segmentRows,
-      IoBudget budget, TableUpkeep upkeep) {
- this.budget = budget;
- this.upkeep = upkeep;
+      IoBudget budget,
+      TableUpkeep upkeep) {
+    this.budget = budget;
+    this.upkeep = upkeep;
     this.state = state;
     this.checkpointer = checkpointer;
     this.depot = depot;
@@ -90,7 +91,9 @@ final class SegmentCompaction {
     int replaced = 0;
     for (Placement placement : placements(store)) {
       List<Segment> chosen = choose(store, placement);
-      if (!chosen.isEmpty() && chosen.stream().noneMatch(depot::isAway) && (!within || budget.allows())) {
+      if (!chosen.isEmpty()
+          && chosen.stream().noneMatch(depot::isAway)
+          && (!within || budget.allows())) {
         replaced += tryReplace(store, table, placement, chosen);
       }
     }

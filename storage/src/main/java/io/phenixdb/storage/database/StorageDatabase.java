@@ -1,7 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -28,11 +26,13 @@ import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RemoteUsage;
 import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SegmentHeat;
 import io.phenixdb.storage.engine.SegmentInfo;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.TierMove;
 import io.phenixdb.storage.engine.TierUsage;
 import io.phenixdb.storage.engine.Transaction;
@@ -136,7 +136,8 @@ final class StorageDatabase implements StorageEngine {
     IoBudget budget =
         new IoBudget(() -> parts.settings().current().compactionBytesPerSecond(), System::nanoTime);
     this.compaction =
-        new SegmentCompaction(state, checkpointer, parts.depot(), options.segmentRows(), budget, upkeep);
+        new SegmentCompaction(
+            state, checkpointer, parts.depot(), options.segmentRows(), budget, upkeep);
     this.heatWatch = new HeatWatch(state, parts.depot(), parts.directory(), options.clock());
     this.heatLayout =
         new HeatLayout(

@@ -1,64 +1,38 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.catalog.ContinuousAggregate;
-import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.effects.RowMove;
-import io.phenixdb.storage.engine.ColumnRange;
 import io.phenixdb.storage.engine.RowIdSet;
-import io.phenixdb.storage.engine.ScanRequest;
-import io.phenixdb.storage.engine.ScanStatistics;
-import io.phenixdb.storage.engine.Staleness;
-import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.RowIdList;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.TransactionSystem;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.time.Clock;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.function.ToLongFunction;
 
 /** Moves rows between tiers by rewriting the segments that hold them. */
 final class TierMover {
-  
 
   private final DatabaseState state;
-  
+
   private final Checkpointer checkpointer;
   private final int segmentRows;
   private final Clock clock;
   private final MoveLog moves;
 
   TierMover(
-      DatabaseState state,
-      
-      Checkpointer checkpointer,
-      int segmentRows,
-      Clock clock,
-      MoveLog moves) {
+      DatabaseState state, Checkpointer checkpointer, int segmentRows, Clock clock, MoveLog moves) {
+
     this.state = state;
-    
+
     this.checkpointer = checkpointer;
     this.segmentRows = segmentRows;
     this.clock = clock;
@@ -189,5 +163,4 @@ final class TierMover {
       rows.computeIfAbsent(place, key -> new ArrayList<>()).add(ids.toArray());
     }
   }
-
-  }
+}

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Tiering {
   private final StorageDatabase.Parts parts;
   private final TierMover mover;
- private final AgeRules ageRules;
+  private final AgeRules ageRules;
   private final @Nullable SharedMoves shared;
   private volatile LongSupplier policies = () -> 0;
 
@@ -28,14 +28,11 @@ final class Tiering {
     StorageOptions options = parts.options();
     this.mover =
         new TierMover(
-            parts.state(),
-            
-            parts.checkpointer(),
-            options.segmentRows(),
-            options.clock(),
-            moves);
-    this.ageRules = new AgeRules(parts.state(), parts.transactions(), this::moveByAge, upkeep, options.clock());
-this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen) : null;
+            parts.state(), parts.checkpointer(), options.segmentRows(), options.clock(), moves);
+
+    this.ageRules =
+        new AgeRules(parts.state(), parts.transactions(), this::moveByAge, upkeep, options.clock());
+    this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen) : null;
   }
 
   /** As {@link StorageEngine#moveTo}. */
@@ -44,10 +41,10 @@ this.shared = parts.log().isShared() ? new SharedMoves(parts, mover::moveFrozen)
   }
 
   void retentionAppliesRules(RowRules rules) {
- ageRules.setRowRules(rules);
-}
+    ageRules.setRowRules(rules);
+  }
 
-void policiesAreAppliedBy(LongSupplier other) {
+  void policiesAreAppliedBy(LongSupplier other) {
     policies = other;
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+
 /**
  * Applies the parts of a table's definition that are SQL to the rows that a referential action
  * changes: defaults, generated columns, checks and partition bounds. Storage cannot evaluate them.

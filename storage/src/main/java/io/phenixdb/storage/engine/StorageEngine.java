@@ -153,7 +153,9 @@ public interface StorageEngine extends AutoCloseable {
    */
   void policiesAreAppliedBy(LongSupplier policies);
 
-  /** Says who applies the rules of tables to the rows that retention changes through foreign keys. */
+  /**
+   * Says who applies the rules of tables to the rows that retention changes through foreign keys.
+   */
   void retentionAppliesRules(RowRules rules);
 
   /** Runs background tasks of single tables and knows which of them fail. */

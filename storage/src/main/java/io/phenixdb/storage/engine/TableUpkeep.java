@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * Runs the upkeep of single tables so that a failure stays with its table. A failure is logged,
  * counted and listed until its task succeeds. Thread-safe.
@@ -85,12 +86,15 @@ public final class TableUpkeep {
   private void failed(TableDefinition table, String task, SqlState state, RuntimeException cause) {
     count.increment();
     long now = clock.millis();
-    String message = cause instanceof DatabaseException ? String.valueOf(cause.getMessage()) : cause.toString();
+    String message =
+        cause instanceof DatabaseException ? String.valueOf(cause.getMessage()) : cause.toString();
     Failure failure =
         failing.merge(
             new Key(table.id(), task),
             new Failure(table, task, state, message, 1, now, now),
-            (old, unused) -> new Failure(table, task, state, message, old.attempts() + 1, old.sinceMillis(), now));
+            (old, unused) ->
+                new Failure(
+                    table, task, state, message, old.attempts() + 1, old.sinceMillis(), now));
     // The 1st, 2nd, 4th, 8th time and so on.
     if (Long.bitCount(failure.attempts()) == 1) {
       LOGGER.warn("{}", failure.describe(), state == SqlState.INTERNAL_ERROR ? cause : null);
@@ -103,9 +107,13 @@ public final class TableUpkeep {
    */
   public List<Failure> failures() {
     Catalog current = catalog.get();
-    failing.values().removeIf(failure -> !failure.table().equals(current.table(failure.table().id())));
+    failing
+        .values()
+        .removeIf(failure -> !failure.table().equals(current.table(failure.table().id())));
     return failing.values().stream()
-        .sorted(Comparator.comparing((Failure each) -> each.table().name()).thenComparing(Failure::task))
+        .sorted(
+            Comparator.comparing((Failure each) -> each.table().name())
+                .thenComparing(Failure::task))
         .toList();
   }
 

@@ -29,8 +29,8 @@ public final class ManifestFile {
   private static final String FORMAT = "phenixdb";
   private static final long FORMAT_VERSION = 11;
 
- /** What a catalog is written as that has no SET DEFAULT, which came with version 11. */
- private static final long TENTH_VERSION = 10;
+  /** What a catalog is written as that has no SET DEFAULT, which came with version 11. */
+  private static final long TENTH_VERSION = 10;
 
   /**
    * What a catalog is written as that has no continuous aggregate or partitions, which came with
@@ -80,13 +80,13 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
- if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
- return FORMAT_VERSION;
-}
+    if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
+      return FORMAT_VERSION;
+    }
     if (catalog.tables().stream()
         .anyMatch(table -> table.continuous() != null || table.partitioning() != null)) {
       return TENTH_VERSION;
-}
+    }
     if (catalog.tables().stream().anyMatch(table -> table.validTime() != null)) {
       return NINTH_VERSION;
     }
@@ -97,7 +97,7 @@ public final class ManifestFile {
       return SEVENTH_VERSION;
     }
     if (hasAction(catalog, ReferentialAction.RESTRICT)) {
-return SIXTH_VERSION;
+      return SIXTH_VERSION;
     }
     if (catalog.tiers().stream().anyMatch(tier -> tier.mirror() != null)) {
       return FIFTH_VERSION;
@@ -118,10 +118,11 @@ return SIXTH_VERSION;
   }
 
   private static boolean hasAction(CatalogContents catalog, ReferentialAction action) {
- return foreignKeys(catalog).anyMatch(key -> key.onDelete() == action || key.onUpdate() == action);
-}
+    return foreignKeys(catalog)
+        .anyMatch(key -> key.onDelete() == action || key.onUpdate() == action);
+  }
 
-private static Stream<ForeignKeyDefinition> foreignKeys(CatalogContents catalog) {
+  private static Stream<ForeignKeyDefinition> foreignKeys(CatalogContents catalog) {
     return catalog.tables().stream().flatMap(table -> table.foreignKeys().stream());
   }
 

@@ -39,7 +39,7 @@ public final class TimestampSource {
     last = Math.max(last, timestamp);
   }
 
-/** The time of the wall clock or, if that is later, of the last commit, in microseconds. */
+  /** The time of the wall clock or, if that is later, of the last commit, in microseconds. */
   public synchronized long nowMicros() {
     return Math.max(clock.millis() * 1_000, CommitTimestamp.micros(last));
   }

@@ -586,7 +586,7 @@ public final class CommitSequencer {
     return times.times(0.5, 0.95, 0.99, 1);
   }
 
-/** The present by the clock of commits, in microseconds. */
+  /** The present by the clock of commits, in microseconds. */
   long clockMicros() {
     return timestamps.nowMicros();
   }

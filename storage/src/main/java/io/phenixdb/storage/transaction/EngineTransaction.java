@@ -1,13 +1,12 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.ContinuousAggregate;
-import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -22,6 +21,7 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.OwnRows;
 import io.phenixdb.storage.engine.PartitionedScan;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.ScanRequest;
 import io.phenixdb.storage.engine.ScanStatistics;
@@ -70,7 +70,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private long firstSnapshot;
   private Durability durability;
   private boolean foreignKeys = true;
- private RowRules rowRules = RowRules.NONE;
+  private RowRules rowRules = RowRules.NONE;
   private boolean ended;
 
   EngineTransaction(

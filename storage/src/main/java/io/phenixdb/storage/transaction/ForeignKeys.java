@@ -1,7 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.engine.RowRules;
-import java.util.stream.IntStream;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -11,6 +9,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
@@ -21,6 +20,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -223,7 +223,7 @@ final class ForeignKeys {
         }
       }
       case SET_NULL -> refer(reference, users, null, false);
- case SET_DEFAULT -> refer(reference, users, null, true);
+      case SET_DEFAULT -> refer(reference, users, null, true);
     }
   }
 
@@ -245,8 +245,9 @@ final class ForeignKeys {
    *
    * @param key one row, or null for NULL
    * @param toDefaults whether the defaults of the columns take the place of the key
- */
- private void refer(Reference reference, long[] users, ColumnVector @Nullable [] key, boolean toDefaults) {
+   */
+  private void refer(
+      Reference reference, long[] users, ColumnVector @Nullable [] key, boolean toDefaults) {
     TableDefinition child = reference.child();
     int[] all = new int[child.columns().size()];
     for (int i = 0; i < all.length; i++) {
@@ -270,7 +271,9 @@ final class ForeignKeys {
     Batch rows = Batch.of(users.length, changed);
     RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
     transaction.update(
-        child, users, change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
+        child,
+        users,
+        change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
   }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */
@@ -289,7 +292,9 @@ final class ForeignKeys {
     int[] key = toArray(reference.key().referencedColumns());
     ColumnVector[] keys =
         TransactionReader.columns(
-            transaction.reader(reference.parent()).fetch(rowIds, rowIds.length, key, new ScanStatistics()));
+            transaction
+                .reader(reference.parent())
+                .fetch(rowIds, rowIds.length, key, new ScanStatistics()));
     TransactionReader child = transaction.reader(reference.child());
     KeyProbe probe = new KeyProbe(reference.child(), reference.key().columns());
     return IntStream.range(0, rowIds.length)

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
+
 /** Writes the values of a key as users write them, for messages. Stateless. */
 final class KeyText {
   private static final int MAX_CHARACTERS = 80;
@@ -37,7 +38,8 @@ final class KeyText {
     StringJoiner values = new StringJoiner(", ", "(", ")");
     for (ColumnVector column : columns) {
       String text = column.isNull(row) ? "NULL" : of(column, row);
-      values.add(text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...");
+      values.add(
+          text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...");
     }
     return values.toString();
   }
@@ -46,7 +48,9 @@ final class KeyText {
     return switch (column) {
       case LongColumn longs -> of(column.type(), longs.get(row));
       case DoubleColumn doubles ->
-          column.type().kind() == TypeKind.REAL ? Float.toString((float) doubles.get(row)) : Double.toString(doubles.get(row));
+          column.type().kind() == TypeKind.REAL
+              ? Float.toString((float) doubles.get(row))
+              : Double.toString(doubles.get(row));
       case BytesColumn bytes -> of(bytes, row);
       default -> column.type().toString();
     };
@@ -62,7 +66,8 @@ final class KeyText {
         case TIMESTAMP -> TIMESTAMP.format(timestamp(value));
         case TIMESTAMP_TZ -> TIMESTAMP.format(timestamp(value)) + "+00";
         case INTERVAL_MONTH -> value + " months";
-        case INTERVAL_MICROS -> BigDecimal.valueOf(value, 6).stripTrailingZeros().toPlainString() + " seconds";
+        case INTERVAL_MICROS ->
+            BigDecimal.valueOf(value, 6).stripTrailingZeros().toPlainString() + " seconds";
         case ENUM -> Objects.requireNonNull(type.enumeration()).text(value);
         default -> Long.toString(value);
       };
@@ -81,9 +86,14 @@ final class KeyText {
     int length = column.length(row);
     ByteBuffer bytes = ByteBuffer.wrap(column.bytes(), start, length);
     return switch (column.type().kind()) {
-      case DECIMAL -> new BigDecimal(new BigInteger(column.bytes(), start, length), column.type().scale()).toPlainString();
+      case DECIMAL ->
+          new BigDecimal(new BigInteger(column.bytes(), start, length), column.type().scale())
+              .toPlainString();
       case UUID -> new java.util.UUID(bytes.getLong(), bytes.getLong()).toString();
-      case VARBINARY -> "\\x" + HexFormat.of().formatHex(column.bytes(), start, start + Math.min(length, MAX_CHARACTERS));
+      case VARBINARY ->
+          "\\x"
+              + HexFormat.of()
+                  .formatHex(column.bytes(), start, start + Math.min(length, MAX_CHARACTERS));
       default -> column.string(row);
     };
   }

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -50,10 +50,16 @@ final class RowChanges {
   private long[] insertVersions(TableDefinition history, Batch versions) {
     TableDefinition table =
         writes.catalog().tables().values().stream()
-            .filter(each -> each.versioning() instanceof SystemVersioning own && own.historyTableId() == history.id())
+            .filter(each ->
+                each.versioning() instanceof SystemVersioning own
+                    && own.historyTableId() == history.id())
             .findFirst()
             .orElseThrow();
-    Batch current = new RowVersions(transaction, table).load(Batch.of(versions.size(), RowChecks.check(history, versions)), system.sequencer().clockMicros());
+    Batch current =
+        new RowVersions(transaction, table)
+            .load(
+                Batch.of(versions.size(), RowChecks.check(history, versions)),
+                system.sequencer().clockMicros());
     return current.size() == 0 ? new long[0] : append(table, current, null);
   }
 

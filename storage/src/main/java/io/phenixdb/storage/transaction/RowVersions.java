@@ -1,9 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
-import java.util.List;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
@@ -11,9 +7,13 @@ import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.ScanStatistics;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 final class RowVersions {
   private static final int ROWS_AT_ONCE = 4096;
 
- /** How far the clock of the machine that wrote a version may have been ahead of this one. */
- private static final long CLOCK_SKEW_MICROS = 60_000_000;
+  /** How far the clock of the machine that wrote a version may have been ahead of this one. */
+  private static final long CLOCK_SKEW_MICROS = 60_000_000;
 
   private final EngineTransaction transaction;
   private final TableDefinition table;
@@ -151,15 +151,23 @@ final class RowVersions {
                 .formatted(table.name(), KeyText.of(new ColumnVector[] {starts, ends}, row)));
       }
     }
-    int[] ended = IntStream.range(0, versions.size()).filter(row -> ends.get(row) <= latest).toArray();
-    int[] standing = IntStream.range(0, versions.size()).filter(row -> ends.get(row) > latest).toArray();
+    int[] ended =
+        IntStream.range(0, versions.size()).filter(row -> ends.get(row) <= latest).toArray();
+    int[] standing =
+        IntStream.range(0, versions.size()).filter(row -> ends.get(row) > latest).toArray();
     keep(versions.select(ended, ended.length));
     Batch current = versions.select(standing, standing.length);
     if (standing.length == 0) {
       return current;
     }
-    List<Integer> given = Arrays.stream(ordinals).filter(ordinal -> !table.columns().get(ordinal).isGenerated()).boxed().toList();
-    return transaction.rowRules().apply(transaction, new RowRules.Change(table, given, false), current);
+    List<Integer> given =
+        Arrays.stream(ordinals)
+            .filter(ordinal -> !table.columns().get(ordinal).isGenerated())
+            .boxed()
+            .toList();
+    return transaction
+        .rowRules()
+        .apply(transaction, new RowRules.Change(table, given, false), current);
   }
 
   /** Writes old versions into the history. */

@@ -1,9 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -99,5 +96,4 @@ final class UniqueKeys {
                 + ")")
         .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()));
   }
-
-  }
+}

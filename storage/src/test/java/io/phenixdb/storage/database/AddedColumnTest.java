@@ -41,7 +41,8 @@ class AddedColumnTest {
     value.appendString("old");
     List<ColumnDefinition> columns = new ArrayList<>(BEFORE.columns());
     columns.add(
-        Tables.column(2, "word", DataType.VARCHAR).withInitial(InitialValue.text(value.build(), DataType.VARCHAR)));
+        Tables.column(2, "word", DataType.VARCHAR)
+            .withInitial(InitialValue.text(value.build(), DataType.VARCHAR)));
     return new TableDefinition(
         BEFORE.id(),
         BEFORE.name(),

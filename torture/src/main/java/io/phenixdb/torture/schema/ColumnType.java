@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A type of the campaign.
  *
@@ -41,18 +42,44 @@ record ColumnType(String sql, Family family, List<String> values, @Nullable Stri
           scalar("BIGINT", null, "-9223372036854775807", "5", "9"),
           new ColumnType("REAL", Family.ROUNDED, List.of("1.5", "-0.25", "9.0"), "DOUBLE"),
           scalar("DOUBLE", null, "0.1", "1.0E300", "9.0"),
-          new ColumnType("DECIMAL(6, 2)", Family.ROUNDED, List.of("-9999.99", "0.50", "9.00"), "DECIMAL(12, 2)"),
+          new ColumnType(
+              "DECIMAL(6, 2)",
+              Family.ROUNDED,
+              List.of("-9999.99", "0.50", "9.00"),
+              "DECIMAL(12, 2)"),
           scalar("DECIMAL(30, 4)", null, "12345678901234567890123456.7890", "-0.0001", "9.0000"),
           scalar("VARCHAR(4)", "VARCHAR(40)", "abcd", "NULL", "no"),
           scalar("CHAR(2)", null, "ab", "ü'", "no"),
           new ColumnType("VARBINARY", Family.OPAQUE, List.of("\\x00ff0a", "\\x", "\\x09"), null),
           scalar("DATE", null, "0001-01-01", "2026-02-28", "1999-09-09"),
           scalar("TIME", null, "23:59:59.999999", "00:00:00", "09:09:09"),
-          scalar("TIMESTAMP", null, "1969-12-31 23:59:59.000001", "2026-03-29 02:30:00", "1999-09-09 00:00:00"),
-          new ColumnType("TIMESTAMPTZ", Family.OPAQUE, List.of("2026-10-25 00:30:00+00", "1970-01-01 00:00:00.000001+00", "1999-09-09 00:00:00+00"), null),
-          new ColumnType("INTERVAL DAY TO SECOND", Family.OPAQUE, List.of("1 02:03:04", "-3 00:00:01", "9 00:00:00"), null),
-          new ColumnType("INTERVAL YEAR TO MONTH", Family.OPAQUE, List.of("1-2", "-0-3", "9-0"), null),
-          scalar("UUID", null, "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11", "00000000-0000-0000-0000-000000000000", "99999999-9999-9999-9999-999999999999"),
+          scalar(
+              "TIMESTAMP",
+              null,
+              "1969-12-31 23:59:59.000001",
+              "2026-03-29 02:30:00",
+              "1999-09-09 00:00:00"),
+          new ColumnType(
+              "TIMESTAMPTZ",
+              Family.OPAQUE,
+              List.of(
+                  "2026-10-25 00:30:00+00",
+                  "1970-01-01 00:00:00.000001+00",
+                  "1999-09-09 00:00:00+00"),
+              null),
+          new ColumnType(
+              "INTERVAL DAY TO SECOND",
+              Family.OPAQUE,
+              List.of("1 02:03:04", "-3 00:00:01", "9 00:00:00"),
+              null),
+          new ColumnType(
+              "INTERVAL YEAR TO MONTH", Family.OPAQUE, List.of("1-2", "-0-3", "9-0"), null),
+          scalar(
+              "UUID",
+              null,
+              "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11",
+              "00000000-0000-0000-0000-000000000000",
+              "99999999-9999-9999-9999-999999999999"),
           opaque("JSON", "{\"b\":  1, \"a\": \"\\n\"}", "null"),
           opaque("JSONB", "[1, \"x\"]", "true"),
           opaque("VECTOR(2)", "[0.1,-2.0]", "[0.0,1.0]"),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+
 /** Changes a table at random and compares it with a {@link TableModel} after each step. */
 public final class SchemaChangeCampaign implements Campaign {
   private static final int STEPS = 250;
@@ -69,7 +70,10 @@ public final class SchemaChangeCampaign implements Campaign {
   }
 
   private static void take(RoundTrip trip, Subject database, TableModel model) throws SQLException {
-    String versions = "SELECT *, row_start, row_end FROM " + model.table + " FOR SYSTEM_TIME ALL ORDER BY 1, row_start";
+    String versions =
+        "SELECT *, row_start, row_end FROM "
+            + model.table
+            + " FOR SYSTEM_TIME ALL ORDER BY 1, row_start";
     List<String> before = model.versioned ? database.rows(versions) : List.of();
     switch (trip) {
       case CHECKPOINT -> database.run("CHECKPOINT");

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+
 /** Random statements, each applied to the database and to the model. Confined to one thread. */
 final class SchemaSteps {
   private static final int MAX_COLUMNS = 7;
@@ -31,9 +32,12 @@ final class SchemaSteps {
     database.run("CREATE TYPE stage AS ENUM ('open', 'closed', 'lost')");
     database.run("CREATE DOMAIN staged AS stage");
     database.run("CREATE DOMAIN positive AS INT CHECK (VALUE > 0)");
-    database.run("CREATE FUNCTION count_edit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.edits := OLD.edits + 1; RETURN NEW; END $$");
+    database.run(
+        "CREATE FUNCTION count_edit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.edits := OLD.edits + 1; RETURN NEW; END $$");
     boolean partitioned = random.nextBoolean();
-    database.run("CREATE TABLE t (id INT PRIMARY KEY, edits INT DEFAULT 0)" + (partitioned ? " PARTITION BY RANGE (id)" : ""));
+    database.run(
+        "CREATE TABLE t (id INT PRIMARY KEY, edits INT DEFAULT 0)"
+            + (partitioned ? " PARTITION BY RANGE (id)" : ""));
     if (partitioned) {
       database.run("CREATE TABLE early PARTITION OF t FOR VALUES FROM (0) TO (20)");
       database.run("CREATE TABLE late PARTITION OF t DEFAULT");
@@ -87,7 +91,9 @@ final class SchemaSteps {
     column.notNull = column.defaultValue != null && random.nextInt(3) == 0;
     database.run(
         alter("ADD COLUMN " + name + " " + model.sql(column.type))
-            + (column.defaultValue == null ? "" : " DEFAULT " + model.literal(column.type, column.defaultValue))
+            + (column.defaultValue == null
+                ? ""
+                : " DEFAULT " + model.literal(column.type, column.defaultValue))
             + (column.notNull ? " NOT NULL" : ""));
     model.edits.keySet().forEach(id -> column.set(id, column.defaultValue));
     model.columns.add(column);
@@ -113,7 +119,10 @@ final class SchemaSteps {
     StringJoiner values = new StringJoiner(", ", " VALUES (", ")").add(id + ", DEFAULT");
     for (TableModel.Column column : model.columns) {
       boolean given = random.nextBoolean() || (column.notNull && column.defaultValue == null);
-      String value = !given ? column.defaultValue : column.notNull ? column.type.anyValue(random) : valueOrNull(column.type);
+      String value =
+          !given
+              ? column.defaultValue
+              : column.notNull ? column.type.anyValue(random) : valueOrNull(column.type);
       values.add(given ? model.literal(column.type, value) : "DEFAULT");
       column.set(id, value);
     }
@@ -125,7 +134,17 @@ final class SchemaSteps {
   private String update(TableModel.Column column) throws SQLException {
     int id = List.copyOf(model.edits.keySet()).get(random.nextInt(model.edits.size()));
     Function<@Nullable String, String> update =
-        value -> "UPDATE " + model.table + " SET " + column.name + " = " + model.literal(column.type, value) + " WHERE " + model.id + " = " + id;
+        value ->
+            "UPDATE "
+                + model.table
+                + " SET "
+                + column.name
+                + " = "
+                + model.literal(column.type, value)
+                + " WHERE "
+                + model.id
+                + " = "
+                + id;
     if (column.checked) {
       database.refuse(update.apply(column.type.banned()), "23514");
     }
@@ -135,7 +154,8 @@ final class SchemaSteps {
     String value = column.type.anyValue(random);
     database.run(update.apply(value));
     column.set(id, value);
-    if (column.triggered && (!column.type.isComparable() || value.equals(column.type.values().getFirst()))) {
+    if (column.triggered
+        && (!column.type.isComparable() || value.equals(column.type.values().getFirst()))) {
       model.edits.merge(id, 1, Integer::sum);
     }
     return "update";
@@ -190,7 +210,10 @@ final class SchemaSteps {
     // Either to text, or through text back to the same type.
     boolean toText = random.nextBoolean() || type.isDomain();
     String text = "CAST(" + column.name + " AS VARCHAR)";
-    String sql = toText ? retype + "TEXT USING " + text : retype + model.sql(type) + " USING CAST(" + text + " AS " + model.sql(type) + ")";
+    String sql =
+        toText
+            ? retype + "TEXT USING " + text
+            : retype + model.sql(type) + " USING CAST(" + text + " AS " + model.sql(type) + ")";
     if (model.versioned || column.partiallyIndexed) {
       database.refuse(sql, "0A000");
       return "refused conversion";
@@ -203,22 +226,32 @@ final class SchemaSteps {
     database.run(sql);
     if (toText) {
       column.values.replaceAll((id, value) -> model.text(type, value));
-      column.defaultValue = column.defaultValue == null ? null : model.text(type, column.defaultValue);
+      column.defaultValue =
+          column.defaultValue == null ? null : model.text(type, column.defaultValue);
       List<String> texts = type.values().stream().map(value -> model.text(type, value)).toList();
-      column.type = new ColumnType("TEXT", type.isComparable() ? ColumnType.Family.SCALAR : ColumnType.Family.OPAQUE, texts, null);
+      column.type =
+          new ColumnType(
+              "TEXT",
+              type.isComparable() ? ColumnType.Family.SCALAR : ColumnType.Family.OPAQUE,
+              texts,
+              null);
     }
     return "convert";
   }
 
   private String setDefault(TableModel.Column column) throws SQLException {
     column.defaultValue = valueOrNull(column.type);
-    String action = column.defaultValue == null ? " DROP DEFAULT" : " SET DEFAULT " + model.literal(column.type, column.defaultValue);
+    String action =
+        column.defaultValue == null
+            ? " DROP DEFAULT"
+            : " SET DEFAULT " + model.literal(column.type, column.defaultValue);
     database.run(alter("ALTER COLUMN " + column.name + action));
     return "set default";
   }
 
   private String setNotNull(TableModel.Column column) throws SQLException {
-    String sql = alter("ALTER COLUMN " + column.name + (column.notNull ? " DROP" : " SET") + " NOT NULL");
+    String sql =
+        alter("ALTER COLUMN " + column.name + (column.notNull ? " DROP" : " SET") + " NOT NULL");
     if (column.values.size() < model.edits.size()) {
       database.refuse(sql, "23502");
     } else {
@@ -231,7 +264,11 @@ final class SchemaSteps {
   /** Objects that name the column and, where it can be compared, its type's first value. */
   private String addDependent(TableModel.Column column) throws SQLException {
     boolean comparable = column.type.isComparable();
-    String isFirst = column.name + (comparable ? " = " + model.literal(column.type, column.type.values().getFirst()) : " IS NOT NULL");
+    String isFirst =
+        column.name
+            + (comparable
+                ? " = " + model.literal(column.type, column.type.values().getFirst())
+                : " IS NOT NULL");
     int choice = random.nextInt(5);
     if (choice == 0 && !column.triggered) {
       database.run(
@@ -239,17 +276,29 @@ final class SchemaSteps {
               .formatted(column.number, column.name, model.table, isFirst));
       column.triggered = true;
     } else if (choice == 1 && comparable && !column.checked) {
-      database.run(alter("ADD CHECK (" + column.name + " <> " + model.literal(column.type, column.type.banned()) + ")"));
+      database.run(
+          alter(
+              "ADD CHECK ("
+                  + column.name
+                  + " <> "
+                  + model.literal(column.type, column.type.banned())
+                  + ")"));
       column.checked = true;
     } else if (choice == 2 && comparable) {
       database.run("CREATE INDEX ON " + model.table + " (" + column.name + ")");
     } else if (choice == 3 && !column.partiallyIndexed) {
-      database.run("CREATE UNIQUE INDEX ON " + model.table + " (" + model.id + ") WHERE " + isFirst);
+      database.run(
+          "CREATE UNIQUE INDEX ON " + model.table + " (" + model.id + ") WHERE " + isFirst);
       column.partiallyIndexed = true;
     } else {
       database.run(
           "CREATE OR REPLACE VIEW view_%s AS SELECT %s AS k, %s AS v FROM %s%s"
-              .formatted(column.number, model.id, column.name, model.table, comparable ? " WHERE " + isFirst : ""));
+              .formatted(
+                  column.number,
+                  model.id,
+                  column.name,
+                  model.table,
+                  comparable ? " WHERE " + isFirst : ""));
       column.viewed = true;
     }
     return "dependent object";
@@ -263,9 +312,16 @@ final class SchemaSteps {
 
   private String rolledBack(TableModel.Column column) throws SQLException {
     database.run("BEGIN");
-    database.run("DELETE FROM " + model.table + " WHERE " + model.id + " = " + model.edits.firstKey());
+    database.run(
+        "DELETE FROM " + model.table + " WHERE " + model.id + " = " + model.edits.firstKey());
     database.run(alter("RENAME COLUMN " + column.name + " TO gone"));
-    database.run(alter("ADD COLUMN added " + model.enumeration + " DEFAULT '" + model.labels.getFirst() + "'"));
+    database.run(
+        alter(
+            "ADD COLUMN added "
+                + model.enumeration
+                + " DEFAULT '"
+                + model.labels.getFirst()
+                + "'"));
     database.run(alter("DROP COLUMN gone CASCADE"));
     database.run("ROLLBACK");
     return "rollback";

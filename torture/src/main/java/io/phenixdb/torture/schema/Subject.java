@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+
 /** The database under test, which moves to a new folder with each restore and reload. */
 final class Subject implements AutoCloseable {
   /** How rows show NULL. */
@@ -136,7 +137,11 @@ final class Subject implements AutoCloseable {
   private static void console(Path database, String option, String value) {
     StringWriter err = new StringWriter();
     int exitCode =
-        ConsoleCommand.run(InputStream.nullInputStream(), new PrintWriter(Writer.nullWriter()), new PrintWriter(err, true), List.of(url(database), option, value));
+        ConsoleCommand.run(
+            InputStream.nullInputStream(),
+            new PrintWriter(Writer.nullWriter()),
+            new PrintWriter(err, true),
+            List.of(url(database), option, value));
     if (exitCode != 0) {
       throw new Mismatch("the console failed: " + err);
     }

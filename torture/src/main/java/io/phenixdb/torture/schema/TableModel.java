@@ -11,9 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** What the campaign's table and the objects over it must hold. Confined to one thread. */
 final class TableModel {
-  /** A column beside {@code id} and {@code edits}; its values are those of its {@link ColumnType}. */
+  /**
+   * A column beside {@code id} and {@code edits}; its values are those of its {@link ColumnType}.
+   */
   static final class Column {
     /** Names the view, check, index and trigger of the column, whatever the column is called. */
     final int number;
@@ -62,16 +65,22 @@ final class TableModel {
   }
 
   private Stream<String> labels(String positions) {
-    return Arrays.stream(positions.split(",")).map(position -> labels.get(Integer.parseInt(position)));
+    return Arrays.stream(positions.split(","))
+        .map(position -> labels.get(Integer.parseInt(position)));
   }
 
   String literal(ColumnType type, @Nullable String value) {
     if (value == null) {
       return "NULL";
     }
-    String text = type.family() == ColumnType.Family.LABELS ? labels(value).collect(Collectors.joining(",", "{", "}")) : text(type, value);
+    String text =
+        type.family() == ColumnType.Family.LABELS
+            ? labels(value).collect(Collectors.joining(",", "{", "}"))
+            : text(type, value);
     String literal = "'" + text.replace("'", "''") + "'";
-    return type.sql().startsWith("INTERVAL") ? "CAST(" + literal + " AS " + type.sql() + ")" : literal;
+    return type.sql().startsWith("INTERVAL")
+        ? "CAST(" + literal + " AS " + type.sql() + ")"
+        : literal;
   }
 
   String sql(ColumnType type) {
@@ -81,18 +90,29 @@ final class TableModel {
   /** Queries with the rows that they must return. */
   Map<String, List<String>> expected() {
     Map<String, List<String>> answers = new LinkedHashMap<>();
-    String items = columns.stream().map(column -> ", CAST(" + column.name + " AS VARCHAR)").collect(Collectors.joining());
+    String items =
+        columns.stream()
+            .map(column -> ", CAST(" + column.name + " AS VARCHAR)")
+            .collect(Collectors.joining());
     answers.put(
         "SELECT %s, edits%s FROM %s ORDER BY 1".formatted(id, items, table),
         edits.entrySet().stream()
-            .map(row -> row.getKey() + "|" + row.getValue() + columns.stream().map(column -> "|" + text(column, row.getKey())).collect(Collectors.joining()))
+            .map(row ->
+                row.getKey()
+                    + "|"
+                    + row.getValue()
+                    + columns.stream()
+                        .map(column -> "|" + text(column, row.getKey()))
+                        .collect(Collectors.joining()))
             .toList());
     for (Column column : columns) {
       if (column.viewed) {
         answers.put(
             "SELECT k, CAST(v AS VARCHAR) FROM view_" + column.number + " ORDER BY 1",
             edits.keySet().stream()
-                .filter(row -> !column.type.isComparable() || column.type.values().getFirst().equals(column.values.get(row)))
+                .filter(row ->
+                    !column.type.isComparable()
+                        || column.type.values().getFirst().equals(column.values.get(row)))
                 .map(row -> row + "|" + text(column, row))
                 .toList());
       }

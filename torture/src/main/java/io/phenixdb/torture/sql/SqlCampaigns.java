@@ -1,7 +1,7 @@
 package io.phenixdb.torture.sql;
 
-import io.phenixdb.torture.schema.SchemaChangeCampaign;
 import io.phenixdb.torture.campaign.Campaign;
+import io.phenixdb.torture.schema.SchemaChangeCampaign;
 import io.phenixdb.torture.tenants.TenantIsolationCampaign;
 import java.util.List;
 
@@ -14,7 +14,8 @@ public final class SqlCampaigns {
     return List.of(
         new RandomQueriesCampaign(),
         new DyingClientsCampaign(),
-        new AggregatesCampaign(), new SchemaChangeCampaign(),
+        new AggregatesCampaign(),
+        new SchemaChangeCampaign(),
         new TenantIsolationCampaign());
   }
 }

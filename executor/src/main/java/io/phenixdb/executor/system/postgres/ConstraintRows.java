@@ -117,7 +117,7 @@ final class ConstraintRows {
       case NO_ACTION -> "a";
       case CASCADE -> "c";
       case SET_NULL -> "n";
- case SET_DEFAULT -> "d";
+      case SET_DEFAULT -> "d";
       case RESTRICT -> "r";
     };
   }

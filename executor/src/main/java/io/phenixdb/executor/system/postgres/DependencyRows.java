@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +18,7 @@ final class DependencyRows {
   private static final char INTERNAL = 'i';
 
   private static final char AUTOMATIC = 'a';
-private static final char NORMAL = 'n';
+  private static final char NORMAL = 'n';
 
   private final CatalogObjects objects;
   private final SchemaNames schemas;
@@ -30,7 +30,7 @@ private static final char NORMAL = 'n';
 
   /** What makes views what they are: PostgreSQL has a rule for each. */
   void rules(CatalogRows rows) {
- new DumpRules(objects, schemas).rules(rows);
+    new DumpRules(objects, schemas).rules(rows);
     for (Relation view : objects.relations()) {
       if (isView(view)) {
         rows.add(
@@ -53,11 +53,13 @@ private static final char NORMAL = 'n';
   }
 
   private boolean isView(Relation relation) {
- return relation.sql() != null && relation.kind() != Relation.GRAPH && !new DumpRules(objects, schemas).showsAsTable(relation);
+    return relation.sql() != null
+        && relation.kind() != Relation.GRAPH
+        && !new DumpRules(objects, schemas).showsAsTable(relation);
   }
 
   void dependencies(CatalogRows rows) {
- new DumpRules(objects, schemas).dependencies(rows);
+    new DumpRules(objects, schemas).dependencies(rows);
     for (Relation relation : objects.relations()) {
       if (isView(relation)) {
         view(rows, relation);
@@ -106,7 +108,19 @@ private static final char NORMAL = 'n';
         dependency(rows, "pg_attrdef", oid, sequence.oid(), NORMAL);
         SequenceDefinition owned = objects.catalog().sequence(sequence.name());
         if (owned != null && ObjectIds.of(owned.ownerTableId()) == table.oid()) {
-          rows.add("classid", RelationRows.tableOid("pg_class"), "objid", sequence.oid(), "refclassid", RelationRows.tableOid("pg_class"), "refobjid", table.oid(), "refobjsubid", column.number(), "deptype", AUTOMATIC);
+          rows.add(
+              "classid",
+              RelationRows.tableOid("pg_class"),
+              "objid",
+              sequence.oid(),
+              "refclassid",
+              RelationRows.tableOid("pg_class"),
+              "refobjid",
+              table.oid(),
+              "refobjsubid",
+              column.number(),
+              "deptype",
+              AUTOMATIC);
         }
       }
     }

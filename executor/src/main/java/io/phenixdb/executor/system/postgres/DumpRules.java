@@ -11,12 +11,15 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** The rules through which pg_dump gets the {@link PostgresSupplement} of each table. Immutable. */
 record DumpRules(CatalogObjects objects, SchemaNames schemas) {
 
   /** Whether a materialized view is shown as a table, so that its rows are copied. */
   boolean showsAsTable(Relation relation) {
-    return schemas.forDump() && relation.table() instanceof TableDefinition table && supplement(table).isDumpedAsTable();
+    return schemas.forDump()
+        && relation.table() instanceof TableDefinition table
+        && supplement(table).isDumpedAsTable();
   }
 
   private PostgresSupplement supplement(TableDefinition table) {
@@ -28,12 +31,24 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
   }
 
   private List<TableDefinition> tables() {
-    return objects.catalog().tables().values().stream().filter(table -> schemas.forDump() && supplement(table).exists()).toList();
+    return objects.catalog().tables().values().stream()
+        .filter(table -> schemas.forDump() && supplement(table).exists())
+        .toList();
   }
 
   void rules(CatalogRows rows) {
     for (TableDefinition table : tables()) {
-      rows.add("oid", oid(table.id()), "rulename", "phenixdb", "ev_class", ObjectIds.of(table.id()), "ev_type", '2', "ev_enabled", 'O');
+      rows.add(
+          "oid",
+          oid(table.id()),
+          "rulename",
+          "phenixdb",
+          "ev_class",
+          ObjectIds.of(table.id()),
+          "ev_type",
+          '2',
+          "ev_enabled",
+          'O');
     }
   }
 
@@ -64,11 +79,14 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
         if (catalog.graph(name) instanceof PropertyGraphDefinition graph) {
           add(rows, rule, "pg_rewrite", oid(PostgresSupplement.tableOf(graph)));
         } else if (catalog.table(name) instanceof TableDefinition read) {
-          if ((continuous && read.continuous() != null) || (read.versioning() != null && DependentTexts.mentions(sql, "SYSTEM_TIME"))) {
+          if ((continuous && read.continuous() != null)
+              || (read.versioning() != null && DependentTexts.mentions(sql, "SYSTEM_TIME"))) {
             add(rows, rule, "pg_rewrite", oid(read.id()));
           }
           if (DependentTexts.mentions(sql, "AGAINST")) {
-            catalog.textIndexesOf(read.id()).forEach(index -> add(rows, rule, "pg_class", ObjectIds.of(index.id())));
+            catalog
+                .textIndexesOf(read.id())
+                .forEach(index -> add(rows, rule, "pg_class", ObjectIds.of(index.id())));
           }
         }
       }
@@ -76,6 +94,16 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
   }
 
   private static void add(CatalogRows rows, long rule, String table, long needed) {
-    rows.add("classid", RelationRows.tableOid("pg_rewrite"), "objid", rule, "refclassid", RelationRows.tableOid(table), "refobjid", needed, "deptype", 'n');
+    rows.add(
+        "classid",
+        RelationRows.tableOid("pg_rewrite"),
+        "objid",
+        rule,
+        "refclassid",
+        RelationRows.tableOid(table),
+        "refobjid",
+        needed,
+        "deptype",
+        'n');
   }
 }

@@ -219,8 +219,8 @@ final class FunctionCalls implements CatalogCalls {
   private @Nullable String rule(long oid) {
     Relation view = objects.relation(ObjectIds.viewOf(oid));
     return view == null || view.sql() == null
- ? new DumpRules(objects, schemas).text(oid, transaction)
- : DefinitionTexts.rule(view, objects, naming);
+        ? new DumpRules(objects, schemas).text(oid, transaction)
+        : DefinitionTexts.rule(view, objects, naming);
   }
 
   private @Nullable String trigger(@Nullable Long oid) {

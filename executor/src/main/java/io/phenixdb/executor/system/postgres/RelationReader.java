@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTable;
@@ -47,7 +47,13 @@ final class RelationReader {
       add(sequence.id(), sequence.name(), Relation.SEQUENCE, Kind.SEQUENCE, List.of(), null);
     }
     for (PropertyGraphDefinition graph : catalog.graphs().values()) {
-      add(graph.id(), graph.name(), Relation.GRAPH, Kind.GRAPH, List.of(), new GraphText(catalog::table).of(graph));
+      add(
+          graph.id(),
+          graph.name(),
+          Relation.GRAPH,
+          Kind.GRAPH,
+          List.of(),
+          new GraphText(catalog::table).of(graph));
     }
     SystemTableDefinitions.all().forEach(this::systemTable);
     return relations;

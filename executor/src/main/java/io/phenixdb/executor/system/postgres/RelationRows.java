@@ -1,8 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.catalog.ViewDefinition;
-import java.util.ArrayList;
-import java.util.Locale;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -13,8 +10,11 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,31 +50,52 @@ final class RelationRows {
       TableIndex index = objects.index(relation.oid());
       boolean stored = table != null || relation.kind() == Relation.TABLE;
       rows.add(
-          "oid", relation.oid(),
-          "relname", relation.name().name(),
-          "relnamespace", objects.schemaOid(relation.name().schema()),
-          "reltype", relation.hasRows() ? ObjectIds.rowOf(relation.oid()) : 0,
-          "relowner", objects.principals().ownerOid(relation.secured()),
-          "relam", index != null ? AccessMethods.oid(index) : stored ? HEAP : 0,
-          "relfilenode", stored || index != null ? relation.oid() : 0,
-          "reltuples", -1,
-          "relhasindex", indexed.contains(id),
+          "oid",
+          relation.oid(),
+          "relname",
+          relation.name().name(),
+          "relnamespace",
+          objects.schemaOid(relation.name().schema()),
+          "reltype",
+          relation.hasRows() ? ObjectIds.rowOf(relation.oid()) : 0,
+          "relowner",
+          objects.principals().ownerOid(relation.secured()),
+          "relam",
+          index != null ? AccessMethods.oid(index) : stored ? HEAP : 0,
+          "relfilenode",
+          stored || index != null ? relation.oid() : 0,
+          "reltuples",
+          -1,
+          "relhasindex",
+          indexed.contains(id),
           "relpersistence",
-              schemas.shown(relation.name().schema()).startsWith("pg_temp") ? 't' : 'p',
-          "relkind", new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind(),
- "reloptions", options(relation),
-          "relnatts", relation.columns().size(),
-          "relchecks", table == null ? 0 : table.checks().size(),
-          "relhastriggers", triggered.contains(id),
-          "relrowsecurity", security.enabled(),
-          "relforcerowsecurity", security.forced(),
-          "relispopulated", true,
-          "relreplident", stored ? 'd' : 'n',
-          "relacl", AccessLists.of(objects, relation.secured()));
+          schemas.shown(relation.name().schema()).startsWith("pg_temp") ? 't' : 'p',
+          "relkind",
+          new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind(),
+          "reloptions",
+          options(relation),
+          "relnatts",
+          relation.columns().size(),
+          "relchecks",
+          table == null ? 0 : table.checks().size(),
+          "relhastriggers",
+          triggered.contains(id),
+          "relrowsecurity",
+          security.enabled(),
+          "relforcerowsecurity",
+          security.forced(),
+          "relispopulated",
+          true,
+          "relreplident",
+          stored ? 'd' : 'n',
+          "relacl",
+          AccessLists.of(objects, relation.secured()));
     }
   }
 
-  /** The options of a view. A partition passes its reader's rights on, as an invoker's view does. */
+  /**
+   * The options of a view. A partition passes its reader's rights on, as an invoker's view does.
+   */
   private @Nullable List<String> options(Relation relation) {
     ViewDefinition view = objects.catalog().view(relation.name());
     List<String> options = new ArrayList<>();

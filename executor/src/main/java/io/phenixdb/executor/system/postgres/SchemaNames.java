@@ -36,7 +36,10 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
       path.add(context.schema());
     }
     path.add(SystemTableDefinitions.PG_CATALOG);
-    return new SchemaNames(context.schemaName(Catalog.DEFAULT_SCHEMA), path, context.setting(SettingDefinition.APPLICATION_NAME).equals("pg_dump"));
+    return new SchemaNames(
+        context.schemaName(Catalog.DEFAULT_SCHEMA),
+        path,
+        context.setting(SettingDefinition.APPLICATION_NAME).equals("pg_dump"));
   }
 
   /** What the session calls a schema of the catalog. */

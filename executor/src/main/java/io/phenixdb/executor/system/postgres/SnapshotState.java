@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.Staleness;
 import io.phenixdb.storage.engine.Transaction;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
+
 /** The state of sequences and continuous aggregates as a transaction sees it. */
 public record SnapshotState(Transaction transaction) implements DumpState {
   @Override
@@ -22,6 +23,8 @@ public record SnapshotState(Transaction transaction) implements DumpState {
   public @Nullable String finalBefore(TableDefinition view) {
     TableDefinition stale = AggregateRefresh.staleTable(view, transaction.catalog());
     Long time = Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
-    return time == null ? null : CastText.text(stale.columns().get(StaleTable.FINAL_BEFORE).type(), time, ZoneOffset.UTC);
+    return time == null
+        ? null
+        : CastText.text(stale.columns().get(StaleTable.FINAL_BEFORE).type(), time, ZoneOffset.UTC);
   }
 }

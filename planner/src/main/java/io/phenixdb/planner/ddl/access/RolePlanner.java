@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.access;
 
-import java.util.Objects;
 import io.phenixdb.parser.access.DropRole;
 import io.phenixdb.parser.access.RoleOption;
 import io.phenixdb.parser.access.RoleStatement;
@@ -17,6 +16,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;

@@ -1,21 +1,12 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.parser.ddl.TieringClause;
-import io.phenixdb.parser.ddl.alter.AddPeriod;
-import io.phenixdb.parser.ddl.alter.SetTiering;
-import io.phenixdb.parser.time.PeriodDefinition;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
-import java.util.HashSet;
-import java.util.Set;
-import io.phenixdb.storage.catalog.TieringDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.TableConstraint;
+import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.ddl.alter.AddColumn;
 import io.phenixdb.parser.ddl.alter.AddConstraint;
+import io.phenixdb.parser.ddl.alter.AddPeriod;
 import io.phenixdb.parser.ddl.alter.AddTierPolicy;
 import io.phenixdb.parser.ddl.alter.AlterIdentity;
 import io.phenixdb.parser.ddl.alter.AlterTable;
@@ -31,24 +22,25 @@ import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
+import io.phenixdb.parser.ddl.alter.SetTiering;
 import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.GenerationPlanner;
-import io.phenixdb.planner.ddl.table.SequencePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.resolve.TableRenaming;
-import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.time.AggregateTexts;
 import io.phenixdb.storage.access.RowSecurity;
@@ -57,22 +49,21 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * Plans ALTER TABLE. Actions take effect in their order; all changes are made together.
@@ -91,7 +82,8 @@ public final class AlterTablePlanner {
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
     TableDefinition table = scope.names().findTable(statement.table());
-    ViewDefinition view = table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
+    ViewDefinition view =
+        table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
     if (view != null) {
       return ofView(statement, view);
     }
@@ -129,19 +121,27 @@ public final class AlterTablePlanner {
   }
 
   private Command ofView(AlterTable statement, ViewDefinition view) {
-    if (statement.actions().size() == 1 && statement.actions().getFirst() instanceof RenameTable rename) {
+    if (statement.actions().size() == 1
+        && statement.actions().getFirst() instanceof RenameTable rename) {
       return new RenamePlanner(scope).view(statement, view, rename);
     }
     TableDefinition parent = scope.catalog().partitioned(view.id());
     if (parent != null) {
       throw StatementErrors.unsupported(
-          statement.table(), "a partition has the definition of its table, and can only be renamed", "alter " + parent.name());
+          statement.table(),
+          "a partition has the definition of its table, and can only be renamed",
+          "alter " + parent.name());
     }
-    throw StatementErrors.at(statement.table(), SqlState.WRONG_OBJECT_TYPE, view.name() + " is a view, which ALTER TABLE can only rename");
+    throw StatementErrors.at(
+        statement.table(),
+        SqlState.WRONG_OBJECT_TYPE,
+        view.name() + " is a view, which ALTER TABLE can only rename");
   }
 
   private static boolean concernsDependents(SqlNode action) {
-    return action instanceof RenameColumn || action instanceof RenameTable || action instanceof SetColumnType;
+    return action instanceof RenameColumn
+        || action instanceof RenameTable
+        || action instanceof SetColumnType;
   }
 
   private void followDependents(AlterTable statement, Alteration alteration) {
@@ -149,12 +149,18 @@ public final class AlterTablePlanner {
     DependentTexts dependents = new DependentTexts(scope);
     alteration.after.addAll(dependents.derived(alteration.changes()));
     Set<String> names = new HashSet<>(List.of(table.name().name(), alteration.draft.name.name()));
-    new Dependencies(scope).viewsOn(List.of(table.name())).forEach(view -> names.add(view.name().name()));
+    new Dependencies(scope)
+        .viewsOn(List.of(table.name()))
+        .forEach(view -> names.add(view.name().name()));
     dependents.requireValid(
         statement,
         "alter table " + table.name(),
         alteration.changes(),
-        text -> (text.table() != null && text.table().id() == table.id()) || names.stream().anyMatch(name -> DependentTexts.mentions(text.sql(), name.replace("\"", "\"\""))));
+        text ->
+            (text.table() != null && text.table().id() == table.id())
+                || names.stream()
+                    .anyMatch(
+                        name -> DependentTexts.mentions(text.sql(), name.replace("\"", "\"\""))));
   }
 
   private void apply(Alteration alteration, SqlNode action) {
@@ -169,8 +175,8 @@ public final class AlterTablePlanner {
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
       case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
- case SetTiering set -> setTiering(alteration.draft, set);
- case AddPeriod add -> addPeriod(alteration, add.period());
+      case SetTiering set -> setTiering(alteration.draft, set);
+      case AddPeriod add -> addPeriod(alteration, add.period());
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
       case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);
       case SetRowSecurity set -> setRowSecurity(alteration, set);
@@ -207,8 +213,9 @@ public final class AlterTablePlanner {
         added.stream().anyMatch(c -> c.constraintKind() == TableConstraint.Kind.CHECK);
     String name = Identifiers.text(column.name());
     TypeDefinition domain = scope.catalog().type(column.domainId());
-    boolean constant = ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
-boolean restricted = !added.isEmpty() || (domain != null && !domain.checks().isEmpty());
+    boolean constant =
+        ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
+    boolean restricted = !added.isEmpty() || (domain != null && !domain.checks().isEmpty());
     if (constant && !restricted) {
       alteration.fillAll(add, column, "CAST(" + column.defaultSql() + " AS " + column.type() + ")");
     } else if (column.identity() != IdentityKind.NONE
@@ -242,12 +249,13 @@ boolean restricted = !added.isEmpty() || (domain != null && !domain.checks().isE
   private void setTiering(TableDraft draft, SetTiering set) {
     TieringClause clause = set.clause();
     draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause);
- ContinuousAggregatePlanner.requireRetentionByTime(set, draft.definition(), scope.catalog());
+    ContinuousAggregatePlanner.requireRetentionByTime(set, draft.definition(), scope.catalog());
   }
 
   private static void addPeriod(Alteration alteration, PeriodDefinition period) {
     ValidTimePlanner.add(alteration.draft, period);
-    alteration.touch(period, List.of(CatalogNames.column(alteration.draft.definition(), period.start())), null);
+    alteration.touch(
+        period, List.of(CatalogNames.column(alteration.draft.definition(), period.start())), null);
   }
 
   private void setNotNull(Alteration alteration, SetColumnNotNull set) {

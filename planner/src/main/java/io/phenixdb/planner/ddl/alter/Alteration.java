@@ -1,15 +1,13 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.planner.catalog.CatalogWithTable;
-import io.phenixdb.storage.catalog.Catalog;
-import java.util.Collections;
-import java.util.stream.Stream;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -17,10 +15,12 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +39,8 @@ public final class Alteration {
   private final Map<Integer, String> constants = new TreeMap<>();
   private int filled;
 
- /** The catalog of the statement with the texts that have followed its actions so far. */
- private Catalog followed;
+  /** The catalog of the statement with the texts that have followed its actions so far. */
+  private Catalog followed;
 
   private @Nullable String assignments;
   private @Nullable String where;
@@ -48,7 +48,7 @@ public final class Alteration {
   /** Begins with the table as it is. */
   public Alteration(DdlScope scope, TableDefinition table) {
     this.table = table;
- this.followed = scope.catalog();
+    this.followed = scope.catalog();
     this.draft = new TableDraft(table);
     this.converted = new ConvertedColumns(scope, table);
   }
@@ -86,7 +86,8 @@ public final class Alteration {
   /** All changes of the catalog in their order. */
   List<CatalogChange> changes() {
     return switch (command("")) {
-      case Command.ChangeAndFill fill -> Stream.concat(fill.changes().stream(), fill.after().stream()).toList();
+      case Command.ChangeAndFill fill ->
+          Stream.concat(fill.changes().stream(), fill.after().stream()).toList();
       case Command other -> ((Command.ChangeCatalog) other).changes();
     };
   }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.alter;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.parser.tree.Identifiers;
@@ -32,7 +34,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.util.SqlShuttle;
-import static java.util.Objects.requireNonNull;
+
 /** Plans ALTER COLUMN ... TYPE. */
 final class ColumnTypePlanner {
   private final DdlScope scope;
@@ -51,11 +53,15 @@ final class ColumnTypePlanner {
       throw StatementErrors.unsupported(
           set, "a column cannot become one of a domain", "add a column of the domain and fill it");
     }
-    if (draft.tiering != null && draft.tiering.column() == ordinal && !TieringDefinition.givesAge(type)) {
+    if (draft.tiering != null
+        && draft.tiering.column() == ordinal
+        && !TieringDefinition.givesAge(type)) {
       throw StatementErrors.at(
           set,
           SqlState.DATATYPE_MISMATCH,
-          "column \"" + column.name() + "\" gives the age of rows for TIERING: it must be a DATE or TIMESTAMP",
+          "column \""
+              + column.name()
+              + "\" gives the age of rows for TIERING: it must be a DATE or TIMESTAMP",
           "write ALTER TABLE ... SET TIERING NONE first");
     }
     if (!type.equals(column.type()) || set.using() != null) {
@@ -65,13 +71,13 @@ final class ColumnTypePlanner {
     SqlNode using = set.using();
     if (using != null || (!widens && !type.equals(column.type()))) {
       refuseGenerating(draft, set, column);
- convert(alteration, set, ordinal, type);
- return;
- }
- draft.columns.set(ordinal, ColumnChanges.typed(column, type));
- if (!type.equals(column.type())) {
-   widenGenerated(draft, set, column);
- }
+      convert(alteration, set, ordinal, type);
+      return;
+    }
+    draft.columns.set(ordinal, ColumnChanges.typed(column, type));
+    if (!type.equals(column.type())) {
+      widenGenerated(draft, set, column);
+    }
     SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
     if (sequence != null && !type.equals(column.type())) {
       alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
@@ -85,7 +91,7 @@ final class ColumnTypePlanner {
     TableDraft draft = alteration.draft;
     ColumnDefinition column = draft.columns.get(ordinal);
     ValidTimePlanner.requireFree(draft, set, column);
- refuseBuiltOn(alteration, set, ordinal);
+    refuseBuiltOn(alteration, set, ordinal);
     if (draft.versioning != null) {
       throw StatementErrors.unsupported(
           set,
@@ -103,8 +109,8 @@ final class ColumnTypePlanner {
           "add a column of the new type, fill it and drop the old one");
     }
     List<TableDefinition> referring = new ArrayList<>(new Dependencies(scope).referring(draft.id));
- referring.add(draft.definition());
- for (TableDefinition other : referring) {
+    referring.add(draft.definition());
+    for (TableDefinition other : referring) {
       boolean needed =
           Dependencies.foreignKeys(other, draft.id)
               .anyMatch(key -> key.referencedColumns().contains(ordinal));
@@ -190,7 +196,8 @@ final class ColumnTypePlanner {
       throw StatementErrors.at(
           set,
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "the values of column \"%s\" cannot be converted: %s needs them".formatted(CatalogNames.last(set.column()), users.getFirst()),
+          "the values of column \"%s\" cannot be converted: %s needs them"
+              .formatted(CatalogNames.last(set.column()), users.getFirst()),
           "drop that first and create it again afterwards");
     }
   }
@@ -226,5 +233,4 @@ final class ColumnTypePlanner {
       }
     }
   }
-
 }

@@ -2,11 +2,11 @@ package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
-import java.util.Objects;
-import org.apache.calcite.sql.SqlCharStringLiteral;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
@@ -26,11 +26,14 @@ final class ConstantDefaults {
   /** Whether a default is the same for all rows, and a cast to the type cannot cut it short. */
   static boolean isConstant(@Nullable SqlNode value, DataType type) {
     DataType element = Objects.requireNonNullElse(type.component(), type);
-    boolean limited = (element.isCharacter() || element.kind() == TypeKind.VARBINARY) && element.precision() != DataType.UNBOUNDED;
+    boolean limited =
+        (element.isCharacter() || element.kind() == TypeKind.VARBINARY)
+            && element.precision() != DataType.UNBOUNDED;
     if (!limited) {
       return isConstant(value);
     }
-    return value instanceof SqlCharStringLiteral text && text.getValueAs(String.class).length() <= element.precision();
+    return value instanceof SqlCharStringLiteral text
+        && text.getValueAs(String.class).length() <= element.precision();
   }
 
   private static boolean isConstant(@Nullable SqlNode value) {

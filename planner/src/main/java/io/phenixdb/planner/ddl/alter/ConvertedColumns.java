@@ -1,7 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -63,7 +62,6 @@ final class ConvertedColumns {
     columns.forEach((ordinal, old) -> {
       open.columns.set(ordinal, ColumnChanges.nullable(open.columns.get(ordinal), true));
       open.columns.add(ColumnChanges.named(ColumnChanges.nullable(old, true), old(old.name())));
-      
     });
     if (open.primaryKey != null && concerns(open.primaryKey.columns())) {
       open.primaryKey = null;

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
@@ -20,13 +19,13 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.sql.SqlNode;
 
 /**
  * Plans ALTER TABLE DROP COLUMN: the column's own keys, checks and indexes go with it; what other
@@ -69,7 +68,7 @@ public final class DropColumnPlanner {
     OrdinalShift shift = new OrdinalShift(ordinal);
     freeViews(alteration, drop, column.name());
     freePolicies(alteration, drop, column.name());
- freeTriggers(alteration, drop, column.name());
+    freeTriggers(alteration, drop, column.name());
     freeGraphs(alteration, drop, column.name(), shift);
     freeReferences(alteration, drop, ordinal);
     draft.uniqueKeys.removeIf(key -> key.columns().stream().anyMatch(kept::contains));
@@ -169,7 +168,8 @@ public final class DropColumnPlanner {
   private void freeTriggers(Alteration alteration, DropColumn drop, String column) {
     for (TriggerDefinition trigger : scope.catalog().triggersOf(alteration.table.id())) {
       String condition = trigger.condition();
-      if (trigger.columns().contains(column) || (condition != null && Dependencies.namesIn(condition).contains(column))) {
+      if (trigger.columns().contains(column)
+          || (condition != null && Dependencies.namesIn(condition).contains(column))) {
         requireCascade(drop, "trigger " + trigger.name());
         alteration.before.add(new CatalogChange.DropTrigger(trigger.id()));
       }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
@@ -12,12 +11,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlShuttle;
-import org.jspecify.annotations.Nullable;
 
 /** What the conditions of row policies name. Confined to one planning. */
 final class PolicyTexts {
@@ -56,5 +51,4 @@ final class PolicyTexts {
     SqlNode unused = qualifier.qualify(PhenixParser.parseExpression(text));
     return unused == null ? Set.of() : qualifier.found();
   }
-
-  }
+}

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlNode;
+
 /** Plans RENAME COLUMN and RENAME TO. The stored texts that have the old name get the new one. */
 final class RenamePlanner {
   private final DdlScope scope;
@@ -49,18 +50,25 @@ final class RenamePlanner {
     for (TriggerDefinition trigger : alteration.catalog().triggersOf(draft.id)) {
       functions.add(trigger.functionId());
       if (trigger.columns().contains(oldName)) {
-        List<String> columns = trigger.columns().stream().map(name -> name.equals(oldName) ? newName : name).toList();
-        alteration.follow(List.of(new CatalogChange.PutTrigger(trigger.with(columns, trigger.condition()))));
+        List<String> columns =
+            trigger.columns().stream().map(name -> name.equals(oldName) ? newName : name).toList();
+        alteration.follow(
+            List.of(new CatalogChange.PutTrigger(trigger.with(columns, trigger.condition()))));
       }
     }
     alteration.warn(
         new DependentTexts(scope)
-            .functionWarning(oldName, function -> functions.contains(function.id()) || DependentTexts.mentions(function.body(), draft.name.name())));
+            .functionWarning(
+                oldName,
+                function ->
+                    functions.contains(function.id())
+                        || DependentTexts.mentions(function.body(), draft.name.name())));
   }
 
   void table(Alteration alteration, RenameTable rename) {
     TableDraft draft = alteration.draft;
-    QualifiedName name = new QualifiedName(draft.name.schema(), CatalogNames.last(rename.newName()));
+    QualifiedName name =
+        new QualifiedName(draft.name.schema(), CatalogNames.last(rename.newName()));
     scope.requireFree(rename.newName(), name);
     alteration.follow(renamed(alteration.catalog(), draft.name, name));
     alteration.warn(new DependentTexts(scope).functionWarning(draft.name.name(), function -> true));
@@ -69,17 +77,29 @@ final class RenamePlanner {
 
   /** RENAME TO of a partition or a view. */
   Command view(AlterTable statement, ViewDefinition view, RenameTable rename) {
-    QualifiedName name = new QualifiedName(view.name().schema(), CatalogNames.last(rename.newName()));
+    QualifiedName name =
+        new QualifiedName(view.name().schema(), CatalogNames.last(rename.newName()));
     scope.requireFree(rename.newName(), name);
     List<CatalogChange> changes = new ArrayList<>(renamed(scope.catalog(), view.name(), name));
     changes.add(
-        new CatalogChange.CreateView(new ViewDefinition(view.id(), name, view.sql(), view.columnNames(), view.invoker(), view.check()), true));
+        new CatalogChange.CreateView(
+            new ViewDefinition(
+                view.id(), name, view.sql(), view.columnNames(), view.invoker(), view.check()),
+            true));
     DependentTexts dependents = new DependentTexts(scope);
-    dependents.requireValid(rename, "rename " + view.name(), changes, text -> DependentTexts.mentions(text.sql(), view.name().name()));
-    return new Command.ChangeCatalog(statement.title(), changes, dependents.functionWarning(view.name().name(), function -> true));
+    dependents.requireValid(
+        rename,
+        "rename " + view.name(),
+        changes,
+        text -> DependentTexts.mentions(text.sql(), view.name().name()));
+    return new Command.ChangeCatalog(
+        statement.title(),
+        changes,
+        dependents.functionWarning(view.name().name(), function -> true));
   }
 
-  private List<CatalogChange> renamed(Catalog catalog, QualifiedName oldName, QualifiedName newName) {
+  private List<CatalogChange> renamed(
+      Catalog catalog, QualifiedName oldName, QualifiedName newName) {
     TableRenaming renaming = new TableRenaming(oldName, newName);
     return StoredTexts.rewritten(
         catalog,
@@ -87,10 +107,17 @@ final class RenamePlanner {
           if (!text.sql().contains(Identifiers.text(oldName.name()))) {
             return text.sql();
           }
-          SqlNode qualified = new NameQualifier(text.scopeIn(catalog, scope).context()).qualify(text.parse());
-String before = CanonicalText.of(qualified);
-          boolean ofRow = text.kind() != StoredText.Kind.QUERY && text.kind() != StoredText.Kind.TRIGGER && text.table() != null && text.table().name().equals(oldName);
-          String after = CanonicalText.of(ofRow ? renaming.inConditionOfTable(qualified) : renaming.in(qualified));
+          SqlNode qualified =
+              new NameQualifier(text.scopeIn(catalog, scope).context()).qualify(text.parse());
+          String before = CanonicalText.of(qualified);
+          boolean ofRow =
+              text.kind() != StoredText.Kind.QUERY
+                  && text.kind() != StoredText.Kind.TRIGGER
+                  && text.table() != null
+                  && text.table().name().equals(oldName);
+          String after =
+              CanonicalText.of(
+                  ofRow ? renaming.inConditionOfTable(qualified) : renaming.in(qualified));
           return after.equals(before) ? text.sql() : after;
         },
         scope::newId);

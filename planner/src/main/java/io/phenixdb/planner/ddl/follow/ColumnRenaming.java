@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.follow;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
@@ -30,7 +32,7 @@ import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Renames a column of a table in stored texts. Names are resolved by the FROM clauses around them;
  * a query keeps the names of its own columns. Confined to one planning.
@@ -67,7 +69,8 @@ public final class ColumnRenaming {
   }
 
   /** A renaming in the catalog of a scope, where the column has its old name. */
-  public ColumnRenaming(DdlScope scope, SqlNode place, TableDefinition table, String oldName, String newName) {
+  public ColumnRenaming(
+      DdlScope scope, SqlNode place, TableDefinition table, String oldName, String newName) {
     this.scope = scope;
     this.place = place;
     this.table = table;
@@ -78,7 +81,9 @@ public final class ColumnRenaming {
   /** The text with the new name; 2BP01 where it cannot be told what a name refers to. */
   public String in(StoredText text) {
     boolean own = text.table() != null && text.table().id() == table.id();
-    if (text.kind() != StoredText.Kind.QUERY && !own && !DependentTexts.mentions(text.sql(), "SELECT")) {
+    if (text.kind() != StoredText.Kind.QUERY
+        && !own
+        && !DependentTexts.mentions(text.sql(), "SELECT")) {
       return text.sql();
     }
     SqlNode tree = text.parse();
@@ -91,13 +96,21 @@ public final class ColumnRenaming {
   private static List<Source> sourcesOf(StoredText text, boolean own) {
     return switch (text.kind()) {
       case QUERY, VALUE, DOMAIN -> List.of();
-      case ROW, GENERATED -> List.of(new Source(requireNonNull(text.table()).name().name(), own, columns(text.table())));
-      case TRIGGER -> List.of(new Source(TriggerBody.NEW, own, List.of()), new Source(TriggerBody.OLD, own, List.of()));
+      case ROW, GENERATED ->
+          List.of(
+              new Source(requireNonNull(text.table()).name().name(), own, columns(text.table())));
+      case TRIGGER ->
+          List.of(
+              new Source(TriggerBody.NEW, own, List.of()),
+              new Source(TriggerBody.OLD, own, List.of()));
     };
   }
 
   private static List<String> columns(TableDefinition of) {
-    return of.columns().stream().filter(column -> !column.isHidden()).map(ColumnDefinition::name).toList();
+    return of.columns().stream()
+        .filter(column -> !column.isHidden())
+        .map(ColumnDefinition::name)
+        .toList();
   }
 
   /** Changes the tree of one text in place. */
@@ -154,18 +167,30 @@ public final class ColumnRenaming {
       from(select.getFrom(), null, level);
       List<SqlNode> items = new ArrayList<>();
       for (SqlNode item : select.getSelectList()) {
-        items.addAll(shown && item instanceof SqlIdentifier star && star.isStar() ? expanded(star, select, level) : List.of(item));
+        items.addAll(
+            shown && item instanceof SqlIdentifier star && star.isStar()
+                ? expanded(star, select, level)
+                : List.of(item));
       }
       items.replaceAll(item -> item(item, level));
       select.setSelectList(new SqlNodeList(items, select.getSelectList().getParserPosition()));
-      Stream.of(select.getWhere(), select.getGroup(), select.getHaving(), select.getWindowList(), select.getQualify())
+      Stream.of(
+              select.getWhere(),
+              select.getGroup(),
+              select.getHaving(),
+              select.getWindowList(),
+              select.getQualify())
           .forEach(clause -> visit(clause, level));
       for (SqlNode key : order) {
         SqlNode bare = key;
-        while (bare.getKind() == SqlKind.DESCENDING || bare.getKind() == SqlKind.NULLS_FIRST || bare.getKind() == SqlKind.NULLS_LAST) {
+        while (bare.getKind() == SqlKind.DESCENDING
+            || bare.getKind() == SqlKind.NULLS_FIRST
+            || bare.getKind() == SqlKind.NULLS_LAST) {
           bare = ((SqlCall) bare).operand(0);
         }
-        if (!(bare instanceof SqlIdentifier name && name.isSimple() && shows(items, name.getSimple()))) {
+        if (!(bare instanceof SqlIdentifier name
+            && name.isSimple()
+            && shows(items, name.getSimple()))) {
           visit(key, level);
         }
       }
@@ -181,13 +206,17 @@ public final class ColumnRenaming {
     private SqlNode item(SqlNode item, Level level) {
       String name = SqlValidatorUtil.alias(item);
       visit(item, level);
-      return name == null || name.equals(SqlValidatorUtil.alias(item)) ? item : SqlValidatorUtil.addAlias(item, name);
+      return name == null || name.equals(SqlValidatorUtil.alias(item))
+          ? item
+          : SqlValidatorUtil.addAlias(item, name);
     }
 
     /** The columns that a star stands for, where the table is among its sources. */
     private List<SqlNode> expanded(SqlIdentifier star, SqlSelect select, Level level) {
       List<Source> sources =
-          level.sources().stream().filter(source -> star.names.size() == 1 || qualifier(star).equals(source.alias())).toList();
+          level.sources().stream()
+              .filter(source -> star.names.size() == 1 || qualifier(star).equals(source.alias()))
+              .toList();
       if (sources.stream().noneMatch(Source::renamed)) {
         return List.of(star);
       }
@@ -196,7 +225,10 @@ public final class ColumnRenaming {
       for (Source source : sources) {
         require(source.alias() != null);
         for (String column : source.renamed() ? columns(table) : List.of("")) {
-          List<String> names = level.sources().size() == 1 ? List.of(column) : List.of(requireNonNull(source.alias()), column);
+          List<String> names =
+              level.sources().size() == 1
+                  ? List.of(column)
+                  : List.of(requireNonNull(source.alias()), column);
           items.add(new SqlIdentifier(names, star.getParserPosition()));
         }
       }
@@ -214,11 +246,15 @@ public final class ColumnRenaming {
           from(call.operand(0), call.<SqlIdentifier>operand(1).getSimple(), level);
           if (call.operandCount() > 2) {
             require(!level.sources().removeLast().renamed());
-            List<String> names = call.getOperandList().stream().skip(1).map(SqlNode::toString).toList();
-            level.sources().add(new Source(names.getFirst(), false, names.subList(1, names.size())));
+            List<String> names =
+                call.getOperandList().stream().skip(1).map(SqlNode::toString).toList();
+            level
+                .sources()
+                .add(new Source(names.getFirst(), false, names.subList(1, names.size())));
           }
         }
-        case SqlCall call when call.getKind() == SqlKind.TABLESAMPLE || call.getKind() == SqlKind.TABLE_REF ->
+        case SqlCall call
+            when call.getKind() == SqlKind.TABLESAMPLE || call.getKind() == SqlKind.TABLE_REF ->
             from(call.operand(0), alias, level);
         default -> {
           // A subquery sees the items before it only with LATERAL.
@@ -233,8 +269,12 @@ public final class ColumnRenaming {
       from(join.getRight(), null, level);
       boolean ofTable = level.sources().stream().anyMatch(Source::renamed);
       require(!ofTable || (alias == null && !join.isNatural()));
-      if (join.getConditionType() == JoinConditionType.USING && join.getCondition() instanceof SqlNodeList using) {
-        require(!ofTable || using.stream().noneMatch(column -> oldName.equals(SqlValidatorUtil.alias(column))));
+      if (join.getConditionType() == JoinConditionType.USING
+          && join.getCondition() instanceof SqlNodeList using) {
+        require(
+            !ofTable
+                || using.stream()
+                    .noneMatch(column -> oldName.equals(SqlValidatorUtil.alias(column))));
       } else {
         join.getOperandList().stream().skip(5).forEach(condition -> visit(condition, level));
       }
@@ -246,11 +286,15 @@ public final class ColumnRenaming {
         return new Source(known, false, null); // The names of a view's tables are full.
       }
       CatalogNames names = text.scopeIn(scope.catalog(), scope).names();
- ViewDefinition view = names.find(name, scope.catalog()::view);
- TableDefinition found = view == null ? names.findTable(name) : scope.catalog().partitioned(view.id());
+      ViewDefinition view = names.find(name, scope.catalog()::view);
+      TableDefinition found =
+          view == null ? names.findTable(name) : scope.catalog().partitioned(view.id());
       return found != null
           ? new Source(known, found.id() == table.id(), columns(found))
-          : new Source(known, false, view == null || view.columnNames().isEmpty() ? null : view.columnNames());
+          : new Source(
+              known,
+              false,
+              view == null || view.columnNames().isEmpty() ? null : view.columnNames());
     }
 
     private void column(SqlIdentifier name, Level innermost) {
@@ -287,7 +331,9 @@ public final class ColumnRenaming {
             boolean alone = level.equals(innermost) && level.sources().size() == 1;
             if (source.renamed() || (column.equals(newName) && !alone)) {
               require(source.alias() != null);
-              name.setNames(alone ? List.of(newName) : List.of(requireNonNull(source.alias()), newName), null);
+              name.setNames(
+                  alone ? List.of(newName) : List.of(requireNonNull(source.alias()), newName),
+                  null);
             }
             return;
           }
@@ -303,7 +349,10 @@ public final class ColumnRenaming {
 
     private void require(boolean certain) {
       if (!certain) {
-        throw text.refusal(place, "rename column \"" + oldName + "\"", "reads it in a way that cannot be rewritten");
+        throw text.refusal(
+            place,
+            "rename column \"" + oldName + "\"",
+            "reads it in a way that cannot be rewritten");
       }
     }
   }

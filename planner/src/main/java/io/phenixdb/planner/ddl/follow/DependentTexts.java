@@ -1,22 +1,21 @@
 package io.phenixdb.planner.ddl.follow;
 
-import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
 /** What a change of a table or a type means for the definitions that depend on it. */
 public final class DependentTexts {
   private final DdlScope scope;
@@ -43,7 +42,8 @@ public final class DependentTexts {
       }
       if (table.continuous() != null && !Objects.equals(table.query(), before.query())) {
         DdlScope then = scope.ofDefinition(after, table.name().schema());
-        more.add(new CatalogChange.AlterTable(ContinuousAggregatePlanner.withNewParts(table, then)));
+        more.add(
+            new CatalogChange.AlterTable(ContinuousAggregatePlanner.withNewParts(table, then)));
       }
     }
     return more;
@@ -55,7 +55,8 @@ public final class DependentTexts {
    * @param change what is done, for the message: {@code rename column a}
    * @param concerned which texts may be affected
    */
-  public void requireValid(SqlNode place, String change, List<CatalogChange> changes, Predicate<StoredText> concerned) {
+  public void requireValid(
+      SqlNode place, String change, List<CatalogChange> changes, Predicate<StoredText> concerned) {
     Catalog after = scope.catalog().after(changes);
     for (StoredText text : StoredTexts.of(after)) {
       String error = concerned.test(text) ? error(text, after) : null;
@@ -86,7 +87,8 @@ public final class DependentTexts {
    *
    * @param candidates which functions may mean the renamed object
    */
-  public @Nullable String functionWarning(String oldName, Predicate<FunctionDefinition> candidates) {
+  public @Nullable String functionWarning(
+      String oldName, Predicate<FunctionDefinition> candidates) {
     String names =
         scope.catalog().functions().values().stream()
             .filter(function -> mentions(function.body(), oldName) && candidates.test(function))
@@ -94,7 +96,10 @@ public final class DependentTexts {
             .collect(Collectors.joining(", "));
     return names.isEmpty()
         ? null
-        : "the bodies of functions are not rewritten; replace those that mean \"" + oldName + "\": " + names;
+        : "the bodies of functions are not rewritten; replace those that mean \""
+            + oldName
+            + "\": "
+            + names;
   }
 
   /** Whether a text has a word in it, in any case. */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.ddl.follow;
 
-import org.apache.calcite.runtime.CalciteException;
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.query.LabelUses;
@@ -8,19 +9,21 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.EnumType;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
+import org.apache.calcite.runtime.CalciteException;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Renames a label of an enumeration in stored texts. A string is replaced where validation reads it
  * as a value of the enumeration, so that an equal string of another type stays.
  *
  * @param place where errors point to
  */
-public record LabelRenaming(DdlScope scope, SqlNode place, EnumType enumeration, String oldLabel, String newLabel) {
+public record LabelRenaming(
+    DdlScope scope, SqlNode place, EnumType enumeration, String oldLabel, String newLabel) {
 
   /** The text with the new label; 2BP01 for one that depends on the spelling of labels. */
   public String in(StoredText text) {
@@ -32,13 +35,16 @@ public record LabelRenaming(DdlScope scope, SqlNode place, EnumType enumeration,
     LabelUses uses;
     try {
       uses = text.scopeIn(scope.catalog(), scope).queries().labelUses(text.asQuery(), enumeration);
- } catch (DatabaseException | CalciteException invalidAlready) {
-return text.sql();
+    } catch (DatabaseException | CalciteException invalidAlready) {
+      return text.sql();
     }
     Strings labels = new Strings(uses.positions()::contains);
     SqlNode renamed = requireNonNull(text.parse().accept(labels));
     if (uses.convertsToText() && (text.isMaterialized() || labels.replaced < candidates.replaced)) {
-      throw text.refusal(place, "rename the label \"" + oldLabel + "\"", "uses the labels of " + enumeration.name() + " as text");
+      throw text.refusal(
+          place,
+          "rename the label \"" + oldLabel + "\"",
+          "uses the labels of " + enumeration.name() + " as text");
     }
     return labels.replaced == 0 ? text.sql() : CanonicalText.of(renamed);
   }
@@ -67,7 +73,9 @@ return text.sql();
     }
   }
 
-  /** The text of an array, such as <code>{a,"b c"}</code>, with the new label; others as they are. */
+  /**
+   * The text of an array, such as <code>{a,"b c"}</code>, with the new label; others as they are.
+   */
   private String inArray(String value) {
     String array = value.strip();
     if (!array.startsWith("{") || !array.endsWith("}")) {
@@ -94,6 +102,8 @@ return text.sql();
         element.append(c);
       }
     }
-    return start < array.length() || elements.toString().equals(array) ? value : elements.toString();
+    return start < array.length() || elements.toString().equals(array)
+        ? value
+        : elements.toString();
   }
 }

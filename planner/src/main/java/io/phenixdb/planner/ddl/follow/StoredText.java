@@ -1,14 +1,16 @@
 package io.phenixdb.planner.ddl.follow;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.routine.TriggerBody;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -25,7 +27,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /**
  * An SQL text in the catalog, with what its names refer to.
  *
@@ -35,7 +37,13 @@ import static java.util.Objects.requireNonNull;
  * @param type the type of a {@link Kind#VALUE} or of a domain's value; else null
  */
 public record StoredText(
-    String owner, Kind kind, String sql, QualifiedName object, long objectId, @Nullable TableDefinition table, @Nullable DataType type) {
+    String owner,
+    Kind kind,
+    String sql,
+    QualifiedName object,
+    long objectId,
+    @Nullable TableDefinition table,
+    @Nullable DataType type) {
   private static final SqlParserPos NOWHERE = SqlParserPos.ZERO;
 
   /** What a text is. */
@@ -56,7 +64,8 @@ public record StoredText(
 
   /** The scope of the text's names in a catalog. */
   public DdlScope scopeIn(Catalog catalog, DdlScope statement) {
-    PlanningContext context = statement.context().ofDefinition(catalog, object.schema()).inside(object, objectId);
+    PlanningContext context =
+        statement.context().ofDefinition(catalog, object.schema()).inside(object, objectId);
     return DdlScope.of(context, statement.queries().in(context));
   }
 
@@ -67,7 +76,8 @@ public record StoredText(
 
   /** Whether the database stores what the text computes, and relies on that to stay right. */
   boolean isMaterialized() {
-    return kind == Kind.GENERATED || (kind == Kind.QUERY && table != null && table.continuous() != null);
+    return kind == Kind.GENERATED
+        || (kind == Kind.QUERY && table != null && table.continuous() != null);
   }
 
   /** A query in which the names of the text mean what they mean in its definition. */
@@ -76,7 +86,8 @@ public record StoredText(
     return switch (kind) {
       case QUERY -> tree;
       case ROW -> select(tree, row(requireNonNull(table).name().name()));
-      case GENERATED -> select(type == null ? tree : assigned(tree), row(requireNonNull(table).name().name()));
+      case GENERATED ->
+          select(type == null ? tree : assigned(tree), row(requireNonNull(table).name().name()));
       case TRIGGER ->
           select(
               TriggerBody.withFields(tree, requireNonNull(table)),
@@ -89,7 +100,8 @@ public record StoredText(
                   JoinConditionType.NONE.symbol(NOWHERE),
                   null));
       case VALUE -> select(assigned(tree), null);
-      case DOMAIN -> select(DomainConditions.over(tree, () -> assigned(SqlLiteral.createNull(NOWHERE))), null);
+      case DOMAIN ->
+          select(DomainConditions.over(tree, () -> assigned(SqlLiteral.createNull(NOWHERE))), null);
     };
   }
 
@@ -100,7 +112,9 @@ public record StoredText(
   private SqlNode row(String alias) {
     QualifiedName name = requireNonNull(table).name();
     return SqlStdOperatorTable.AS.createCall(
-        NOWHERE, new SqlIdentifier(List.of(name.schema(), name.name()), NOWHERE), new SqlIdentifier(alias, NOWHERE));
+        NOWHERE,
+        new SqlIdentifier(List.of(name.schema(), name.name()), NOWHERE),
+        new SqlIdentifier(alias, NOWHERE));
   }
 
   private static SqlNode select(SqlNode item, @Nullable SqlNode from) {

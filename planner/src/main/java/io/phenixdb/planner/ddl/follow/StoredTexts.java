@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.follow;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.time.PartitionConditions;
@@ -26,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Visits every SQL text in a catalog: defaults, checks, generated columns, index expressions,
  * partition bounds, views, policies, trigger conditions, graph properties and domains. The bodies
@@ -45,10 +47,14 @@ public final class StoredTexts {
   /** All texts of a catalog. */
   public static List<StoredText> of(Catalog catalog) {
     List<StoredText> texts = new ArrayList<>();
-    var unused = rewritten(catalog, text -> {
-      texts.add(text);
-      return text.sql();
-    }, () -> 0);
+    var unused =
+        rewritten(
+            catalog,
+            text -> {
+              texts.add(text);
+              return text.sql();
+            },
+            () -> 0);
     return texts;
   }
 
@@ -57,7 +63,8 @@ public final class StoredTexts {
    *
    * @param newIds for graphs, which are replaced as a whole
    */
-  public static List<CatalogChange> rewritten(Catalog catalog, Function<StoredText, String> rewriting, LongSupplier newIds) {
+  public static List<CatalogChange> rewritten(
+      Catalog catalog, Function<StoredText, String> rewriting, LongSupplier newIds) {
     StoredTexts texts = new StoredTexts(catalog, rewriting);
     catalog.types().values().forEach(texts::domain);
     catalog.tables().values().forEach(texts::table);
@@ -68,7 +75,9 @@ public final class StoredTexts {
       }
     }
     // The view of a partition follows from its bound.
-    catalog.views().values().stream().filter(view -> !partitions.contains(view.id())).forEach(texts::view);
+    catalog.views().values().stream()
+        .filter(view -> !partitions.contains(view.id()))
+        .forEach(texts::view);
     catalog.rowPolicies().policies().forEach(texts::policy);
     catalog.tierPolicies().forEach(texts::tierPolicy);
     catalog.triggers().forEach(texts::trigger);
@@ -82,10 +91,23 @@ public final class StoredTexts {
     }
   }
 
-  private @Nullable String text(String what, StoredText.Kind kind, @Nullable String sql, TableDefinition table, @Nullable DataType type) {
+  private @Nullable String text(
+      String what,
+      StoredText.Kind kind,
+      @Nullable String sql,
+      TableDefinition table,
+      @Nullable DataType type) {
     return sql == null
         ? null
-        : rewriting.apply(new StoredText(what + " of table " + table.name(), kind, sql, table.name(), table.id(), table, type));
+        : rewriting.apply(
+            new StoredText(
+                what + " of table " + table.name(),
+                kind,
+                sql,
+                table.name(),
+                table.id(),
+                table,
+                type));
   }
 
   private TableDefinition table(long id) {
@@ -94,7 +116,10 @@ public final class StoredTexts {
 
   private void domain(TypeDefinition type) {
     BiFunction<StoredText.Kind, String, String> text =
-        (kind, sql) -> rewriting.apply(new StoredText("domain " + type.name(), kind, sql, type.name(), type.id(), null, type.type()));
+        (kind, sql) ->
+            rewriting.apply(
+                new StoredText(
+                    "domain " + type.name(), kind, sql, type.name(), type.id(), null, type.type()));
     put(
         type,
         new TypeDefinition(
@@ -103,7 +128,11 @@ public final class StoredTexts {
             type.type(),
             type.nullable(),
             type.defaultSql() == null ? null : text.apply(StoredText.Kind.VALUE, type.defaultSql()),
-            type.checks().stream().map(check -> new CheckDefinition(check.name(), text.apply(StoredText.Kind.DOMAIN, check.sql()))).toList(),
+            type.checks().stream()
+                .map(check ->
+                    new CheckDefinition(
+                        check.name(), text.apply(StoredText.Kind.DOMAIN, check.sql())))
+                .toList(),
             type.comment()),
         CatalogChange.PutType::new);
   }
@@ -112,15 +141,32 @@ public final class StoredTexts {
     TableDraft draft = new TableDraft(table);
     draft.columns.replaceAll(column -> column(table, column));
     draft.checks.replaceAll(check ->
-        new CheckDefinition(check.name(), requireNonNull(text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null))));
+        new CheckDefinition(
+            check.name(),
+            requireNonNull(
+                text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null))));
     if (table.query() instanceof String query) {
-      draft.query = rewriting.apply(new StoredText("materialized view " + table.name(), StoredText.Kind.QUERY, query, table.name(), table.id(), table, null));
+      draft.query =
+          rewriting.apply(
+              new StoredText(
+                  "materialized view " + table.name(),
+                  StoredText.Kind.QUERY,
+                  query,
+                  table.name(),
+                  table.id(),
+                  table,
+                  null));
     }
     if (table.partitioning() instanceof Partitioning all) {
       draft.partitioning =
-          all.with(all.partitions().stream()
-              .map(each -> new Partitioning.Partition(each.viewId(), bound(table, all, each.values()), bound(table, all, each.to())))
-              .toList());
+          all.with(
+              all.partitions().stream()
+                  .map(each ->
+                      new Partitioning.Partition(
+                          each.viewId(),
+                          bound(table, all, each.values()),
+                          bound(table, all, each.to())))
+                  .toList());
     }
     put(table, draft.definition(), CatalogChange.AlterTable::new);
   }
@@ -129,30 +175,62 @@ public final class StoredTexts {
     if (SystemVersioning.words(table, column) != null) {
       return column;
     }
-    String defaultSql = text("the default of column " + column.name(), StoredText.Kind.VALUE, column.defaultSql(), table, column.type());
+    String defaultSql =
+        text(
+            "the default of column " + column.name(),
+            StoredText.Kind.VALUE,
+            column.defaultSql(),
+            table,
+            column.type());
     String generationSql =
         column.isHidden()
-            ? text("an index over an expression", StoredText.Kind.GENERATED, column.generationSql(), table, null)
-            : text("the generated column " + column.name(), StoredText.Kind.GENERATED, column.generationSql(), table, column.type());
+            ? text(
+                "an index over an expression",
+                StoredText.Kind.GENERATED,
+                column.generationSql(),
+                table,
+                null)
+            : text(
+                "the generated column " + column.name(),
+                StoredText.Kind.GENERATED,
+                column.generationSql(),
+                table,
+                column.type());
     return ColumnChanges.generated(ColumnChanges.defaulted(column, defaultSql), generationSql);
   }
 
-  private List<String> bound(TableDefinition table, Partitioning partitioning, List<String> values) {
+  private List<String> bound(
+      TableDefinition table, Partitioning partitioning, List<String> values) {
     List<String> bound = new ArrayList<>();
     for (String value : values) {
       int columnId = partitioning.columnIds().get(bound.size() % partitioning.columnIds().size());
       DataType type = table.columns().get(table.ordinalOf(columnId)).type();
-      boolean word = List.of(PartitionConditions.MIN, PartitionConditions.MAX, PartitionConditions.NULL).contains(value);
-      bound.add(word ? value : requireNonNull(text("a partition", StoredText.Kind.VALUE, value, table, type)));
+      boolean word =
+          List.of(PartitionConditions.MIN, PartitionConditions.MAX, PartitionConditions.NULL)
+              .contains(value);
+      bound.add(
+          word
+              ? value
+              : requireNonNull(text("a partition", StoredText.Kind.VALUE, value, table, type)));
     }
     return bound;
   }
 
   private void view(ViewDefinition view) {
-    String sql = rewriting.apply(new StoredText("view " + view.name(), StoredText.Kind.QUERY, view.sql(), view.name(), view.id(), null, null));
+    String sql =
+        rewriting.apply(
+            new StoredText(
+                "view " + view.name(),
+                StoredText.Kind.QUERY,
+                view.sql(),
+                view.name(),
+                view.id(),
+                null,
+                null));
     put(
         view,
-        new ViewDefinition(view.id(), view.name(), sql, view.columnNames(), view.invoker(), view.check()),
+        new ViewDefinition(
+            view.id(), view.name(), sql, view.columnNames(), view.invoker(), view.check()),
         changed -> new CatalogChange.CreateView(changed, true));
   }
 
@@ -173,25 +251,50 @@ public final class StoredTexts {
   }
 
   private void tierPolicy(TierPolicy policy) {
-    String condition = text("tier policy " + policy.name(), StoredText.Kind.ROW, policy.condition(), table(policy.tableId()), null);
+    String condition =
+        text(
+            "tier policy " + policy.name(),
+            StoredText.Kind.ROW,
+            policy.condition(),
+            table(policy.tableId()),
+            null);
     put(policy, policy.withCondition(condition), CatalogChange.PutTierPolicy::new);
   }
 
   private void trigger(TriggerDefinition trigger) {
-    String condition = text("trigger " + trigger.name(), StoredText.Kind.TRIGGER, trigger.condition(), table(trigger.tableId()), null);
+    String condition =
+        text(
+            "trigger " + trigger.name(),
+            StoredText.Kind.TRIGGER,
+            trigger.condition(),
+            table(trigger.tableId()),
+            null);
     put(trigger, trigger.with(trigger.columns(), condition), CatalogChange.PutTrigger::new);
   }
 
   private void graph(PropertyGraphDefinition graph, LongSupplier newIds) {
     List<PropertyGraphDefinition.VertexTable> vertices =
         graph.vertexTables().stream()
-            .map(each -> new PropertyGraphDefinition.VertexTable(each.alias(), each.tableId(), each.keyColumns(), labels(graph, each.tableId(), each.labels())))
+            .map(each ->
+                new PropertyGraphDefinition.VertexTable(
+                    each.alias(),
+                    each.tableId(),
+                    each.keyColumns(),
+                    labels(graph, each.tableId(), each.labels())))
             .toList();
     List<PropertyGraphDefinition.EdgeTable> edges =
         graph.edgeTables().stream()
-            .map(each -> new PropertyGraphDefinition.EdgeTable(
-                each.alias(), each.tableId(), each.keyColumns(), each.sourceColumns(), each.sourceVertexTable(),
-                each.destinationColumns(), each.destinationVertexTable(), labels(graph, each.tableId(), each.labels()), each.learnedTableId()))
+            .map(each ->
+                new PropertyGraphDefinition.EdgeTable(
+                    each.alias(),
+                    each.tableId(),
+                    each.keyColumns(),
+                    each.sourceColumns(),
+                    each.sourceVertexTable(),
+                    each.destinationColumns(),
+                    each.destinationVertexTable(),
+                    labels(graph, each.tableId(), each.labels()),
+                    each.learnedTableId()))
             .toList();
     put(
         graph,
@@ -199,12 +302,19 @@ public final class StoredTexts {
         changed -> new CatalogChange.CreateGraph(changed.withId(newIds.getAsLong()), true));
   }
 
-  private List<PropertyGraphDefinition.Label> labels(PropertyGraphDefinition graph, long tableId, List<PropertyGraphDefinition.Label> labels) {
+  private List<PropertyGraphDefinition.Label> labels(
+      PropertyGraphDefinition graph, long tableId, List<PropertyGraphDefinition.Label> labels) {
     String what = "a property in graph " + graph.name();
     UnaryOperator<PropertyGraphDefinition.Property> property =
-        each -> new PropertyGraphDefinition.Property(each.name(), each.column(), text(what, StoredText.Kind.ROW, each.expressionSql(), table(tableId), null));
+        each ->
+            new PropertyGraphDefinition.Property(
+                each.name(),
+                each.column(),
+                text(what, StoredText.Kind.ROW, each.expressionSql(), table(tableId), null));
     return labels.stream()
-        .map(label -> new PropertyGraphDefinition.Label(label.name(), label.properties().stream().map(property).toList()))
+        .map(label ->
+            new PropertyGraphDefinition.Label(
+                label.name(), label.properties().stream().map(property).toList()))
         .toList();
   }
 }

@@ -22,6 +22,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Renames a type that users have defined in stored texts and in the signatures of functions.
  *
@@ -46,7 +47,9 @@ public record TypeRenaming(DdlScope scope, TypeDefinition type, QualifiedName ne
     for (FunctionDefinition old : scope.catalog().functions().values()) {
       String schema = old.name().schema();
       UnaryOperator<FunctionDefinition.Parameter> parameter =
-          each -> new FunctionDefinition.Parameter(each.name(), inType(each.type(), schema), each.defaultSql());
+          each ->
+              new FunctionDefinition.Parameter(
+                  each.name(), inType(each.type(), schema), each.defaultSql());
       FunctionDefinition function =
           new FunctionDefinition(
               old.id(),
@@ -68,7 +71,8 @@ public record TypeRenaming(DdlScope scope, TypeDefinition type, QualifiedName ne
 
   private String inType(String sql, String schema) {
     return DependentTexts.mentions(sql, type.name().name())
-            && renamed(PhenixParser.parseExpression("CAST(NULL AS " + sql + ")"), schema) instanceof SqlCall cast
+            && renamed(PhenixParser.parseExpression("CAST(NULL AS " + sql + ")"), schema)
+                instanceof SqlCall cast
         ? CanonicalText.of(cast.operand(1))
         : sql;
   }
@@ -94,10 +98,14 @@ public record TypeRenaming(DdlScope scope, TypeDefinition type, QualifiedName ne
     SqlParserPos position = name.getParserPos();
     if (name instanceof SqlCollectionTypeNameSpec array) {
       SqlTypeNameSpec element = renamed(array.getElementTypeName(), context);
-      return element == null ? null : new SqlCollectionTypeNameSpec(element, SqlTypeName.ARRAY, position);
+      return element == null
+          ? null
+          : new SqlCollectionTypeNameSpec(element, SqlTypeName.ARRAY, position);
     }
-    return name instanceof SqlUserDefinedTypeNameSpec && type.equals(context.findType(name.getTypeName().names))
-        ? new SqlUserDefinedTypeNameSpec(new SqlIdentifier(List.of(newName.schema(), newName.name()), position), position)
+    return name instanceof SqlUserDefinedTypeNameSpec
+            && type.equals(context.findType(name.getTypeName().names))
+        ? new SqlUserDefinedTypeNameSpec(
+            new SqlIdentifier(List.of(newName.schema(), newName.name()), position), position)
         : null;
   }
 }

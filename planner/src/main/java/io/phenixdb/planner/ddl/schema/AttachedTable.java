@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What becomes of the definition of a table that is attached as a partition. A partition has no
  * history, rules or constraints of its own. Immutable.
@@ -26,12 +27,14 @@ record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition pare
     refuse(place, !catalog.triggersOf(table.id()).isEmpty(), "its triggers", "DROP TRIGGER");
     refuse(
         place,
-        catalog.rowPolicies().security(table.id()).enabled() || !catalog.rowPolicies().of(table.id()).isEmpty(),
+        catalog.rowPolicies().security(table.id()).enabled()
+            || !catalog.rowPolicies().of(table.id()).isEmpty(),
         "its row level security",
         "DROP POLICY and DISABLE ROW LEVEL SECURITY");
     refuse(
         place,
-        table.tiering() != null || catalog.tierPolicies().stream().anyMatch(policy -> policy.tableId() == table.id()),
+        table.tiering() != null
+            || catalog.tierPolicies().stream().anyMatch(policy -> policy.tableId() == table.id()),
         "its tiering rules",
         "SET TIERING NONE and DROP TIER POLICY");
   }
@@ -56,14 +59,19 @@ record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition pare
             .toList();
     return lost.isEmpty()
         ? null
-        : "a partition has the constraints of " + parent.name() + " alone; dropped: " + String.join(", ", lost);
+        : "a partition has the constraints of "
+            + parent.name()
+            + " alone; dropped: "
+            + String.join(", ", lost);
   }
 
   /** What each constraint demands, by its name. */
   private static Map<String, String> constraints(TableDefinition of) {
     Map<String, String> all = new LinkedHashMap<>();
     of.keys().forEach(key -> all.put(key.name(), "UNIQUE " + titles(of, key.columns())));
-    of.foreignKeys().forEach(key -> all.put(key.name(), titles(of, key.columns()) + " TO " + key.referencedTableId()));
+    of.foreignKeys()
+        .forEach(key ->
+            all.put(key.name(), titles(of, key.columns()) + " TO " + key.referencedTableId()));
     of.checks().forEach(check -> all.put(check.name(), check.sql()));
     return all;
   }

@@ -1,13 +1,12 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
-import org.apache.calcite.sql.SqlNode;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
@@ -18,6 +17,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,8 @@ public final class MaterializedViewPlanner {
       return new PrebuiltViewPlanner(scope).plan(statement);
     }
     if (clauses.refresh() != null && clauses.refresh().finalBefore() instanceof SqlNode time) {
-      throw StatementErrors.at(time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
+      throw StatementErrors.at(
+          time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
     }
     QualifiedName name = scope.names().created(clauses.name());
     if (clauses.ifNotExists() && scope.isRelation(name)) {

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.time.PartitionStatement;
@@ -11,6 +9,8 @@ import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.CreateTablePlanner;
+import io.phenixdb.planner.ddl.table.PartitionViews;
+import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.time.PartitionConditions;
@@ -114,8 +114,8 @@ public final class PartitionPlanner {
           "a partition has the columns of " + table.name() + ", and no partitions of its own");
     }
     AttachedTable attached = new AttachedTable(scope, other, table);
- attached.requireNothingLost(statement.name());
-PartitionBounds bounds = bounds();
+    attached.requireNothingLost(statement.name());
+    PartitionBounds bounds = bounds();
     String condition = new PartitionConditions(table).of(bounds.written());
     String outside = rows(other.name(), "(" + condition + ") IS NOT TRUE");
     String taken = inDefault(bounds.written());
@@ -134,7 +134,8 @@ PartitionBounds bounds = bounds();
                   Partitions.changes(with(partition), scope.catalog()),
                   List.of(copying(other.name(), table.name())),
                   dropped),
-              new Command.ChangeCatalog(statement.title(), List.of(created(partition, other.name())), attached.notice()));
+              new Command.ChangeCatalog(
+                  statement.title(), List.of(created(partition, other.name())), attached.notice()));
         });
   }
 
@@ -173,7 +174,9 @@ PartitionBounds bounds = bounds();
     List<Command> steps =
         List.of(
             DdlScope.changed(statement.title(), List.of(new CatalogChange.DropView(view.id()))),
-            withForeignKeys(new CreateTablePlanner(scope).fromColumns((CreateTable) PhenixParser.parseStatement(like), view.name())),
+            withForeignKeys(
+                new CreateTablePlanner(scope)
+                    .fromColumns((CreateTable) PhenixParser.parseStatement(like), view.name())),
             new Command.ChangeAndFill(
                 List.of(), List.of(copying(table.name(), view.name()) + " WHERE " + condition)),
             new Command.Truncate(
@@ -182,13 +185,15 @@ PartitionBounds bounds = bounds();
     return new Command.InSteps(statement.title(), null, values -> steps);
   }
 
-/** A detached table keeps the foreign keys to other tables, as in PostgreSQL. */
+  /** A detached table keeps the foreign keys to other tables, as in PostgreSQL. */
   private Command withForeignKeys(Command create) {
     List<CatalogChange> changes = new ArrayList<>();
     for (CatalogChange change : ((Command.ChangeCatalog) create).changes()) {
       if (change instanceof CatalogChange.CreateTable created) {
         TableDraft draft = new TableDraft(created.table());
-        table.foreignKeys().stream().filter(key -> key.referencedTableId() != table.id()).forEach(draft.foreignKeys::add);
+        table.foreignKeys().stream()
+            .filter(key -> key.referencedTableId() != table.id())
+            .forEach(draft.foreignKeys::add);
         changes.add(new CatalogChange.CreateTable(draft.definition()));
       } else {
         changes.add(change);

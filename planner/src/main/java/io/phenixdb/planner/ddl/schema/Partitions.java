@@ -1,12 +1,10 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
@@ -16,7 +14,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -61,7 +58,8 @@ public final class Partitions {
   }
 
   /**
-   * The rows of a partition. They leave without the ON DELETE actions of foreign keys, so such keys refuse (0A000).
+   * The rows of a partition. They leave without the ON DELETE actions of foreign keys, so such keys
+   * refuse (0A000).
    */
   static Command.SomeRows rows(SqlNode place, TableDefinition table, long viewId, DdlScope scope) {
     for (TableDefinition other : scope.catalog().tables().values()) {
@@ -111,7 +109,8 @@ public final class Partitions {
     for (ViewDefinition view : catalog.views().values()) {
       if (partitioning(table).ofView(view.id()) instanceof Partition rest
           && rest.values().isEmpty()) {
-        changes.add(new CatalogChange.CreateView(PartitionViews.of(table, rest, view.name()), true));
+        changes.add(
+            new CatalogChange.CreateView(PartitionViews.of(table, rest, view.name()), true));
       }
     }
     return changes;
@@ -147,8 +146,8 @@ public final class Partitions {
     List<Command> steps =
         List.of(
             new Command.ChangeCatalog(drop.tag(), changes, drop.notice()),
- // Afterwards: the foreign keys of the tables that are dropped too do not count.
- new Command.Truncate(List.of(), List.of(), rows));
+            // Afterwards: the foreign keys of the tables that are dropped too do not count.
+            new Command.Truncate(List.of(), List.of(), rows));
     return new Command.InSteps(drop.tag(), null, values -> steps);
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
@@ -9,6 +10,7 @@ import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.KeyTypes;
+import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -23,7 +25,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
-import static java.util.Objects.requireNonNull;
+
 /**
  * Plans CREATE MATERIALIZED VIEW ... ON PREBUILT TABLE: a table becomes a materialized view and
  * keeps its rows, indexes, owner and privileges. Dumps restore materialized views this way.
@@ -39,7 +41,9 @@ final class PrebuiltViewPlanner {
     CreateMaterializedView.Clauses clauses = statement.clauses();
     if (clauses.ifNotExists() || clauses.columns() != null || !clauses.withData()) {
       throw StatementErrors.unsupported(
-          statement, "ON PREBUILT TABLE does not go with IF NOT EXISTS, a list of columns or WITH NO DATA", "leave that out");
+          statement,
+          "ON PREBUILT TABLE does not go with IF NOT EXISTS, a list of columns or WITH NO DATA",
+          "leave that out");
     }
     TableDefinition table = scope.names().table(clauses.name());
     requirePlain(clauses.name(), table);
@@ -57,8 +61,13 @@ final class PrebuiltViewPlanner {
     List<Command> steps = new ArrayList<>();
     steps.add(DdlScope.changed(statement.title(), List.of(new CatalogChange.AlterTable(view))));
     if (refresh != null && refresh.finalBefore() instanceof SqlNode time) {
-      DataType type = view.columns().get(view.ordinalOf(requireNonNull(view.continuous()).bucketColumnId())).type();
-      steps.add(new Command.SetFinalBefore(view, "SELECT CAST(" + CanonicalText.of(time) + " AS " + type + ")"));
+      DataType type =
+          view.columns()
+              .get(view.ordinalOf(requireNonNull(view.continuous()).bucketColumnId()))
+              .type();
+      steps.add(
+          new Command.SetFinalBefore(
+              view, "SELECT CAST(" + CanonicalText.of(time) + " AS " + type + ")"));
     }
     return new Command.InSteps(statement.title(), null, values -> steps);
   }
@@ -73,7 +82,10 @@ final class PrebuiltViewPlanner {
             && table.tiering() == null
             && table.checks().isEmpty()
             && table.foreignKeys().isEmpty()
-            && table.columns().stream().allMatch(column -> column.isHidden() || (!column.isGenerated() && column.identity() == IdentityKind.NONE))
+            && table.columns().stream()
+                .allMatch(column ->
+                    column.isHidden()
+                        || (!column.isGenerated() && column.identity() == IdentityKind.NONE))
             && scope.catalog().triggersOf(table.id()).isEmpty()
             && new Dependencies(scope).referring(table.id()).isEmpty()
             && !table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
@@ -81,25 +93,34 @@ final class PrebuiltViewPlanner {
       throw StatementErrors.at(
           place,
           SqlState.WRONG_OBJECT_TYPE,
-          table.name() + " cannot become a materialized view: a prebuilt table is permanent and has only plain columns and indexes");
+          table.name()
+              + " cannot become a materialized view: a prebuilt table is permanent and has only plain columns and indexes");
     }
   }
 
   /** With {@code exact}, stored rows are combined with computed ones, so the types are the same. */
-  private static void requireColumns(SqlNode place, TableDefinition table, List<ResultColumn> results, boolean exact) {
-    List<ColumnDefinition> columns = table.columns().stream().filter(column -> exact || !column.isHidden()).toList();
+  private static void requireColumns(
+      SqlNode place, TableDefinition table, List<ResultColumn> results, boolean exact) {
+    List<ColumnDefinition> columns =
+        table.columns().stream().filter(column -> exact || !column.isHidden()).toList();
     boolean fits = columns.size() == results.size();
     for (int i = 0; fits && i < columns.size(); i++) {
       DataType stored = columns.get(i).type();
       DataType computed = results.get(i).type();
-      fits = exact && computed.kind() != TypeKind.NULL ? stored.equals(computed) : KeyTypes.areAssignable(computed, stored);
+      fits =
+          exact && computed.kind() != TypeKind.NULL
+              ? stored.equals(computed)
+              : KeyTypes.areAssignable(computed, stored);
     }
     if (!fits) {
       throw StatementErrors.at(
           place,
           SqlState.DATATYPE_MISMATCH,
           "the query returns %s, but table %s has %s"
-              .formatted(results.stream().map(ResultColumn::type).toList(), table.name(), columns.stream().map(ColumnDefinition::type).toList()));
+              .formatted(
+                  results.stream().map(ResultColumn::type).toList(),
+                  table.name(),
+                  columns.stream().map(ColumnDefinition::type).toList()));
     }
   }
 

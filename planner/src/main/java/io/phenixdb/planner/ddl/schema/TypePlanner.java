@@ -1,10 +1,5 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.follow.LabelRenaming;
-import io.phenixdb.planner.ddl.follow.StoredText;
-import io.phenixdb.planner.ddl.follow.StoredTexts;
-import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.parser.ddl.DropStatement;
@@ -14,6 +9,11 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.Alteration;
 import io.phenixdb.planner.ddl.alter.DropColumnPlanner;
 import io.phenixdb.planner.ddl.alter.DropSet;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.follow.LabelRenaming;
+import io.phenixdb.planner.ddl.follow.StoredText;
+import io.phenixdb.planner.ddl.follow.StoredTexts;
+import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.scope.Options;
@@ -114,9 +114,11 @@ public final class TypePlanner {
               type.name().schema(), CatalogNames.last((SqlIdentifier) statement.subject()));
       requireFree(statement.subject(), name);
       TypeRenaming renaming = new TypeRenaming(scope, type, name);
-      List<CatalogChange> texts = new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
+      List<CatalogChange> texts =
+          new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
       texts.addAll(renaming.functions());
-      EnumType renamed = new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels());
+      EnumType renamed =
+          new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels());
       return followed(statement, texts, TypeDefinition.of(name, renamed), type.name().name());
     }
     String label = Options.text(statement.subject(), statement.subject());
@@ -134,19 +136,31 @@ public final class TypePlanner {
       EnumType more = enumeration.with(added, place(statement, enumeration, other));
       return put(statement.title(), TypeDefinition.of(type.name(), more));
     }
-    EnumType renamed = enumeration.renamed(position(enumeration, statement.subject(), label), added);
-    LabelRenaming renaming = new LabelRenaming(scope, statement.subject(), enumeration, label, added);
-    return followed(statement, StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId), TypeDefinition.of(type.name(), renamed), label);
+    EnumType renamed =
+        enumeration.renamed(position(enumeration, statement.subject(), label), added);
+    LabelRenaming renaming =
+        new LabelRenaming(scope, statement.subject(), enumeration, label, added);
+    return followed(
+        statement,
+        StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId),
+        TypeDefinition.of(type.name(), renamed),
+        label);
   }
 
   /** A renaming together with the changes of the texts that have the old name. */
-  private Command followed(AlterType statement, List<CatalogChange> texts, TypeDefinition renamed, String oldName) {
+  private Command followed(
+      AlterType statement, List<CatalogChange> texts, TypeDefinition renamed, String oldName) {
     List<CatalogChange> changes = new ArrayList<>(texts);
     changes.add(new CatalogChange.PutType(renamed));
     DependentTexts dependents = new DependentTexts(scope);
     changes.addAll(dependents.derived(changes));
-    dependents.requireValid(statement, "rename \"" + oldName + "\"", changes, text -> DependentTexts.mentions(text.sql(), oldName));
-    return new Command.ChangeCatalog(statement.title(), changes, dependents.functionWarning(oldName, function -> true));
+    dependents.requireValid(
+        statement,
+        "rename \"" + oldName + "\"",
+        changes,
+        text -> DependentTexts.mentions(text.sql(), oldName));
+    return new Command.ChangeCatalog(
+        statement.title(), changes, dependents.functionWarning(oldName, function -> true));
   }
 
   private static int place(AlterType statement, EnumType enumeration, @Nullable SqlNode neighbour) {
@@ -210,7 +224,10 @@ public final class TypePlanner {
     for (StoredText text : StoredTexts.of(scope.catalog())) {
       if (finder.isNamedIn(text)) {
         throw StatementErrors.at(
-            place, SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "type " + type.name() + " cannot be dropped: " + text.owner() + " names it", "drop that first");
+            place,
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "type " + type.name() + " cannot be dropped: " + text.owner() + " names it",
+            "drop that first");
       }
     }
   }

@@ -99,7 +99,7 @@ public final class ViewPlanner {
   }
 
   /** Refuses a view that would read itself, directly or not (42P17). */
- void requireNoCycle(SqlIdentifier place, QualifiedName name, Set<QualifiedName> read) {
+  void requireNoCycle(SqlIdentifier place, QualifiedName name, Set<QualifiedName> read) {
     Set<QualifiedName> needing =
         new Dependencies(scope)
             .viewsOn(List.of(name)).stream().map(ViewDefinition::name).collect(Collectors.toSet());

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl.session;
 
-import io.phenixdb.storage.catalog.TierDefinition;
-import java.util.Locale;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -23,6 +21,7 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -32,6 +31,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -130,7 +130,7 @@ public final class DdlText {
   }
 
   /** The REFRESH clause with a blank before it; empty for none. */
- public static String refresh(@Nullable ContinuousAggregate continuous) {
+  public static String refresh(@Nullable ContinuousAggregate continuous) {
     if (continuous == null) {
       return "";
     }
@@ -142,7 +142,7 @@ public final class DdlText {
   }
 
   /** The rules of a history with a blank before them; empty for none. */
- public static String ages(SystemVersioning versioning) {
+  public static String ages(SystemVersioning versioning) {
     return versioning.ages().isEmpty() ? "" : ' ' + steps(versioning.ages());
   }
 
@@ -176,7 +176,7 @@ public final class DdlText {
   }
 
   /** A key as a constraint; {@code words} is PRIMARY KEY or UNIQUE. */
- public static String key(TableDefinition table, KeyDefinition key, String words) {
+  public static String key(TableDefinition table, KeyDefinition key, String words) {
     String text = "CONSTRAINT " + Identifiers.text(key.name()) + ' ' + words + ' ';
     ValidTime time = table.validTime();
     boolean apart =
@@ -194,7 +194,7 @@ public final class DdlText {
   }
 
   /** A foreign key as a constraint. */
- public String foreignKey(TableDefinition table, ForeignKeyDefinition key) {
+  public String foreignKey(TableDefinition table, ForeignKeyDefinition key) {
     TableDefinition referenced =
         key.referencedTableId() == table.id() ? table : table(key.referencedTableId());
     String text =
@@ -219,7 +219,7 @@ public final class DdlText {
       case CASCADE -> " ON " + event + " CASCADE";
       case SET_NULL -> " ON " + event + " SET NULL";
       case SET_DEFAULT -> " ON " + event + " SET DEFAULT";
-case RESTRICT -> " ON " + event + " RESTRICT";
+      case RESTRICT -> " ON " + event + " RESTRICT";
     };
   }
 
@@ -228,7 +228,7 @@ case RESTRICT -> " ON " + event + " RESTRICT";
   }
 
   /** The TIERING clause. */
- public static String tiering(TableDefinition table, TieringDefinition tiering) {
+  public static String tiering(TableDefinition table, TieringDefinition tiering) {
     return "TIERING ON ("
         + Identifiers.text(table.columns().get(tiering.column()).name())
         + ") "
@@ -279,7 +279,13 @@ case RESTRICT -> " ON " + event + " RESTRICT";
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " (", ")"));
     String check = view.check() == null ? "" : " WITH " + view.check() + " CHECK OPTION";
-    return "CREATE VIEW " + ObjectText.name(view.name()) + columns + (view.invoker() ? " WITH (security_invoker = true)" : "") + " AS " + view.sql() + check;
+    return "CREATE VIEW "
+        + ObjectText.name(view.name())
+        + columns
+        + (view.invoker() ? " WITH (security_invoker = true)" : "")
+        + " AS "
+        + view.sql()
+        + check;
   }
 
   /** {@code CREATE TIER}. */
@@ -288,7 +294,9 @@ case RESTRICT -> " ON " + event + " RESTRICT";
         .formatted(
             Identifiers.text(tier.name()),
             ObjectText.literal(tier.location()),
-            tier.mirror() == null ? "" : ", mirror = '" + tier.mirror().name().toLowerCase(Locale.ROOT) + "'");
+            tier.mirror() == null
+                ? ""
+                : ", mirror = '" + tier.mirror().name().toLowerCase(Locale.ROOT) + "'");
   }
 
   /** {@code CREATE SEQUENCE}. */

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.table;
 
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
@@ -9,6 +8,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.physical.RepeatableRows;
 import io.phenixdb.planner.time.AdditiveColumns;
 import io.phenixdb.planner.time.AggregateQuery;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
@@ -42,7 +42,15 @@ public final class ContinuousAggregatePlanner {
     for (int i = draft.columns.size(); i < additive.size(); i++) {
       DataType type = type(Objects.requireNonNull(additive.get(i).part()));
       draft.columns.add(
-          new ColumnDefinition(draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1, "$part" + i, type, true, null, IdentityKind.NONE, 0, null));
+          new ColumnDefinition(
+              draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1,
+              "$part" + i,
+              type,
+              true,
+              null,
+              IdentityKind.NONE,
+              0,
+              null));
     }
     ContinuousAggregate.Age every = length(refresh.every());
     if (every != null && (every.months() != 0 || every.micros() == 0)) {
@@ -60,15 +68,17 @@ public final class ContinuousAggregatePlanner {
             every == null ? 0 : every.micros(),
             length(refresh.finalAfter()));
     if (continuous.finalAfter() != null) {
-      TableDefinition source = Objects.requireNonNull(scope.catalog().table(continuous.timed().tableId()));
- requireRetentionByTime(refresh, source, continuous.timed());
+      TableDefinition source =
+          Objects.requireNonNull(scope.catalog().table(continuous.timed().tableId()));
+      requireRetentionByTime(refresh, source, continuous.timed());
     }
     draft.continuous = continuous;
   }
 
   /** A continuous aggregate whose query has other names in it, with the parts of that query. */
   public static TableDefinition withNewParts(TableDefinition view, DdlScope scope) {
-    ContinuousAggregatePlanner planner = new ContinuousAggregatePlanner(scope, Objects.requireNonNull(view.query()));
+    ContinuousAggregatePlanner planner =
+        new ContinuousAggregatePlanner(scope, Objects.requireNonNull(view.query()));
     ContinuousAggregate old = Objects.requireNonNull(view.continuous());
     TableDraft draft = new TableDraft(view);
     draft.continuous =
@@ -116,14 +126,17 @@ public final class ContinuousAggregatePlanner {
   /** Refuses a retention (0A000) that the aggregates over a table could not wait for. */
   public static void requireRetentionByTime(SqlNode place, TableDefinition table, Catalog catalog) {
     for (TableDefinition view : catalog.tables().values()) {
-      if (view.continuous() instanceof ContinuousAggregate continuous && continuous.finalAfter() != null && continuous.timed().tableId() == table.id()) {
+      if (view.continuous() instanceof ContinuousAggregate continuous
+          && continuous.finalAfter() != null
+          && continuous.timed().tableId() == table.id()) {
         requireRetentionByTime(place, table, continuous.timed());
       }
     }
   }
 
   /** Rows are kept until their buckets are final, which takes both ages to be of one column. */
-  private static void requireRetentionByTime(SqlNode place, TableDefinition table, ContinuousAggregate.Source source) {
+  private static void requireRetentionByTime(
+      SqlNode place, TableDefinition table, ContinuousAggregate.Source source) {
     TieringDefinition tiering = table.tiering();
     if (tiering != null
         && tiering.steps().getLast().tier() == null

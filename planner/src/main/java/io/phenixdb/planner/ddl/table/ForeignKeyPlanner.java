@@ -118,13 +118,14 @@ final class ForeignKeyPlanner {
     }
   }
 
-  private static ForeignKeyDefinition.ReferentialAction action(TableConstraint.ReferentialAction action) {
-return switch (action) {
+  private static ForeignKeyDefinition.ReferentialAction action(
+      TableConstraint.ReferentialAction action) {
+    return switch (action) {
       case NO_ACTION -> ForeignKeyDefinition.ReferentialAction.NO_ACTION;
       case RESTRICT -> ForeignKeyDefinition.ReferentialAction.RESTRICT;
       case CASCADE -> ForeignKeyDefinition.ReferentialAction.CASCADE;
       case SET_NULL -> ForeignKeyDefinition.ReferentialAction.SET_NULL;
       case SET_DEFAULT -> ForeignKeyDefinition.ReferentialAction.SET_DEFAULT;
-};
-}
+    };
+  }
 }

@@ -12,8 +12,6 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -101,9 +99,9 @@ public final class GenerationPlanner {
             place, column, "it reads the generated column " + table.columns().get(other).name());
       }
     }
-    }
+  }
 
-private static int laterCalls(@Nullable SqlNode node) {
+  private static int laterCalls(@Nullable SqlNode node) {
     return switch (node) {
       case SqlCall call ->
           (call.getOperator().getName().equalsIgnoreCase(LaterEmbedding.FUNCTION) ? 1 : 0)

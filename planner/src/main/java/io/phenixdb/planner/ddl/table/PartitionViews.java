@@ -13,12 +13,14 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+
 /** The views that stand for the partitions of a table. Stateless. */
 public final class PartitionViews {
- private PartitionViews() {}
+  private PartitionViews() {}
 
-/** The view of a partition: it has the columns that the table has at any time. */
-  public static ViewDefinition of(TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
+  /** The view of a partition: it has the columns that the table has at any time. */
+  public static ViewDefinition of(
+      TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
     String query =
         "SELECT * FROM %s WHERE %s"
             .formatted(ObjectText.name(table.name()), new PartitionConditions(table).of(partition));
@@ -35,7 +37,8 @@ public final class PartitionViews {
   public static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>();
     for (ViewDefinition old : catalog.views().values()) {
-      Partitioning.Partition partition = Objects.requireNonNull(table.partitioning()).ofView(old.id());
+      Partitioning.Partition partition =
+          Objects.requireNonNull(table.partitioning()).ofView(old.id());
       ViewDefinition view = partition == null ? old : of(table, partition, old.name());
       if (!view.equals(old)) {
         changes.add(new CatalogChange.CreateView(view, true));
@@ -43,5 +46,4 @@ public final class PartitionViews {
     }
     return changes;
   }
-
-  }
+}

@@ -28,7 +28,7 @@ public final class TieringPlanner {
   private TieringPlanner() {}
 
   /** The clause over the columns of a draft. */
- public static TieringDefinition plan(TableDraft draft, TieringClause clause) {
+  public static TieringDefinition plan(TableDraft draft, TieringClause clause) {
     int column = CatalogNames.column(draft.definition(), clause.column());
     DataType type = draft.columns.get(column).type();
     switch (type.kind()) {

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.ddl.table;
 
-import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.Periods;
@@ -33,12 +33,16 @@ public final class ValidTimePlanner {
   }
 
   /** Gives a table its period: both ends are there, and the first comes before the second. */
- public static void add(TableDraft draft, PeriodDefinition period) {
+  public static void add(TableDraft draft, PeriodDefinition period) {
     if (period.isSystemTime()) {
-      throw StatementErrors.unsupported(period, "PERIOD FOR SYSTEM_TIME is declared by CREATE TABLE alone", "write ADD SYSTEM VERSIONING");
+      throw StatementErrors.unsupported(
+          period,
+          "PERIOD FOR SYSTEM_TIME is declared by CREATE TABLE alone",
+          "write ADD SYSTEM VERSIONING");
     }
     if (draft.validTime != null) {
-      throw StatementErrors.at(period, SqlState.INVALID_OBJECT_DEFINITION, "a table has one period besides SYSTEM_TIME");
+      throw StatementErrors.at(
+          period, SqlState.INVALID_OBJECT_DEFINITION, "a table has one period besides SYSTEM_TIME");
     }
     int start = CatalogNames.column(draft.definition(), period.start());
     int end = CatalogNames.column(draft.definition(), period.end());
@@ -67,7 +71,10 @@ public final class ValidTimePlanner {
     String ordered = orderedSql(from, to);
     // A dump has the check already.
     if (draft.checks.stream().noneMatch(check -> check.sql().equals(ordered))) {
-      draft.checks.add(new CheckDefinition(Naming.free(draft.name.name() + "_" + name + "_check", draft::isConstraint), ordered));
+      draft.checks.add(
+          new CheckDefinition(
+              Naming.free(draft.name.name() + "_" + name + "_check", draft::isConstraint),
+              ordered));
     }
     draft.validTime = new ValidTime(name, from.id(), to.id(), List.of());
   }
@@ -134,7 +141,7 @@ public final class ValidTimePlanner {
     }
   }
 
-private static String orderedSql(ColumnDefinition start, ColumnDefinition end) {
+  private static String orderedSql(ColumnDefinition start, ColumnDefinition end) {
     return Identifiers.text(start.name()) + " < " + Identifiers.text(end.name());
   }
 }

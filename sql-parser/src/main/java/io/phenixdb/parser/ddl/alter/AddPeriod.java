@@ -9,6 +9,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
+
 /** {@code ADD PERIOD FOR name (start, end)}. */
 public final class AddPeriod extends SyntaxNode {
   private final PeriodDefinition period;

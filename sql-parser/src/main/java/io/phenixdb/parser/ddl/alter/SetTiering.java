@@ -10,6 +10,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
+
 /** {@code SET TIERING ON (column) (steps)} or {@code SET TIERING NONE}. */
 public final class SetTiering extends SyntaxNode {
   private final @Nullable TieringClause clause;
