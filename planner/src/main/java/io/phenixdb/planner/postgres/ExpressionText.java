@@ -1,5 +1,6 @@
 package io.phenixdb.planner.postgres;
 
+import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -146,7 +147,8 @@ final class ExpressionText {
           "(" + of(operands.get(0)) + " " + name + ")";
       case SqlPrefixOperator prefix when operands.size() == 1 ->
           "(" + name + " " + of(operands.get(0)) + ")";
-      case SqlFunction function when isPlain(function, call) -> function(call, name);
+      case MatchFunction ownSyntax -> CanonicalText.of(call);
+case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> CanonicalText.of(call);
     };
   }
@@ -170,6 +172,9 @@ final class ExpressionText {
   private String function(SqlCall call, String name) {
     List<SqlNode> operands = call.getOperandList();
     String folded = name.toLowerCase(Locale.ROOT);
+    if (folded.equals("nextval") && operands.size() == 1 && operands.getFirst() instanceof SqlCharStringLiteral sequence) {
+      return "nextval(" + relation(sequence.getValueAs(String.class)) + ")";
+    }
     String symbol = OPERATORS.get(folded);
     if (symbol != null && operands.size() == 2) {
       return "(" + of(operands.get(0)) + " " + symbol + " " + of(operands.get(1)) + ")";
@@ -179,6 +184,10 @@ final class ExpressionText {
     }
     SqlLiteral quantifier = call.getFunctionQuantifier();
     String distinct = quantifier == null ? "" : quantifier.toValue() + " ";
+    if (call.getOperator().getSyntax() == SqlSyntax.ORDERED_FUNCTION && !operands.isEmpty() && operands.getLast() instanceof SqlNodeList order) {
+      String arguments = list(operands.subList(0, operands.size() - 1));
+      return called(call, folded) + "(" + distinct + arguments + " ORDER BY " + list(order) + ")";
+    }
     return called(call, folded) + "(" + distinct + list(operands) + ")";
   }
 

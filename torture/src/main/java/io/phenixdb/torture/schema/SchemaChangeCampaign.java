@@ -1,5 +1,7 @@
 package io.phenixdb.torture.schema;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
@@ -64,7 +66,9 @@ public final class SchemaChangeCampaign implements Campaign {
           }
         }
       } catch (SQLException | Subject.Mismatch e) {
-        tally.fail("WRONG", "seed " + seed + ": " + e + "\nafter\n" + database.history());
+        StringWriter trace = new StringWriter();
+ e.printStackTrace(new PrintWriter(trace));
+ tally.fail("WRONG", "seed " + seed + ": " + trace +  "\nafter\n" + database.history());
       }
     }
   }

@@ -77,10 +77,11 @@ final class TableModel {
         type.family() == ColumnType.Family.LABELS
             ? labels(value).collect(Collectors.joining(",", "{", "}"))
             : text(type, value);
+    if (type.sql().startsWith("DECIMAL")) {
+      return text;
+    }
     String literal = "'" + text.replace("'", "''") + "'";
-    return type.sql().startsWith("INTERVAL")
-        ? "CAST(" + literal + " AS " + type.sql() + ")"
-        : literal;
+    return type.sql().startsWith("INTERVAL") ? type.sql().replace("INTERVAL", "INTERVAL " + literal) : literal;
   }
 
   String sql(ColumnType type) {

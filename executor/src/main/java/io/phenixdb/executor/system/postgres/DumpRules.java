@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import java.util.Locale;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.dump.PostgresSupplement;
 import io.phenixdb.planner.postgres.PostgresText;
@@ -83,7 +84,7 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
               || (read.versioning() != null && DependentTexts.mentions(sql, "SYSTEM_TIME"))) {
             add(rows, rule, "pg_rewrite", oid(read.id()));
           }
-          if (DependentTexts.mentions(sql, "AGAINST")) {
+          if (sql.toUpperCase(Locale.ROOT).contains("MATCH")) {
             catalog
                 .textIndexesOf(read.id())
                 .forEach(index -> add(rows, rule, "pg_class", ObjectIds.of(index.id())));
