@@ -7,7 +7,9 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +57,19 @@ public final class PerValueEvaluator implements Evaluator {
     }
   }
 
+  /** A dictionary may have an empty entry for its NULLs, which is no value of a fixed width. */
+  private static boolean hasPlaceholder(BytesColumn dictionary, DataType type) {
+    return (type.kind() == TypeKind.DECIMAL || type.kind() == TypeKind.UUID)
+        && IntStream.range(0, dictionary.size()).anyMatch(entry -> dictionary.length(entry) == 0);
+  }
+
   /** Null when rows have to be evaluated one by one. */
   private @Nullable Results results(Batch input, int rows, EvaluationContext context) {
     BytesColumn texts = (BytesColumn) input.column(column);
     BytesColumn dictionary = texts.dictionary();
-    if (dictionary == null || dictionary.size() > rows / 2) {
+    if (dictionary == null
+        || dictionary.size() > rows / 2
+        || hasPlaceholder(dictionary, texts.type())) {
       return null;
     }
     int size = dictionary.size();

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.postgres;
 
-import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ final class ExpressionText {
       case SqlPrefixOperator prefix when operands.size() == 1 ->
           "(" + name + " " + of(operands.get(0)) + ")";
       case MatchFunction ownSyntax -> CanonicalText.of(call);
-case SqlFunction function when isPlain(function, call) -> function(call, name);
+      case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> CanonicalText.of(call);
     };
   }
@@ -172,7 +172,9 @@ case SqlFunction function when isPlain(function, call) -> function(call, name);
   private String function(SqlCall call, String name) {
     List<SqlNode> operands = call.getOperandList();
     String folded = name.toLowerCase(Locale.ROOT);
-    if (folded.equals("nextval") && operands.size() == 1 && operands.getFirst() instanceof SqlCharStringLiteral sequence) {
+    if (folded.equals("nextval")
+        && operands.size() == 1
+        && operands.getFirst() instanceof SqlCharStringLiteral sequence) {
       return "nextval(" + relation(sequence.getValueAs(String.class)) + ")";
     }
     String symbol = OPERATORS.get(folded);
@@ -184,7 +186,9 @@ case SqlFunction function when isPlain(function, call) -> function(call, name);
     }
     SqlLiteral quantifier = call.getFunctionQuantifier();
     String distinct = quantifier == null ? "" : quantifier.toValue() + " ";
-    if (call.getOperator().getSyntax() == SqlSyntax.ORDERED_FUNCTION && !operands.isEmpty() && operands.getLast() instanceof SqlNodeList order) {
+    if (call.getOperator().getSyntax() == SqlSyntax.ORDERED_FUNCTION
+        && !operands.isEmpty()
+        && operands.getLast() instanceof SqlNodeList order) {
       String arguments = list(operands.subList(0, operands.size() - 1));
       return called(call, folded) + "(" + distinct + arguments + " ORDER BY " + list(order) + ")";
     }

@@ -89,14 +89,18 @@ final class QueryText {
   /** Whether there is nothing in it that PostgreSQL has no words for. */
   private static boolean isPlain(SqlSelect select) {
     return select.getQualify() == null
-        && !select.hasHints() && !hasAsofJoin(select.getFrom())
+        && !select.hasHints()
+        && !hasAsofJoin(select.getFrom())
         && !(select.getFetch() instanceof SqlCall)
         && ((SqlNodeList) select.getOperandList().getFirst())
             .stream().allMatch(SqlLiteral.class::isInstance);
   }
 
   private static boolean hasAsofJoin(@Nullable SqlNode from) {
-    return from instanceof SqlJoin join && (join instanceof SqlAsofJoin || hasAsofJoin(join.getLeft()) || hasAsofJoin(join.getRight()));
+    return from instanceof SqlJoin join
+        && (join instanceof SqlAsofJoin
+            || hasAsofJoin(join.getLeft())
+            || hasAsofJoin(join.getRight()));
   }
 
   private static boolean isSet(SqlCall call) {
@@ -202,7 +206,7 @@ final class QueryText {
   private String from(SqlNode source) {
     return switch (source) {
       case SqlIdentifier table -> name(table);
-      
+
       case SqlJoin join -> join(join);
       case SqlCall as when as.getKind() == SqlKind.AS -> aliased(as);
       case SqlCall lateral when lateral.getKind() == SqlKind.LATERAL ->

@@ -1,9 +1,9 @@
 package io.phenixdb.torture.schema;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -67,8 +67,8 @@ public final class SchemaChangeCampaign implements Campaign {
         }
       } catch (SQLException | Subject.Mismatch e) {
         StringWriter trace = new StringWriter();
- e.printStackTrace(new PrintWriter(trace));
- tally.fail("WRONG", "seed " + seed + ": " + trace +  "\nafter\n" + database.history());
+        e.printStackTrace(new PrintWriter(trace));
+        tally.fail("WRONG", "seed " + seed + ": " + trace + "\nafter\n" + database.history());
       }
     }
   }

@@ -81,7 +81,9 @@ final class TableModel {
       return text;
     }
     String literal = "'" + text.replace("'", "''") + "'";
-    return type.sql().startsWith("INTERVAL") ? type.sql().replace("INTERVAL", "INTERVAL " + literal) : literal;
+    return type.sql().startsWith("INTERVAL")
+        ? type.sql().replace("INTERVAL", "INTERVAL " + literal)
+        : literal;
   }
 
   String sql(ColumnType type) {

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import java.util.Locale;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.dump.PostgresSupplement;
 import io.phenixdb.planner.postgres.PostgresText;
@@ -11,6 +10,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The rules through which pg_dump gets the {@link PostgresSupplement} of each table. Immutable. */
