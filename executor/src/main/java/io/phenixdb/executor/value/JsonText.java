@@ -12,6 +12,7 @@ public final class JsonText {
   private static final int MAX_DEPTH = 512;
 
   private final String text;
+private int longestNumber;
 
   /** A reader of some text. */
   public JsonText(String text) {
@@ -23,9 +24,8 @@ public final class JsonText {
     JsonText reader = new JsonText(text);
     int end = reader.skipBlanks(reader.skipValue(reader.skipBlanks(0), 0));
     if (end != text.length()) {
-      throw reader.error(end);
-    }
-  }
+      throw reader.error(end); }
+CastText.requireShortNumber(reader.longestNumber); }
 
   /** Appends a text as a JSON string. */
   public static void quote(StringBuilder out, String text) {
@@ -226,7 +226,7 @@ public final class JsonText {
       }
       i = skipDigits(i);
     }
-    CastText.requireShortNumber(i - position);
+    longestNumber = Math.max(longestNumber, i - position);
     return i;
   }
 
