@@ -12,7 +12,7 @@ public final class JsonText {
   private static final int MAX_DEPTH = 512;
 
   private final String text;
-private int longestNumber;
+  private int longestNumber;
 
   /** A reader of some text. */
   public JsonText(String text) {
@@ -24,8 +24,10 @@ private int longestNumber;
     JsonText reader = new JsonText(text);
     int end = reader.skipBlanks(reader.skipValue(reader.skipBlanks(0), 0));
     if (end != text.length()) {
-      throw reader.error(end); }
-CastText.requireShortNumber(reader.longestNumber); }
+      throw reader.error(end);
+    }
+    CastText.requireShortNumber(reader.longestNumber);
+  }
 
   /** Appends a text as a JSON string. */
   public static void quote(StringBuilder out, String text) {
