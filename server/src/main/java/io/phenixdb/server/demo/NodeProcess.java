@@ -77,7 +77,8 @@ public final class NodeProcess {
                   new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
           return out.lines().findFirst().orElse("");
         },
-        Thread::startVirtualThread);
+        // Reading a pipe would hold a carrier of virtual threads until the node answers.
+ task -> Thread.ofPlatform().daemon().start(task));
   }
 
   /** Its number among the nodes. */
