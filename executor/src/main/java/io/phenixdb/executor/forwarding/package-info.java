@@ -7,6 +7,8 @@
  * io.phenixdb.executor.forwarding.ForwardedSession} of the same user on the leader. Between
  * transactions role, settings and sequence values travel from the one to the other.
  * docs/formats/shared-log.md describes the messages.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.forwarding;

@@ -78,7 +78,7 @@ public final class NodeProcess {
           return out.lines().findFirst().orElse("");
         },
         // Reading a pipe would hold a carrier of virtual threads until the node answers.
- task -> Thread.ofPlatform().daemon().start(task));
+        task -> Thread.ofPlatform().daemon().start(task));
   }
 
   /** Its number among the nodes. */
