@@ -88,6 +88,8 @@
 
     <!-- Flags of a test JVM: the Vector API, what Chronicle Queue needs, native libraries, assertions. -->
     <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
+    <!-- Error Prone's warnings fail no build and take most of its time; -Dphenix.lint.warnings= shows them. -->
+    <phenix.lint.warnings>-XepDisableAllWarnings</phenix.lint.warnings>
     <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
     <phenix.test.included></phenix.test.included>
     <phenix.test.excluded></phenix.test.excluded>
@@ -324,7 +326,7 @@
     <profile>
       <id>long-tests</id>
       <activation><property><name>phenix.tests</name><value>long</value></property></activation>
-      <properties><phenix.test.included>long</phenix.test.included></properties>
+      <properties><phenix.test.included>long</phenix.test.included><forkCount>2</forkCount></properties>
     </profile>
     <!-- ./phenix test MODULE...: the modules that these need are built, but not tested. -->
     <profile>
@@ -377,7 +379,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    <arg>-Xplugin:ErrorProne ${phenix.lint.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
                   </compilerArgs>
                   <annotationProcessorPaths combine.children="append">
                     <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
