@@ -140,7 +140,8 @@ public final class CalcitePlanner implements StatementPlanner {
   private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
     try {
       SqlNode statement = PhenixParser.parseStatement(sql, casts::apply);
-      return PlanningLimits.within(sql, statement, () -> plan(statement, context));
+      return PlanningLimits.within(
+        sql, PhenixParser.depth(statement), () -> plan(statement, context));
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError e) {

@@ -1,13 +1,11 @@
 package io.phenixdb.planner;
 
 import io.phenixdb.parser.CancelPoint;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.apache.calcite.sql.SqlNode;
 
 /**
  * Bounds the work of planning one statement, and gives a deep statement the stack that it needs.
@@ -35,13 +33,14 @@ final class PlanningLimits {
   /**
    * Plans a statement.
    *
+   * @param depth the depth of its syntax tree
    * @throws DatabaseException 54001 when it takes too many steps
    */
-  static <T> T within(String sql, SqlNode statement, Supplier<T> planning) {
+  static <T> T within(String sql, int depth, Supplier<T> planning) {
     PlanningLimits limits = new PlanningLimits(sql);
     Supplier<T> counted = () -> CancelPoint.during(limits::step, planning);
     try {
-      return PhenixParser.depth(statement) < DEEP_LEVELS ? counted.get() : onDeepStack(counted);
+      return depth < DEEP_LEVELS ? counted.get() : onDeepStack(counted);
     } catch (RuntimeException failure) {
       // Calcite wraps and sometimes replaces what a step has thrown.
       throw limits.steps > limits.limit ? limits.exceeded() : failure;
