@@ -131,7 +131,8 @@
         <file><exists>${maven.multiModuleProjectDirectory}/torture/pom.xml</exists></file>
       </activation>
       <dependencies>
-        <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-jdbc</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+        <!-- Orders the build. The jar exists only from the package phase on. -->
+        <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-jdbc</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
       </dependencies>
       <build>
         <plugins>
