@@ -101,7 +101,7 @@ class EmbeddedLookupTest {
       for (int i = 0; i < 3; i++) {
         assertEquals(List.of(List.of(1L)), rows(byEmail, "ada@x.org"));
         assertEquals(List.of(), rows(byEmail, "nobody"));
-        assertState("22001", () -> rows(byEmail, "a".repeat(100)));
+        assertEquals(List.of(), rows(byEmail, "a".repeat(100)));
         assertEquals(List.of(List.of(1L)), rows(byTown, "London"));
         assertEquals(List.of(List.of(2L), List.of(3L)), rows(byTown, "Paris"));
         assertEquals(List.of(), rows(byTown, "Rome"));
@@ -187,13 +187,13 @@ class EmbeddedLookupTest {
   }
 
   @Test
-  void valuesThatDoNotFitAndMissingOnesAreRefused() throws SQLException {
+  void invalidKeysAreRefusedAndKeysOutOfRangeFindNoRow() throws SQLException {
     try (PreparedStatement byId = connection.prepareStatement(BY_ID)) {
       assertState("07001", byId::executeQuery);
       assertState("22P02", () -> rows(byId, "no number"));
       assertEquals(1, rows(byId, 1L).size());
       assertState("22P02", () -> rows(byId, "no number"));
-      assertState("22003", () -> rows(byId, new java.math.BigDecimal("1e30")));
+      assertEquals(List.of(), rows(byId, new java.math.BigDecimal("1e30")));
     }
   }
 
