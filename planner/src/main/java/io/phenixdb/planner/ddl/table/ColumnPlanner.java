@@ -20,7 +20,11 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
@@ -167,7 +171,8 @@ public final class ColumnPlanner {
       return null;
     }
     DdlScope.requireNoParameters(value, "a default");
-    String text = CanonicalText.of(value); // before validation, which may rewrite the tree
+    // Before validation, which may rewrite the tree.
+    String text = CanonicalText.of(withoutEnumCast(value, type));
     ResultColumn column = scope.queries().columns(selectOf(value)).getFirst();
     if (!KeyTypes.areAssignable(column.type(), type)) {
       throw StatementErrors.at(
@@ -177,6 +182,19 @@ public final class ColumnPlanner {
           "write a CAST");
     }
     return text;
+  }
+
+  /** The label of {@code 'label'::type}, as pg_dump writes the default of an enum column. */
+  private SqlNode withoutEnumCast(SqlNode value, DataType type) {
+    return type.enumeration() != null
+            && value instanceof SqlCall cast
+            && cast.getKind() == SqlKind.CAST
+            && cast.operand(0) instanceof SqlCharStringLiteral label
+            && cast.operand(1) instanceof SqlDataTypeSpec target
+            && scope.domain(target) == null
+            && scope.queries().type(target).equals(type)
+        ? label
+        : value;
   }
 
   /** {@code SELECT expression}. */
