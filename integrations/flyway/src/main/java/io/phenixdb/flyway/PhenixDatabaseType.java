@@ -56,6 +56,6 @@ public final class PhenixDatabaseType extends BaseDatabaseType {
   @Override
   public Parser createParser(
       Configuration configuration, ResourceProvider resources, ParsingContext context) {
-    return new Parser(configuration, context, 3) {};
+    return new PhenixScriptParser(configuration, context);
   }
 }

@@ -15,9 +15,13 @@ import java.util.concurrent.Future;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class MigrationTest {
   private static FluentConfiguration flyway(TestDatabase database) {
     return Flyway.configure()
@@ -94,6 +98,56 @@ class MigrationTest {
       }
       assertEquals(3, sum);
       assertFalse(database.query("SELECT * FROM recent").isEmpty());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void functionsStayWholeAndCleanDropsThem(Placement placement) throws Exception {
+    try (TestDatabase database = placement.open()) {
+      Flyway flyway = flyway(database).locations("classpath:db/functions").load();
+      assertEquals(1, flyway.migrate().migrationsExecuted);
+      assertEquals(
+          List.of("it's; here|1", "(;'|1"),
+          database.query("SELECT item, changed FROM price ORDER BY euros"));
+      assertEquals(
+          List.of("a;$$b|3|-1"), database.query("SELECT tagged(), total(1, 2), sign_of(-5)"));
+      flyway.clean();
+      assertEquals(1, flyway.migrate().migrationsExecuted);
+    }
+  }
+
+  private static FluentConfiguration inZone(TestDatabase database, String zone) {
+    return flyway(database)
+        .locations("classpath:db/lock")
+        .placeholders(Map.of("zone", zone))
+        .baselineVersion("0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"America/New_York", "Asia/Tokyo"})
+  void theLockIsStampedInUtc(String zone) throws Exception {
+    try (TestDatabase database = Placement.EMBEDDED.open()) {
+      inZone(database, zone).load().migrate();
+      assertEquals(
+          List.of(zone),
+          database.query(
+              "SELECT zone_name FROM seen WHERE stamp BETWEEN utc - INTERVAL '10' MINUTE"
+                  + " AND utc + INTERVAL '10' MINUTE"));
+    }
+  }
+
+  @Test
+  void anExpiredLockIsRemoved() throws Exception {
+    try (TestDatabase database = Placement.EMBEDDED.open()) {
+      inZone(database, "UTC").load().baseline();
+      database.execute(
+          """
+          INSERT INTO "flyway_schema_history" VALUES (-100, 'dead', 'flyway-lock', '', '', 0, '',
+            (now() AT TIME ZONE 'UTC') - INTERVAL '11' MINUTE, 0, TRUE)
+          """);
+      Flyway west = inZone(database, "America/New_York").load();
+      assertEquals(1, west.migrate().migrationsExecuted);
     }
   }
 }
