@@ -3,7 +3,10 @@ package io.phenixdb.documents;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A condition on the metadata of documents as SQL, with its parameters. The database applies it
@@ -28,7 +31,15 @@ public final class MetadataFilter {
   private final String sql;
   private final List<Object> parameters;
 
+  /** The AND or OR that joins the outermost operands of {@link #sql}; empty for one condition. */
+  private final String connective;
+
   private MetadataFilter(String sql, List<Object> parameters) {
+    this(sql, parameters, "");
+  }
+
+  private MetadataFilter(String sql, List<Object> parameters, String connective) {
+    this.connective = connective;
     this.sql = sql;
     this.parameters = List.copyOf(parameters);
   }
@@ -41,10 +52,20 @@ public final class MetadataFilter {
 
   /** Whether the value of a key is one of those given. */
   public static MetadataFilter in(String key, Collection<?> values) {
-    return values.stream()
-        .map(value -> compare(key, Comparison.EQUAL, value))
+    // Texts, whole numbers and fractions each read the key as a type of their own.
+    Map<String, List<Object>> lists = new LinkedHashMap<>();
+    for (Object value : values) {
+      lists.computeIfAbsent(value(key, value), read -> new ArrayList<>()).add(bound(value));
+    }
+    return lists.entrySet().stream()
+        .map(list -> oneOf(list.getKey(), list.getValue()))
         .reduce(MetadataFilter::or)
         .orElseGet(() -> new MetadataFilter("FALSE", List.of()));
+  }
+
+  private static MetadataFilter oneOf(String expression, List<Object> values) {
+    String marks = String.join(", ", Collections.nCopies(values.size(), "?"));
+    return new MetadataFilter(expression + " IN (" + marks + ")", values);
   }
 
   /** Whether the text of a key contains another. */
@@ -73,7 +94,12 @@ public final class MetadataFilter {
   private MetadataFilter joined(String word, MetadataFilter other) {
     List<Object> all = new ArrayList<>(parameters);
     all.addAll(other.parameters);
-    return new MetadataFilter("(" + sql + word + other.sql + ")", all);
+    return new MetadataFilter(operandOf(word) + word + other.operandOf(word), all, word);
+  }
+
+  /** A chain of one connective stays flat, because the database limits the depth of nesting. */
+  private String operandOf(String word) {
+    return connective.isEmpty() || connective.equals(word) ? sql : "(" + sql + ")";
   }
 
   String sql() {

@@ -54,6 +54,18 @@ class PhenixEmbeddingStoreTest {
           metadataKey("topic").isEqualTo("it's \"y\""),
           metadataKey("topic").isIn("x", "yx"),
           metadataKey("topic").isNotIn("x", "yx"),
+          metadataKey("year").isIn(IntStream.range(2021, 4021).boxed().toList()),
+          metadataKey("id").isIn(LARGE, 7L),
+          metadataKey("topic")
+              .isNotIn(IntStream.range(0, 2000).mapToObj(i -> i == 0 ? "x" : "t" + i).toList()),
+          IntStream.range(2021, 2321)
+              .mapToObj(year -> metadataKey("year").isEqualTo(year))
+              .reduce((left, right) -> left.or(right))
+              .orElseThrow(),
+          metadataKey("year")
+              .isEqualTo(2020)
+              .or(metadataKey("year").isEqualTo(2021))
+              .and(metadataKey("id").isEqualTo(LARGE)),
           new ContainsString("topic", "y"),
           metadataKey("token").isEqualTo(TOKEN),
           metadataKey("odd 'key\"").isEqualTo("v"),
