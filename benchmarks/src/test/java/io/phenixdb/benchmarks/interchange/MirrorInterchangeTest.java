@@ -160,6 +160,45 @@ class MirrorInterchangeTest {
                 + "/data/*.parquet') WHERE path_in_schema = 'id' ORDER BY stats_max_value::INT"));
   }
 
+  @Test
+  void decimalsHaveIcebergsPhysicalTypesAndNullsAreCounted() throws SQLException, IOException {
+    ours.execute(
+        "CREATE TABLE sums (id INT PRIMARY KEY, a DECIMAL(9, 2), b DECIMAL(10, 2),"
+            + " c DECIMAL(19, 2), d DECIMAL(28, 0), e DECIMAL(20, 1) ARRAY, note VARCHAR)");
+    String largest = "9999999.99, 99999999.99, 99999999999999999.99, " + "9".repeat(28);
+    String smallest = "-" + largest.replace(", ", ", -");
+    ours.execute("INSERT INTO sums VALUES (1, " + largest + ", ARRAY[-1.5, NULL], 'x')");
+    ours.execute("INSERT INTO sums VALUES (2, " + smallest + ", NULL, NULL)");
+    ours.execute("INSERT INTO sums (id) VALUES (3)");
+    ours.execute("ALTER TABLE sums SET TIER archive");
+    ours.execute("CHECKPOINT");
+    String files = "('" + mirror("sums") + "/data/*.parquet')";
+    assertEquals(
+        List.of(
+            "a|INT32|null|",
+            "b|INT64|null|",
+            "c|FIXED_LEN_BYTE_ARRAY|9|",
+            "d|FIXED_LEN_BYTE_ARRAY|12|",
+            "element|FIXED_LEN_BYTE_ARRAY|9|"),
+        ParquetInterchangeTest.rows(
+            theirs,
+            "SELECT name, type, type_length FROM parquet_schema"
+                + files
+                + " WHERE converted_type = 'DECIMAL' ORDER BY name"));
+    assertEquals(
+        List.of("0|", "1|", "1|", "1|", "1|", "3|", "2|"),
+        ParquetInterchangeTest.rows(
+            theirs,
+            "SELECT stats_null_count FROM parquet_metadata" + files + " ORDER BY column_id"));
+    String query = "SELECT a, b, c, d, e[1] FROM %s ORDER BY id";
+    List<String> expected = ParquetInterchangeTest.rows(ours, query.formatted("sums"));
+    assertEquals(expected, ParquetInterchangeTest.rows(theirs, query.formatted(glob("sums"))));
+    assertEquals(expected, ParquetInterchangeTest.rows(ours, query.formatted(glob("sums"))));
+    List<Record> rows = IcebergReader.rows(IcebergReader.open(mirror("sums")));
+    assertEquals("Record(1, " + largest + ", [-1.5, null], x)", rows.get(0).toString());
+    assertEquals("Record(2, " + smallest + ", null, null)", rows.get(1).toString());
+  }
+
   private static long files(Table table, Expression filter) throws IOException {
     long count = 0;
     try (CloseableIterable<FileScanTask> tasks = table.newScan().filter(filter).planFiles()) {

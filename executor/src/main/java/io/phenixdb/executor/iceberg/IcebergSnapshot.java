@@ -16,6 +16,7 @@ import java.util.function.ToLongFunction;
  * @param snapshotId positive
  * @param atMillis when it was taken
  * @param schemaId another one after each change of the fields
+ * @param lastFieldId the largest id that a field has ever had
  * @param files with at least one row each
  */
 public record IcebergSnapshot(
@@ -25,6 +26,7 @@ public record IcebergSnapshot(
     long snapshotId,
     long atMillis,
     int schemaId,
+    int lastFieldId,
     List<IcebergField> fields,
     List<DataFile> files) {
   private static final long FORMAT_VERSION = 2;
@@ -178,7 +180,7 @@ public record IcebergSnapshot(
             "last-updated-ms",
             atMillis,
             "last-column-id",
-            lastFieldId(),
+            (long) lastFieldId,
             "current-schema-id",
             (long) schemaId,
             "schemas",
@@ -210,10 +212,6 @@ public record IcebergSnapshot(
             : List.of());
     json.put("metadata-log", List.of());
     return JsonText.write(json);
-  }
-
-  private long lastFieldId() {
-    return fields.stream().mapToInt(IcebergField::elementId).max().orElse(0);
   }
 
   private Map<String, Object> snapshot(String listPath) {

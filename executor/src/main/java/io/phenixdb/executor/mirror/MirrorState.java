@@ -70,8 +70,8 @@ record MirrorState(
     List<Replaced> old = new ArrayList<>(replaced);
     List<String> needed = version.objects();
     for (String name : current.objects()) {
-      // The first metadata stay: they show whose the place is.
-      if (!needed.contains(name) && !name.equals(MirrorVersion.metadataPath(1))) {
+      // Metadata stay: an Iceberg reader finds the newest by counting on from the one it holds.
+      if (!needed.contains(name) && !name.equals(current.metadataPath())) {
         old.add(new Replaced(name, nowMillis));
       }
     }

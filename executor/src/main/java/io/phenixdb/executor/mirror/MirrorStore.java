@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *       see the version.
  *   <li>{@code version-hint.text}, which tells the number, then STATE.json. A number that is larger
  *       than what this database has planned was written by another copy of it.
- *   <li>What no version needs any more is deleted.
+ *   <li>What no version needs any more is deleted, except for its metadata.
  * </ol>
  *
  * <p>Confined to one thread.
@@ -221,6 +221,9 @@ final class MirrorStore {
       MirrorVersion next = state.next();
       if (next != null) {
         objects.addAll(next.objects());
+      }
+      for (long number = 2; number < state.current().number(); number++) {
+        objects.add(MirrorVersion.metadataPath(number));
       }
       String first = MirrorVersion.metadataPath(1);
       objects.remove(first);

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param snapshotId positive, or 0 without a snapshot
  * @param atMillis the moment, in milliseconds since 1970
  * @param schemaId another one after each change of the fields
+ * @param lastFieldId the largest id of its fields and of those of earlier versions
  * @param labels of enumerations, which are text in the files, by field and code
  * @param files that hold the rows; one without rows where there are none
  */
@@ -21,20 +22,23 @@ record MirrorVersion(
     long snapshotId,
     long atMillis,
     int schemaId,
+    int lastFieldId,
     List<IcebergField> fields,
     Map<String, String> labels,
     List<MirrorFile> files) {
-  static final MirrorVersion NONE = new MirrorVersion(0, 0, 0, 0, List.of(), Map.of(), List.of());
+  static final MirrorVersion NONE =
+      new MirrorVersion(0, 0, 0, 0, 0, List.of(), Map.of(), List.of());
 
   MirrorVersion {
     fields = List.copyOf(fields);
+    lastFieldId = fields.stream().mapToInt(IcebergField::elementId).reduce(lastFieldId, Math::max);
     labels = Map.copyOf(labels);
     files = List.copyOf(files);
   }
 
   /** The first one: metadata without a snapshot, which show whose the place is. */
   static MirrorVersion first(long nowMillis, List<MirrorColumn> columns) {
-    return new MirrorVersion(1, 0, nowMillis, 0, fields(columns), Map.of(), List.of());
+    return new MirrorVersion(1, 0, nowMillis, 0, 0, fields(columns), Map.of(), List.of());
   }
 
   /** The next one. */
@@ -43,7 +47,14 @@ record MirrorVersion(
     List<IcebergField> now = fields(columns);
     int schema = now.equals(fields) ? schemaId : schemaId + 1;
     return new MirrorVersion(
-        number + 1, snapshot, nowMillis, schema, now, MirrorColumn.labels(columns), rows);
+        number + 1,
+        snapshot,
+        nowMillis,
+        schema,
+        lastFieldId,
+        now,
+        MirrorColumn.labels(columns),
+        rows);
   }
 
   private static List<IcebergField> fields(List<MirrorColumn> columns) {
@@ -100,6 +111,7 @@ record MirrorVersion(
         snapshotId,
         atMillis,
         schemaId,
+        lastFieldId,
         fields,
         files.stream()
             .filter(file -> file.rows() > 0)

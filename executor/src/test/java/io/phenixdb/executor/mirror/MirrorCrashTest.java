@@ -16,12 +16,15 @@ import io.phenixdb.storage.catalog.TierMirror;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.json.JsonText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,12 +74,16 @@ class MirrorCrashTest {
 
   /** A mirror of a process that knows nothing but what is on disk. */
   private void refresh() {
+    refresh(Clock.systemUTC());
+  }
+
+  private void refresh(Clock clock) {
     TierDefinition tier = database.engine().catalog().tiers().getFirst();
     TableDefinition table = database.engine().catalog().table(new QualifiedName("main", "event"));
     var unused =
         new TableMirror(
                 database.engine(),
-                Clock.systemUTC(),
+                clock,
                 new StateFolder(faults.disk(), folder.resolve("mirror")),
                 store,
                 () -> {})
@@ -172,6 +179,37 @@ class MirrorCrashTest {
     assertTrue(failures > 10, failures + " failures");
   }
 
+  @Test
+  void metadataOutliveTheirSnapshotsUntilTheMirrorIsRemoved() {
+    for (int id = 1; id <= 4; id++) {
+      run(session, "INSERT INTO event VALUES (" + id + ", 1, 'n')");
+      run(session, "ALTER TABLE event SET TIER archive");
+      refresh(Clock.offset(Clock.systemUTC(), MirrorState.GRACE.multipliedBy(2L * id)));
+    }
+    Set<String> names = store.sizes().keySet();
+    assertEquals(5, names.stream().filter(name -> name.endsWith(".metadata.json")).count());
+    assertEquals(2, names.stream().filter(name -> name.contains("/snap-")).count());
+    StateFolder state = new StateFolder(faults.disk(), folder.resolve("mirror"));
+    new TableMirror(database.engine(), Clock.systemUTC(), state, store, () -> {}).remove();
+    assertEquals(Set.of(), store.sizes().keySet());
+  }
+
+  @Test
+  void theLastColumnIdDoesNotFall() {
+    run(session, "INSERT INTO event VALUES (1, 1, 'n')");
+    run(session, "ALTER TABLE event SET TIER archive");
+    refresh();
+    run(session, "ALTER TABLE event DROP COLUMN note");
+    refresh();
+    assertEquals(lastColumnId(2), lastColumnId(3));
+  }
+
+  private long lastColumnId(long version) {
+    String name = FOLDER + "/" + MirrorVersion.metadataPath(version);
+    Object json = JsonText.read(new String(store.read(name), StandardCharsets.UTF_8), name);
+    return (Long) ((Map<?, ?>) json).get("last-column-id");
+  }
+
   /** Every object is one that the state names, and the folder holds no file without a use. */
   private void assertNothingIsLeft(String what) throws IOException {
     StateFolder left = new StateFolder(faults.disk(), folder.resolve("mirror"));
@@ -184,6 +222,9 @@ class MirrorCrashTest {
     state.current().objects().forEach(name -> named.add(FOLDER + "/" + name));
     state.replaced().forEach(object -> named.add(FOLDER + "/" + object.name()));
     named.add(FOLDER + "/metadata/v1.metadata.json");
+    for (long number = 2; number < state.current().number(); number++) {
+      named.add(FOLDER + "/" + MirrorVersion.metadataPath(number));
+    }
     named.add(FOLDER + "/metadata/version-hint.text");
     assertEquals(named, store.sizes().keySet(), what);
     try (var files = Files.list(folder.resolve("mirror"))) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset of the first page in the file
  * @param values how many, NULLs and empty lists included
+ * @param nulls how many of them are NULLs or empty lists
  * @param uncompressedBytes of the pages with their headers
  * @param compressedBytes the same as they lie in the file
  * @param extremes of its values, or null where they are not known
@@ -16,6 +17,7 @@ record ChunkMetadata(
     ParquetColumn column,
     long offset,
     long values,
+    long nulls,
     long uncompressedBytes,
     long compressedBytes,
     @Nullable Extremes extremes) {
@@ -38,11 +40,12 @@ record ChunkMetadata(
         .large(6, uncompressedBytes)
         .large(7, compressedBytes)
         .large(9, offset);
+    out.begin(12).large(3, nulls);
     Extremes range = extremes;
     if (range != null) {
-      out.begin(12).bytes(5, plain(range.largest())).bytes(6, plain(range.smallest())).end();
+      out.bytes(5, plain(range.largest())).bytes(6, plain(range.smallest()));
     }
-    out.end().end();
+    out.end().end().end();
   }
 
   /** A number as it lies in the pages. */

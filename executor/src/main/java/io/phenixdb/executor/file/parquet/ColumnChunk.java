@@ -8,6 +8,9 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.TypeKind;
 import java.io.ByteArrayOutputStream;
 
 /**
@@ -26,6 +29,7 @@ final class ColumnChunk {
   private final ByteArrayOutputStream pages = new ByteArrayOutputStream();
   private int pageValues;
   private long totalValues;
+  private long nulls;
   private long uncompressedBytes;
   private long smallest = Long.MAX_VALUE;
   private long largest = Long.MIN_VALUE;
@@ -89,6 +93,9 @@ final class ColumnChunk {
     }
     definitions.add(definition, 1);
     pageValues++;
+    if (definition < column.presentLevel()) {
+      nulls++;
+    }
   }
 
   private void value(ColumnVector source, int row) {
@@ -101,6 +108,8 @@ final class ColumnChunk {
           values.putLong(Double.doubleToRawLongBits(doubles.get(row)));
         }
       }
+      case BytesColumn bytes when column.leaf().type().kind() == TypeKind.DECIMAL ->
+          wideDecimal(bytes, row);
       case BytesColumn bytes -> {
         if (column.leaf().physical() == PhysicalType.BYTE_ARRAY) {
           values.putInt(bytes.length(row));
@@ -112,11 +121,35 @@ final class ColumnChunk {
     }
   }
 
+  /** Writes a big-endian number without the leading bytes that only repeat its sign. */
+  private void wideDecimal(BytesColumn decimals, int row) {
+    byte[] bytes = decimals.bytes();
+    int length = column.leaf().lengthBytes();
+    int first = decimals.start(row) + decimals.length(row) - length;
+    for (int i = decimals.start(row); i < first; i++) {
+      if (bytes[i] != bytes[first] >> (Byte.SIZE - 1)) {
+        throw outOfRange();
+      }
+    }
+    values.putBytes(bytes, first, length);
+  }
+
+  private DatabaseException outOfRange() {
+    return new DatabaseException(
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        "a value of column " + column.name() + " does not fit its type " + column.leaf().type());
+  }
+
   private void whole(long value) {
     smallest = Math.min(smallest, value);
     largest = Math.max(largest, value);
     switch (column.leaf().physical()) {
-      case INT32 -> values.putInt((int) value);
+      case INT32 -> {
+        if (value != (int) value) {
+          throw outOfRange();
+        }
+        values.putInt((int) value);
+      }
       case BOOLEAN -> {
         bits |= (int) value << bitCount++;
         if (bitCount == Byte.SIZE) {
@@ -185,6 +218,7 @@ final class ColumnChunk {
         column,
         offset,
         totalValues,
+        nulls,
         uncompressedBytes,
         pages.size(),
         isKnown ? new Extremes(smallest, largest) : null);

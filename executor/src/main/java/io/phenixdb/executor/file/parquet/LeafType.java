@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LeafType(DataType type, PhysicalType physical, int lengthBytes) {
   private static final int UUID_BYTES = 16;
-  private static final int WIDE_DECIMAL_BYTES = 16;
+  private static final int INT32_DECIMAL_DIGITS = 9;
 
   /** The type of a column's values, or of the elements of an array; 0A000 for arrays of arrays. */
   static LeafType of(DataType type) {
@@ -23,10 +24,7 @@ record LeafType(DataType type, PhysicalType physical, int lengthBytes) {
       case NULL, BIGINT, TIME, TIMESTAMP, TIMESTAMP_TZ -> new LeafType(type, PhysicalType.INT64, 0);
       case REAL -> new LeafType(type, PhysicalType.FLOAT, 0);
       case DOUBLE -> new LeafType(type, PhysicalType.DOUBLE, 0);
-      case DECIMAL ->
-          type.precision() <= DataType.MAX_LONG_DECIMAL_PRECISION
-              ? new LeafType(type, PhysicalType.INT64, 0)
-              : new LeafType(type, PhysicalType.FIXED_LEN_BYTE_ARRAY, WIDE_DECIMAL_BYTES);
+      case DECIMAL -> decimal(type);
       case CHAR, VARCHAR, JSON, VARBINARY -> new LeafType(type, PhysicalType.BYTE_ARRAY, 0);
       case UUID -> new LeafType(type, PhysicalType.FIXED_LEN_BYTE_ARRAY, UUID_BYTES);
       case INTERVAL_MONTH, INTERVAL_MICROS, VECTOR, ARRAY, ENUM ->
@@ -34,6 +32,19 @@ record LeafType(DataType type, PhysicalType physical, int lengthBytes) {
               SqlState.FEATURE_NOT_SUPPORTED,
               "a value of type " + type + " cannot be written to a Parquet file; cast it to text");
     };
+  }
+
+  /** The smallest physical type that holds the precision, which Iceberg requires. */
+  private static LeafType decimal(DataType type) {
+    if (type.precision() <= INT32_DECIMAL_DIGITS) {
+      return new LeafType(type, PhysicalType.INT32, 0);
+    }
+    if (type.precision() <= DataType.MAX_LONG_DECIMAL_PRECISION) {
+      return new LeafType(type, PhysicalType.INT64, 0);
+    }
+    int bitsWithSign = BigInteger.TEN.pow(type.precision()).bitLength() + 1;
+    return new LeafType(
+        type, PhysicalType.FIXED_LEN_BYTE_ARRAY, Math.ceilDiv(bitsWithSign, Byte.SIZE));
   }
 
   /**
