@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ class McpCommandTest {
             Channels.newOutputStream(answers.sink()),
             "1");
     command = threads.submit(() -> new CommandLine(mcp).execute(URL, "--notes", "--rows", "2"));
+    assertEquals("{}", ask("ping", Map.of()).toString(), "a ping may precede the greeting");
     JsonNode hello =
         ask(
             "initialize",
@@ -192,6 +194,31 @@ class McpCommandTest {
       assertTrue(answer.path("id").isNull(), answer.toString());
     }
     assertTrue(query("VALUES 1").contains("[[1]]"));
+  }
+
+  @Test
+  void aBatchIsAnsweredByOneArray() throws IOException {
+    Map<String, Object> notification =
+        Map.of("jsonrpc", "2.0", "method", "notifications/initialized");
+    List<Object> batch = new ArrayList<>(List.of(notification, "no message"));
+    batch.add(Map.of("jsonrpc", "2.0", "id", "p", "method", "ping"));
+    for (int id = 100; id < 120; id++) {
+      Map<String, Object> call =
+          Map.of("name", "query", "arguments", Map.of("sql", "VALUES " + id));
+      batch.add(Map.of("jsonrpc", "2.0", "id", id, "method", "tools/call", "params", call));
+    }
+    to.write(MAPPER.writeValueAsString(List.of(notification)) + "\n");
+    to.write(MAPPER.writeValueAsString(batch) + "\n");
+    to.close();
+    Map<String, JsonNode> answers = new HashMap<>();
+    MAPPER.readTree(from.readLine()).forEach(each -> answers.put(each.path("id").asText(), each));
+    assertEquals(22, answers.size(), answers.toString());
+    assertEquals(-32_600, answers.get("null").at("/error/code").asInt());
+    assertEquals("{}", answers.get("p").path("result").toString());
+    for (int id = 100; id < 120; id++) {
+      String rows = answers.get("" + id).at("/result/content/0/text").asText();
+      assertTrue(rows.contains("[[" + id + "]]"), rows);
+    }
   }
 
   @Test
