@@ -10,7 +10,7 @@ import java.util.logging.Logger;
 
 /**
  * all-MiniLM-L6-v2 (Apache 2.0) in this process: 384 components, for English. Of long texts it
- * reads about the first 250 words.
+ * reads the first 128 tokens, about 100 words.
  */
 final class MiniLm implements TextEmbedder {
   private static final int DIMENSION = 384;
@@ -47,10 +47,8 @@ final class MiniLm implements TextEmbedder {
 
   @Override
   public float[] embed(String text) {
-    int end = Math.min(text.length(), MOST_CHARACTERS);
-    boolean withinPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
     try {
-      return Loaded.MODEL.embed(text.substring(0, withinPair ? end - 1 : end)).content().vector();
+      return Loaded.MODEL.embed(Texts.beginning(text, MOST_CHARACTERS)).content().vector();
     } catch (IllegalArgumentException e) { // it has nothing but signs that the model passes over
       return Loaded.MODEL.embed(UNKNOWN_WORD).content().vector();
     }

@@ -1,6 +1,8 @@
 package io.phenixdb.embeddings;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,5 +95,14 @@ class EmbedFunctionTest {
         assertEquals("My dog barks", first(query, "hound"));
       }
     }
+  }
+
+  @Test
+  void theModelReads128Tokens() {
+    MiniLm model = new MiniLm();
+    String within = "word ".repeat(120);
+    assertFalse(Arrays.equals(model.embed(within + "cat"), model.embed(within + "ship")));
+    String beyond = "word ".repeat(128);
+    assertArrayEquals(model.embed(beyond + "cat"), model.embed(beyond + "ship"));
   }
 }
