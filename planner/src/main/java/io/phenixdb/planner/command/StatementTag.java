@@ -28,6 +28,7 @@ public final class StatementTag {
   public static final String SET = "SET";
   public static final String RESET = "RESET";
   public static final String DISCARD = "DISCARD";
+  public static final String DEALLOCATE = "DEALLOCATE";
   private static final String MERGE = "MERGE";
 
   private StatementTag() {}
@@ -90,7 +91,7 @@ public final class StatementTag {
       case Command.Notify ignored -> "NOTIFY";
       case Command.PrepareNamed ignored -> "PREPARE";
       case Command.ExecuteNamed ignored -> "EXECUTE";
-      case Command.DeallocateNamed ignored -> "DEALLOCATE";
+      case Command.DeallocateNamed ignored -> DEALLOCATE;
       case Command.SetOption set -> set.value() == null ? RESET : SET;
       case Command.AlterSystem ignored -> "ALTER SYSTEM";
       case Command.ShowOption ignored -> "SHOW";

@@ -136,4 +136,38 @@ class PreparedValuesTest {
       assertEquals(7.0, Double.parseDouble(first(connection, "SELECT n FROM drift")));
     }
   }
+
+  @Test
+  void deallocateClosesAStatementOfParse() throws IOException {
+    try (WireClient client = new WireClient(server.port())) {
+      client.begin("user", "tester", "database", "memory");
+      client.parse("_pg3_0", "SELECT 1").parse("S_1", "SELECT 2").parse("kept", "SELECT 3").sync();
+      assertEquals("CZ", WireClient.types(client.query("DEALLOCATE _pg3_0")));
+      assertEquals("26000", WireClient.state(client.query("DEALLOCATE _pg3_0")));
+      assertEquals("26000", WireClient.state(client.query("DEALLOCATE S_1")));
+      client.query("BEGIN");
+      client.parse("", "DEALLOCATE PREPARE \"S_1\"").bind("", "");
+      assertEquals("12CZ", WireClient.types(client.execute("", 0).sync()));
+      client.query("ROLLBACK");
+      assertEquals("26000", WireClient.state(client.bind("", "S_1").sync()));
+      client.query("PREPARE named AS SELECT 4");
+      assertEquals("CZ", WireClient.types(client.query("DEALLOCATE named")));
+      assertEquals("CZ", WireClient.types(client.query("DISCARD PLANS")));
+      assertEquals("2DCZ", WireClient.types(client.bind("", "kept").execute("", 0).sync()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DEALLOCATE ALL", "DISCARD ALL"})
+  void aResetClosesAllStatementsOfParse(String reset) throws IOException {
+    try (WireClient client = new WireClient(server.port())) {
+      client.begin("user", "tester", "database", "memory");
+      client.parse("s", "SELECT 1").sync();
+      assertEquals("CZ", WireClient.types(client.query(reset)));
+      assertEquals("11Z", WireClient.types(client.parse("s", "SELECT 2").parse("r", reset).sync()));
+      assertEquals("2CZ", WireClient.types(client.bind("", "r").execute("", 0).sync()));
+      assertEquals("26000", WireClient.state(client.bind("", "s").sync()));
+      assertEquals("26000", WireClient.state(client.bind("", "r").sync()));
+    }
+  }
 }

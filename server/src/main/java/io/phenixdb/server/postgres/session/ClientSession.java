@@ -56,10 +56,12 @@ public final class ClientSession implements AutoCloseable {
     CopyIn copyIn =
         new CopyIn(out, () -> new CopyStream(in, rules.limits(), () -> cancelled), rules.values());
     session.setCopySource(copyIn);
-    this.runner = new StatementRunner(out, block, settings, rules, copyIn);
+    ProtocolStatements statements = new ProtocolStatements();
+    this.runner = new StatementRunner(out, block, settings, rules, copyIn, statements);
     this.cursors = new Cursors(portals, block, runner, out);
     this.arrivals = new Arrivals(session.inbox(), out, () -> !busy && !block.isOpen());
-    this.prepared = new PreparedQueries(session, in, out, runner, rules.limits(), portals, cursors);
+    this.prepared =
+        new PreparedQueries(session, in, out, runner, rules.limits(), statements, portals, cursors);
   }
 
   /** Tells the client the settings and that it may begin. */

@@ -10,9 +10,7 @@ import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.TypeKind;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ final class PreparedQueries implements AutoCloseable {
   private final ServerOutput out;
   private final StatementRunner runner;
   private final Supplier<SessionLimits> limits;
-  private final Map<String, PreparedText> statements = new HashMap<>();
+  private final ProtocolStatements statements;
   private final Portals portals;
   private final Cursors cursors;
   private @Nullable StatementText current;
@@ -37,6 +35,7 @@ final class PreparedQueries implements AutoCloseable {
       ServerOutput out,
       StatementRunner runner,
       Supplier<SessionLimits> limits,
+      ProtocolStatements statements,
       Portals portals,
       Cursors cursors) {
     this.session = session;
@@ -44,6 +43,7 @@ final class PreparedQueries implements AutoCloseable {
     this.out = out;
     this.runner = runner;
     this.limits = limits;
+    this.statements = statements;
     this.portals = portals;
     this.cursors = cursors;
   }
@@ -66,12 +66,12 @@ final class PreparedQueries implements AutoCloseable {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
     }
-    if (!name.isEmpty() && statements.containsKey(name)) {
+    if (!name.isEmpty() && statements.get(name) != null) {
       throw new DatabaseException(
           SqlState.DUPLICATE_PREPARED_STATEMENT,
           "prepared statement \"" + name + "\" already exists");
     }
-    closeStatement(name);
+    statements.close(name);
     int most = limits.get().statements();
     if (statements.size() >= most) {
       throw new DatabaseException(
@@ -172,7 +172,7 @@ final class PreparedQueries implements AutoCloseable {
    */
   void close(ClientMessage message) {
     if (message.int8() == 'S') {
-      closeStatement(message.string());
+      statements.close(message.string());
     } else {
       portals.close(message.string());
     }
@@ -195,17 +195,9 @@ final class PreparedQueries implements AutoCloseable {
     return portal;
   }
 
-  private void closeStatement(String name) {
-    PreparedText old = statements.remove(name);
-    if (old != null) {
-      old.close();
-    }
-  }
-
   @Override
   public void close() {
     portals.closeAll();
-    statements.values().forEach(PreparedText::close);
-    statements.clear();
+    statements.closeAll();
   }
 }

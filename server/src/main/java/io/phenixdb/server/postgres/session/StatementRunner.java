@@ -22,18 +22,21 @@ final class StatementRunner {
   private final SettingReports settings;
   private final SessionRules rules;
   private final CopyIn copyIn;
+  private final ProtocolStatements statements;
 
   StatementRunner(
       ServerOutput out,
       TransactionBlock block,
       SettingReports settings,
       SessionRules rules,
-      CopyIn copyIn) {
+      CopyIn copyIn,
+      ProtocolStatements statements) {
     this.out = out;
     this.block = block;
     this.settings = settings;
     this.rules = rules;
     this.copyIn = copyIn;
+    this.statements = statements;
   }
 
   /**
@@ -59,6 +62,10 @@ final class StatementRunner {
       complete(StatementTag.ROLLBACK);
       return;
     }
+    if (statements.deallocate(statement)) {
+      complete(tag);
+      return;
+    }
     if (described && most == 0) {
       int found = portal.lookUp(out, settings.zone());
       if (found != Portal.UNDECIDED) {
@@ -80,6 +87,7 @@ final class StatementRunner {
       portal.begin();
     }
     fetch(portal, tag, Math.max(0, result.updateCount()), most);
+    statements.follow(statement);
   }
 
   /** A portal that has finished has no more rows; one that never had any cannot run again. */

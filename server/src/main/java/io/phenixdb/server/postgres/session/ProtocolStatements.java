@@ -1,0 +1,73 @@
+package io.phenixdb.server.postgres.session;
+
+import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.statement.DeallocateNamed;
+import io.phenixdb.parser.statement.DiscardState;
+import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.planner.resolve.CatalogNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements that Parse messages have prepared, by their names. DEALLOCATE and DISCARD ALL
+ * apply to them as they do to those of PREPARE. Confined to the session.
+ */
+final class ProtocolStatements {
+  private final Map<String, PreparedText> statements = new HashMap<>();
+
+  @Nullable PreparedText get(String name) {
+    return statements.get(name);
+  }
+
+  int size() {
+    return statements.size();
+  }
+
+  void put(String name, PreparedText statement) {
+    statements.put(name, statement);
+  }
+
+  /** Closes a statement; returns whether there was one of the name. */
+  boolean close(String name) {
+    PreparedText old = statements.remove(name);
+    if (old != null) {
+      old.close();
+    }
+    return old != null;
+  }
+
+  void closeAll() {
+    List.copyOf(statements.keySet()).forEach(this::close);
+  }
+
+  /** Runs a statement if it is a DEALLOCATE of one of these; returns whether it was. */
+  boolean deallocate(PreparedStatement statement) {
+    return statement.tag().equals(StatementTag.DEALLOCATE)
+        && PhenixParser.parseStatement(statement.sql()) instanceof DeallocateNamed deallocate
+        && deallocate.name() instanceof SqlIdentifier name
+        && close(CatalogNames.last(name));
+  }
+
+  /** Closes all but the unnamed one, if the session has run DEALLOCATE ALL or DISCARD ALL. */
+  void follow(PreparedStatement succeeded) {
+    if (forgetsAll(succeeded)) {
+      statements.keySet().stream().filter(name -> !name.isEmpty()).toList().forEach(this::close);
+    }
+  }
+
+  private static boolean forgetsAll(PreparedStatement statement) {
+    String tag = statement.tag();
+    if (!tag.equals(StatementTag.DEALLOCATE) && !tag.equals(StatementTag.DISCARD)) {
+      return false;
+    }
+    return switch (PhenixParser.parseStatement(statement.sql())) {
+      case DeallocateNamed deallocate -> deallocate.name() == null;
+      case DiscardState discard -> discard.part() == DiscardState.Part.ALL;
+      default -> false;
+    };
+  }
+}
