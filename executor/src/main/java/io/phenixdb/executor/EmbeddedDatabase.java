@@ -1,5 +1,7 @@
 package io.phenixdb.executor;
 
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,7 +25,6 @@ import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
-import io.phenixdb.executor.parallel.RoundThread;
 import io.phenixdb.executor.parallel.WorkerPool;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -68,7 +69,7 @@ public final class EmbeddedDatabase implements Database {
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
   private final TierMirrors mirrors;
-  private final RoundThread aggregates;
+  private final Scheduler aggregates;
   private final EmbeddingBacklog embeddings;
   private final SessionServices services;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -104,8 +105,9 @@ public final class EmbeddedDatabase implements Database {
     this.engine = engine;
     this.meters = new CompositeMeterRegistry();
     meters.add(new SimpleMeterRegistry());
+    Runnable countFailure = () -> engine.upkeep().countFailure();
     SessionRegistry registry =
-        options.storage().shared() == null ? new SessionRegistry() : SessionRegistry.ofNode();
+        options.storage().shared() == null ? new SessionRegistry(countFailure) : SessionRegistry.ofNode(countFailure);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine);
     this.temporaryFolder =
@@ -154,11 +156,7 @@ public final class EmbeddedDatabase implements Database {
             defaults);
     Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
     TierPolicyRun policies = new TierPolicyRun(engine, sessions);
-    this.aggregates =
-        new RoundThread(
-            "aggregates",
-            BackgroundRefresh.LOOK_WITHOUT_VIEWS,
-            hurried -> refreshes.run(sessions, closed::get));
+    this.aggregates = new Scheduler(countFailure);
     engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
     engine.retentionAppliesRules(new RetentionRowRules(services));
     EngineMeters.bind(meters, engine, registry::size);
@@ -175,7 +173,7 @@ public final class EmbeddedDatabase implements Database {
       }
     }
     if (options.storage().background() && !options.storage().readOnly()) {
-      aggregates.start();
+      aggregates.schedule("aggregates", BackgroundRefresh.LOOK_WITHOUT_VIEWS, hurried -> refreshes.run(sessions, closed::get));
     }
   }
 

@@ -33,6 +33,7 @@ final class ColumnFill {
   private final long tableId;
   private final String column;
   private final InstantSource clock;
+  private final Runnable onFailure;
 
   /** The version of the table in which nothing was left to do. */
   private long doneVersion = TableReader.NO_VERSION;
@@ -49,7 +50,8 @@ final class ColumnFill {
   private @Nullable String problem;
   private volatile FillStatus status;
 
-  ColumnFill(long tableId, String column, InstantSource clock) {
+  ColumnFill(long tableId, String column, InstantSource clock, Runnable onFailure) {
+    this.onFailure = onFailure;
     this.tableId = tableId;
     this.column = column;
     this.clock = clock;
@@ -139,6 +141,7 @@ final class ColumnFill {
       LOGGER.warn("vectors of column {} will be tried again: {}", column, failure.getMessage());
     }
     failures++;
+    onFailure.run();
     problem = Objects.toString(failure.getMessage());
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.embedding;
 
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -29,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * time may {@link #run} it.
  */
 public final class EmbeddingBacklog implements AutoCloseable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(EmbeddingBacklog.class);
   private static final long PAUSE_MILLIS = 200;
 
   private final StorageEngine engine;
@@ -37,11 +38,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private final ValueConversion values;
   private final InstantSource clock;
   private final Map<Key, ColumnFill> fills = new ConcurrentHashMap<>();
-
-  /** Has no thread before it is started. */
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("phenix-embeddings").factory());
+  private final Scheduler scheduler = new Scheduler(this::countFailure);
 
   private record Key(long tableId, String column) {}
 
@@ -63,20 +60,11 @@ public final class EmbeddingBacklog implements AutoCloseable {
 
   /** Has a thread of its own work on it from now on. */
   public void start() {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> {
-              try {
-                run();
-              } catch (RuntimeException | Error e) { // Nobody would go on if this were thrown.
-                if (!thread.isShutdown()) {
-                  LOGGER.warn("vectors of texts will be tried again: {}", e.toString());
-                }
-              }
-            },
-            PAUSE_MILLIS,
-            PAUSE_MILLIS,
-            TimeUnit.MILLISECONDS);
+    scheduler.repeat("embeddings", PAUSE_MILLIS, this::run);
+  }
+
+  private void countFailure() {
+    engine.upkeep().countFailure();
   }
 
   /** Gives each column its turns, until none has anything to do for now. */
@@ -101,7 +89,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private boolean turn(TableDefinition table, String column, String text) {
     ColumnFill fill =
         fills.computeIfAbsent(
-            new Key(table.id(), column), key -> new ColumnFill(table.id(), column, clock));
+            new Key(table.id(), column), key -> new ColumnFill(table.id(), column, clock, this::countFailure));
     long version = version(table.id());
     if (!fill.isDue(version)) {
       return false;
@@ -127,7 +115,6 @@ public final class EmbeddingBacklog implements AutoCloseable {
   /** Ends the thread; what still waits is filled after the next opening. */
   @Override
   public void close() {
-    thread.shutdownNow();
-    thread.close();
+    scheduler.closeNow();
   }
 }

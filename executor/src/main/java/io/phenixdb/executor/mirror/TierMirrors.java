@@ -1,6 +1,7 @@
 package io.phenixdb.executor.mirror;
 
-import io.phenixdb.executor.parallel.RoundThread;
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TierMirrors implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(TierMirrors.class);
+  private static final String TASK = "mirrors";
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
   /** A mirror takes one part in so many of the time at most. */
@@ -56,14 +58,7 @@ public final class TierMirrors implements AutoCloseable {
   private final Map<Key, Known> known = new ConcurrentHashMap<>();
   private final Map<Place, ReentrantLock> turns =
       Map.of(Place.FOLDER, new ReentrantLock(), Place.STORE, new ReentrantLock());
-  private final RoundThread thread =
-      new RoundThread(
-          "mirrors",
-          PAUSE,
-          hurried -> {
-            runAll(hurried);
-            return PAUSE;
-          });
+  private final Scheduler scheduler;
 
   /** Where mirrors are. */
   private enum Place {
@@ -99,6 +94,7 @@ public final class TierMirrors implements AutoCloseable {
   public TierMirrors(StorageEngine engine, Clock clock, boolean readOnly) {
     this.engine = engine;
     this.clock = clock;
+    this.scheduler = new Scheduler(this::countFailure);
     Path directory = engine.directory();
     this.folder = directory == null || readOnly ? null : directory.resolve("mirrors");
   }
@@ -111,8 +107,15 @@ public final class TierMirrors implements AutoCloseable {
   /** Has a thread of its own bring them up to date from now on. */
   public void start() {
     if (folder != null) {
-      thread.start();
+      scheduler.schedule(TASK, PAUSE, hurried -> {
+            runAll(hurried);
+            return PAUSE;
+          });
     }
+  }
+
+  private void countFailure() {
+    engine.upkeep().countFailure();
   }
 
   /**
@@ -123,7 +126,9 @@ public final class TierMirrors implements AutoCloseable {
    */
   public void run(Runnable stillWanted) {
     run(Place.FOLDER, true, stillWanted);
-    if (!thread.hurry()) {
+    if (scheduler.isRunning()) {
+      scheduler.hurry(TASK);
+    } else {
       run(Place.STORE, true, stillWanted);
     }
   }
@@ -142,7 +147,7 @@ public final class TierMirrors implements AutoCloseable {
     Runnable check =
         () -> {
           stillWanted.run();
-          if (thread.isClosing()) {
+          if (scheduler.isClosed()) {
             throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is closing");
           }
         };
@@ -257,6 +262,7 @@ public final class TierMirrors implements AutoCloseable {
       } catch (RuntimeException e) {
         check.run();
         String problem = e instanceof DatabaseException ? e.getMessage() : e.toString();
+        countFailure();
         LOGGER.warn("the mirror of table {} lags behind: {}", table.name(), problem);
         MirrorState left = state.read();
         MirrorStatus status =
@@ -313,6 +319,7 @@ public final class TierMirrors implements AutoCloseable {
       new TableMirror(engine, clock, left, store, check).remove();
     } catch (DatabaseException e) {
       check.run();
+      countFailure();
       LOGGER.warn("{} is deleted later: {}", state.place().address(), e.getMessage());
     }
     return true;
@@ -378,6 +385,6 @@ public final class TierMirrors implements AutoCloseable {
   /** Ends the thread; what it was about goes on with the next opening. */
   @Override
   public void close() {
-    thread.close();
+    scheduler.close();
   }
 }

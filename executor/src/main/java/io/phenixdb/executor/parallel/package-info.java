@@ -1,6 +1,5 @@
 /**
- * The threads that help statements, and those that work in the background. Uses nothing of the
- * executor.
+ * The worker threads of parallel statements. Uses nothing else of the executor.
  *
  * <p>Internal: not part of the public API.
  */

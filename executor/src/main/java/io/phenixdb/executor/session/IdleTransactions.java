@@ -1,5 +1,10 @@
 package io.phenixdb.executor.session;
 
+import org.jspecify.annotations.Nullable;
+import java.time.Duration;
+
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,13 +15,16 @@ import java.util.Map;
  * Thread-safe.
  */
 final class IdleTransactions {
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
   private static final long LONGEST_PAUSE_MILLIS = 500;
 
   private final SessionRegistry registry;
+  private final Scheduler scheduler;
   private boolean watching;
 
-  IdleTransactions(SessionRegistry registry) {
+  IdleTransactions(SessionRegistry registry, Scheduler scheduler) {
     this.registry = registry;
+    this.scheduler = scheduler;
   }
 
   /**
@@ -36,23 +44,13 @@ final class IdleTransactions {
   synchronized void watch() {
     if (!watching) {
       watching = true;
-      Thread.ofPlatform().daemon().name("phenix-idle-transactions").start(this::run);
+      Map<Long, Idling> idling = new HashMap<>();
+      scheduler.schedule("idle-transactions", FIRST_PAUSE, hurried -> check(idling));
     }
   }
 
-  private void run() {
-    Map<Long, Idling> idling = new HashMap<>();
-    try {
-      for (long pause = check(idling); pause > 0; pause = check(idling)) {
-        Thread.sleep(pause);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Looks at all sessions; returns when to look again, or 0 when no session has a limit. */
-  private long check(Map<Long, Idling> idling) {
+  /** Checks all sessions; returns the pause until the next check, or null if none has a limit. */
+  private @Nullable Duration check(Map<Long, Idling> idling) {
     long shortest = Long.MAX_VALUE;
     synchronized (this) {
       for (SessionInfo session : registry.sessions()) {
@@ -61,7 +59,7 @@ final class IdleTransactions {
       }
       if (shortest == Long.MAX_VALUE) {
         watching = false;
-        return 0;
+        return null;
       }
     }
     long now = System.nanoTime();
@@ -82,6 +80,6 @@ final class IdleTransactions {
                 + " ms");
       }
     }
-    return Math.clamp(shortest / 10, 1, LONGEST_PAUSE_MILLIS);
+    return Duration.ofMillis(Math.clamp(shortest / 10, 1, LONGEST_PAUSE_MILLIS));
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.executor.notification.Channels;
 import java.util.Collection;
 import java.util.List;
@@ -14,23 +16,28 @@ public final class SessionRegistry {
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
   private final AtomicLong lastId;
-  private final IdleTransactions idleTransactions = new IdleTransactions(this);
+  private final IdleTransactions idleTransactions;
 
-  /** A registry whose sessions are numbered from 1. */
-  public SessionRegistry() {
-    this(0);
+  /**
+   * A registry whose sessions are numbered from 1.
+   *
+   * @param onFailure counts a failure of its background work
+   */
+  public SessionRegistry(Runnable onFailure) {
+    this(0, onFailure);
   }
 
-  private SessionRegistry(long lastId) {
+  private SessionRegistry(long lastId, Runnable onFailure) {
     this.lastId = new AtomicLong(lastId);
+    this.idleTransactions = new IdleTransactions(this, new Scheduler(onFailure));
   }
 
   /**
    * A registry for a node of a cluster, whose numbers begin at random. Temporary schemas are named
    * by them and replicated, so a session must not have the number of one on the leader.
    */
-  public static SessionRegistry ofNode() {
-    return new SessionRegistry(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2));
+  public static SessionRegistry ofNode(Runnable onFailure) {
+    return new SessionRegistry(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2), onFailure);
   }
 
   /** What sessions tell each other. */

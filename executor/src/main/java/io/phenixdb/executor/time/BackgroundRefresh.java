@@ -142,6 +142,9 @@ public final class BackgroundRefresh {
     } catch (DatabaseException e) {
       error = PASSING.contains(e.state()) || closing.getAsBoolean() ? null : e.getMessage();
     }
+    if (error != null) {
+      engine.upkeep().countFailure();
+    }
     if (error != null && !error.equals(error(view.id()))) {
       LOGGER.warn("continuous aggregate {} was not refreshed: {}", view.name(), error);
     }

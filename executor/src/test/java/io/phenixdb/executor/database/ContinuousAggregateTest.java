@@ -102,6 +102,7 @@ class ContinuousAggregateTest {
     run(session, "INSERT INTO reading VALUES ('2026-01-01', 0)");
     after(Duration.ofSeconds(1));
     assertTrue(String.valueOf(background.error(viewId)).contains("zero"));
+    assertTrue(database.engine().metrics().backgroundFailures() > 0);
     assertState(SqlState.DIVISION_BY_ZERO, () -> rows(session, TOTALS));
     run(session, "UPDATE reading SET v = 2");
     after(Duration.ofMinutes(1));

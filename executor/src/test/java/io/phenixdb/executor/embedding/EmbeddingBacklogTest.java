@@ -93,6 +93,13 @@ class EmbeddingBacklogTest {
   }
 
   @Test
+  void aFailureReachesTheMetricOfBackgroundFailures() {
+    run(session, "INSERT INTO memo (id, body) VALUES (1, 'a')");
+    runRefusing(text -> true);
+    assertEquals(1, database.engine().metrics().backgroundFailures());
+  }
+
+  @Test
   void aTextThatChangesWhileItIsEmbeddedDoesNotGetTheOldVector() {
     run(session, "INSERT INTO memo (id, body) VALUES (1, 'a')");
     runRefusing(text -> text.equals("a") && run(session, "UPDATE memo SET body = 'bb'") != 1);

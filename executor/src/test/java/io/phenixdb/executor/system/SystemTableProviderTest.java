@@ -28,7 +28,7 @@ class SystemTableProviderTest {
       SystemTableProvider provider =
           new SystemTableProvider(
               engine,
-              new SessionRegistry(),
+              new SessionRegistry(() -> {}),
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),
               new TierMirrors(engine, Clock.systemUTC(), false),

@@ -1,5 +1,9 @@
 package io.phenixdb.storage.database;
 
+import java.util.function.LongSupplier;
+
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.storage.engine.ArrangingWait;
 import io.phenixdb.storage.engine.DerivedIndex;
 import io.phenixdb.storage.state.IndexFollowers;
@@ -7,7 +11,7 @@ import io.phenixdb.storage.vector.VectorIndexStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The wait for the background to arrange the vectors of a new index. */
-record IndexArranging(IndexFollowers followers, BackgroundWork background) {
+record IndexArranging(IndexFollowers followers, Scheduler background, LongSupplier failureCount) {
   /** The task that maintains indexes. */
   static final String TASK = "indexes";
 
@@ -17,13 +21,13 @@ record IndexArranging(IndexFollowers followers, BackgroundWork background) {
   void await(long indexId, ArrangingWait wait) {
     DerivedIndex index = followers.find(indexId);
     long total = index == null ? 0 : index.info().entries();
-    long failures = background.failures();
+    long failures = failureCount.getAsLong();
     // Not until nothing waits: writers may be faster than the index.
     for (VectorIndexStatus status = building(indexId);
         status != null && status.inStructure() < total;
         status = building(indexId)) {
       if (!background.isRunning()
-          || background.failures() > failures
+          || failureCount.getAsLong() > failures
           || !wait.goesOn(status.inStructure(), total)) {
         return;
       }

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -176,6 +178,6 @@ final class Renewal {
       closed = true;
       thread.interrupt();
     }
-    BackgroundWork.join(thread);
+    Scheduler.join(thread);
   }
 }

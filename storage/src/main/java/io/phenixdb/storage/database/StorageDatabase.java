@@ -1,5 +1,9 @@
 package io.phenixdb.storage.database;
 
+import java.util.concurrent.atomic.LongAdder;
+
+import io.phenixdb.storage.schedule.Scheduler;
+
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -90,7 +94,8 @@ final class StorageDatabase implements StorageEngine {
   private final HeatLayout heatLayout;
   private final MoveLog moves = new MoveLog();
   private final StorageOptions options;
-  private final BackgroundWork background = new BackgroundWork();
+  private final LongAdder backgroundFailures = new LongAdder();
+  private final Scheduler background = new Scheduler(backgroundFailures::increment);
   private final EngineReports reports;
   private final ClusterSeat cluster;
   private @Nullable PlainFileWork oldFiles;
@@ -560,7 +565,7 @@ final class StorageDatabase implements StorageEngine {
 
   @Override
   public EngineMetrics metrics() {
-    return reports.metrics(background.failures() + upkeep.failedRuns());
+    return reports.metrics(backgroundFailures.sum() + upkeep.failedRuns());
   }
 
   @Override
@@ -576,7 +581,7 @@ final class StorageDatabase implements StorageEngine {
 
   @Override
   public void awaitArranged(long indexId, ArrangingWait wait) {
-    new IndexArranging(state.followers(), background).await(indexId, wait);
+    new IndexArranging(state.followers(), background, backgroundFailures::sum).await(indexId, wait);
   }
 
   @Override

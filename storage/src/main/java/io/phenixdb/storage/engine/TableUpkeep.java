@@ -122,6 +122,11 @@ public final class TableUpkeep {
     failing.keySet().removeIf(key -> tableIdAndTask.test(key.tableId(), key.task()));
   }
 
+  /** Counts a failure of background work that {@link #run} did not see. */
+  public void countFailure() {
+    count.increment();
+  }
+
   /** How many runs have failed since the database was opened. */
   public long failedRuns() {
     return count.sum();

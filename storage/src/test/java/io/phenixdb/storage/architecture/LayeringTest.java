@@ -25,6 +25,7 @@ class LayeringTest {
           "access",
           "file",
           "type",
+          "schedule",
           "kernel",
           "batch",
           "polynomial",
