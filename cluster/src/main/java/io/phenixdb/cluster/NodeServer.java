@@ -47,10 +47,10 @@ final class NodeServer implements AutoCloseable {
   private final NodeService service;
   private final Gate gate = new Gate();
   private final RaftServer server;
-  private volatile @Nullable LogMachine machine;
+  private volatile @Nullable RaftStateMachine machine;
 
   private NodeServer(
-      ClusterOptions options, @Nullable GrpcTlsConfig tls, @Nullable LogMachine machine)
+      ClusterOptions options, @Nullable GrpcTlsConfig tls, @Nullable RaftStateMachine machine)
       throws IOException {
     this.machine = machine;
     this.tls = tls;
@@ -108,7 +108,7 @@ final class NodeServer implements AutoCloseable {
    *
    * @param machine what entries are given to; null while there is no database
    */
-  static NodeServer start(ClusterOptions options, @Nullable LogMachine machine) {
+  static NodeServer start(ClusterOptions options, @Nullable RaftStateMachine machine) {
     ExitUtils.disableSystemExit(); // Else Ratis ends the process when the port is taken.
     GrpcTlsConfig tls = tls(options);
     NodeServer started = null;
@@ -190,8 +190,8 @@ final class NodeServer implements AutoCloseable {
     return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
   }
 
-  private LogMachine machineOf() {
-    LogMachine known = machine;
+  private RaftStateMachine machineOf() {
+    RaftStateMachine known = machine;
     if (known == null) {
       throw new IllegalStateException("the log was opened before the database");
     }
@@ -215,7 +215,7 @@ final class NodeServer implements AutoCloseable {
   }
 
   /** What entries are given to from now on. */
-  void give(LogMachine to) {
+  void give(RaftStateMachine to) {
     machine = to;
   }
 

@@ -42,9 +42,9 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   private final Membership membership;
   private final Recovery recovery;
-  private final SpareState spare;
+  private final RaftMetadataBackup spare;
   private volatile @Nullable LogClient log;
-  private volatile @Nullable LogMachine reading;
+  private volatile @Nullable RaftStateMachine reading;
 
   /** While this node does not follow yet. */
   private volatile @Nullable LogReservation reservation;
@@ -61,7 +61,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   /** The log of a cluster that this node is, or is to be, a member of. */
   RaftLog(Membership membership, Recovery.Past past) {
     this.recovery = new Recovery(membership.options(), past, this);
-    this.spare = new SpareState(membership.logFolder());
+    this.spare = new RaftMetadataBackup(membership.logFolder());
     this.knownNodes = membership.nodes();
     this.membership = membership;
     this.reservation = membership.reservation();
@@ -93,7 +93,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   @Override
   public void start(Reader reader) {
     Fate fate = new Fate();
-    LogMachine machine = new LogMachine(reader, membership, fate);
+    RaftStateMachine machine = new RaftStateMachine(reader, membership, fate);
     reading = machine;
     LogClient opened;
     try {
@@ -112,7 +112,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     }
   }
 
-  private LogClient open(LogMachine machine, long appliedIndex) throws IOException {
+  private LogClient open(RaftStateMachine machine, long appliedIndex) throws IOException {
     NodeServer server = membership.server();
     if (server == null) {
       spare.restore();
@@ -132,7 +132,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   }
 
   /** What becomes of this node, as its log tells. */
-  private final class Fate implements LogMachine.Fate {
+  private final class Fate implements RaftStateMachine.Fate {
     @Override
     public void tooFarBehind(long firstIndex) {
       recovery.tooFarBehind(firstIndex);
@@ -378,7 +378,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   @Override
   public List<Progress> progress() {
-    LogMachine machine = reading;
+    RaftStateMachine machine = reading;
     try {
       return machine == null ? List.of() : NodeProgress.of(log().division(), machine.times());
     } catch (IOException e) {

@@ -159,7 +159,7 @@ class RecoveryTest {
     long term = nodes.term(ill);
     nodes.close(ill);
     // As Ratis leaves them on a full disk.
-    for (String name : List.of(SpareState.VOTE, SpareState.NODES)) {
+    for (String name : List.of(RaftMetadataBackup.VOTE, RaftMetadataBackup.NODES)) {
       Files.write(nodes.files(ill, name).getFirst(), new byte[0]);
     }
     nodes.open(ill, 0, 1, 2);

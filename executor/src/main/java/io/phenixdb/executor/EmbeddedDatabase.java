@@ -1,7 +1,5 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -52,6 +50,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.schedule.Scheduler;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +106,9 @@ public final class EmbeddedDatabase implements Database {
     meters.add(new SimpleMeterRegistry());
     Runnable countFailure = () -> engine.upkeep().countFailure();
     SessionRegistry registry =
-        options.storage().shared() == null ? new SessionRegistry(countFailure) : SessionRegistry.ofNode(countFailure);
+        options.storage().shared() == null
+            ? new SessionRegistry(countFailure)
+            : SessionRegistry.ofNode(countFailure);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine);
     this.temporaryFolder =
@@ -173,7 +174,10 @@ public final class EmbeddedDatabase implements Database {
       }
     }
     if (options.storage().background() && !options.storage().readOnly()) {
-      aggregates.schedule("aggregates", BackgroundRefresh.LOOK_WITHOUT_VIEWS, hurried -> refreshes.run(sessions, closed::get));
+      aggregates.schedule(
+          "aggregates",
+          BackgroundRefresh.LOOK_WITHOUT_VIEWS,
+          hurried -> refreshes.run(sessions, closed::get));
     }
   }
 

@@ -3,7 +3,7 @@ package io.phenixdb.executor.aggregate;
 import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -39,8 +39,8 @@ public record RecursiveUnionOperator(
     private final ExecutionContext context;
     private final Buffer seenMemory;
     private final @Nullable KeyIndex seen;
-    private KeptRows added;
-    private @Nullable KeptRows read;
+    private MaterializedRows added;
+    private @Nullable MaterializedRows read;
     private @Nullable BatchCursor cursor;
 
     Turns(ExecutionContext context) {
@@ -84,12 +84,12 @@ public record RecursiveUnionOperator(
       return step.open(context);
     }
 
-    private KeptRows newRows() {
-      return new KeptRows(RecursiveUnionOperator.this, types, context);
+    private MaterializedRows newRows() {
+      return new MaterializedRows(RecursiveUnionOperator.this, types, context);
     }
 
     private void closeRead() {
-      KeptRows rows = read;
+      MaterializedRows rows = read;
       read = null;
       if (rows != null) {
         rows.close();

@@ -2,7 +2,7 @@ package io.phenixdb.executor.aggregate;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -41,12 +41,12 @@ public record WithQueriesOperator(List<NamedQuery> queries, Operator last) imple
   }
 
   private final class Rows implements BatchCursor {
-    private final List<KeptRows> kept = new ArrayList<>();
+    private final List<MaterializedRows> kept = new ArrayList<>();
     private @Nullable BatchCursor cursor;
 
     void compute(ExecutionContext context) {
       for (NamedQuery query : queries) {
-        KeptRows rows = new KeptRows(query, query.types(), context);
+        MaterializedRows rows = new MaterializedRows(query, query.types(), context);
         kept.add(rows);
         rows.addAll(query.query());
         context.setWorkingTable(query.name(), rows);
@@ -65,7 +65,7 @@ public record WithQueriesOperator(List<NamedQuery> queries, Operator last) imple
         cursor.close();
         cursor = null;
       }
-      kept.forEach(KeptRows::close);
+      kept.forEach(MaterializedRows::close);
       kept.clear();
     }
   }

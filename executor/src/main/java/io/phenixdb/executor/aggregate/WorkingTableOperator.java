@@ -2,7 +2,7 @@ package io.phenixdb.executor.aggregate;
 
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.storage.batch.BatchCursor;
 
@@ -10,7 +10,7 @@ import io.phenixdb.storage.batch.BatchCursor;
 public record WorkingTableOperator(String name) implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {
-    KeptRows rows = context.workingTable(name);
+    MaterializedRows rows = context.workingTable(name);
     return rows == null ? Cursors.empty() : rows.read();
   }
 }

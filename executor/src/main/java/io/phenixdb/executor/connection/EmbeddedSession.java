@@ -51,7 +51,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final SessionSettings settings;
   private final SessionOptions options;
   private final TransactionEffects effects;
-  private final OwnChannels channels;
+  private final SessionSubscriptions channels;
   private final TransactionScope transactions;
   private final TemporaryTables temporaryTables;
   private final PlanningWatch planning;
@@ -92,7 +92,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.id = services.registry().newId();
     this.connectedMillis = services.clock().millis();
     this.effects = new TransactionEffects(services.registry().channels());
-    this.channels = new OwnChannels(services.registry().channels(), effects, id);
+    this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
         new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
@@ -378,7 +378,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     setIsolation(isolation, true);
   }
 
-  OwnChannels channels() {
+  SessionSubscriptions channels() {
     return channels;
   }
 

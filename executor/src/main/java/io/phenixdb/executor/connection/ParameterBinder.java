@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.conversion.OwnTypes;
+import io.phenixdb.executor.conversion.JavaValueTypes;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.error.DatabaseException;
@@ -125,11 +125,11 @@ final class ParameterBinder {
     Map<Integer, DataType> casts = new HashMap<>();
     for (int i = 0; i < types.size(); i++) {
       Object value = values.get(i);
-      if (value != null && !OwnTypes.isOf(value, types.get(i))) {
+      if (value != null && !JavaValueTypes.isOf(value, types.get(i))) {
         value = read(value, i, types.get(i));
         read.set(i, value);
         DataType own =
-            OwnTypes.needed(
+            JavaValueTypes.needed(
                 value, types.get(i), isAnyDecimal(plan, i) ? ParameterUse.OPERAND : use(plan, i));
         if (own != null) {
           casts.put(i, own);
@@ -147,7 +147,7 @@ final class ParameterBinder {
 
   private static boolean areOf(List<? extends @Nullable Object> values, List<DataType> types) {
     for (int i = 0; i < types.size(); i++) {
-      if (!OwnTypes.isOf(values.get(i), types.get(i))) {
+      if (!JavaValueTypes.isOf(values.get(i), types.get(i))) {
         return false;
       }
     }
@@ -163,11 +163,11 @@ final class ParameterBinder {
 
   /** A value that is compared with a key of a type, or null where the key has no such value. */
   @Nullable Object asKey(Object value, int index, DataType type) {
-    if (OwnTypes.isOf(value, type)) {
+    if (JavaValueTypes.isOf(value, type)) {
       return value;
     }
     Object read = read(value, index, type);
-    return OwnTypes.needed(read, type, ParameterUse.COMPARED) == null ? read : null;
+    return JavaValueTypes.needed(read, type, ParameterUse.COMPARED) == null ? read : null;
   }
 
   /** A text as the value that it stands for, where the inferred type would read less of it. */

@@ -3,7 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.connection.TransactionScope.TransactionBound;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.batch.Batch;
@@ -139,8 +139,8 @@ final class QueryResult implements Result, TransactionBound {
     }
     statement.time().resume();
     try {
-      KeptRows rows =
-          new KeptRows(this, columns.stream().map(ResultColumn::type).toList(), context);
+      MaterializedRows rows =
+          new MaterializedRows(this, columns.stream().map(ResultColumn::type).toList(), context);
       for (Batch batch = read(); batch != null; batch = read()) {
         rows.add(batch);
       }

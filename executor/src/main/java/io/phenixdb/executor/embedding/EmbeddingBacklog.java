@@ -1,7 +1,5 @@
 package io.phenixdb.executor.embedding;
 
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -13,18 +11,14 @@ import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.schedule.Scheduler;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The columns of a database whose vectors are made in the background. Thread-safe; one thread at a
@@ -89,7 +83,8 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private boolean turn(TableDefinition table, String column, String text) {
     ColumnFill fill =
         fills.computeIfAbsent(
-            new Key(table.id(), column), key -> new ColumnFill(table.id(), column, clock, this::countFailure));
+            new Key(table.id(), column),
+            key -> new ColumnFill(table.id(), column, clock, this::countFailure));
     long version = version(table.id());
     if (!fill.isDue(version)) {
       return false;

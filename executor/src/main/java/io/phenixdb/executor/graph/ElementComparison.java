@@ -10,7 +10,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.path.EdgeTest;
-import io.phenixdb.storage.pgm.path.MetEdges;
+import io.phenixdb.storage.pgm.path.VisitedEdges;
 import java.util.List;
 import java.util.Objects;
 
@@ -99,7 +99,7 @@ final class ElementComparison {
   }
 
   private ColumnVector values(
-      List<PathProgram.Step> steps, MetEdges edges, int place, int[] positions, int count) {
+      List<PathProgram.Step> steps, VisitedEdges edges, int place, int[] positions, int count) {
     int[] tables = new int[count];
     long[] rows = new long[count];
     for (int i = 0; i < count; i++) {

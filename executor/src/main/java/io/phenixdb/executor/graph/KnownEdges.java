@@ -2,7 +2,7 @@ package io.phenixdb.executor.graph;
 
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.pgm.path.EdgeTest;
-import io.phenixdb.storage.pgm.path.MetEdges;
+import io.phenixdb.storage.pgm.path.VisitedEdges;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -31,7 +31,7 @@ final class KnownEdges implements EdgeTest {
   }
 
   @Override
-  public int accept(MetEdges edges, int[] positions, int count) {
+  public int accept(VisitedEdges edges, int[] positions, int count) {
     ask(edges, positions, count);
     int left = 0;
     for (int i = 0; i < count; i++) {
@@ -43,7 +43,7 @@ final class KnownEdges implements EdgeTest {
     return left;
   }
 
-  private void ask(MetEdges edges, int[] positions, int count) {
+  private void ask(VisitedEdges edges, int[] positions, int count) {
     if (unknown.length < count) {
       unknown = new int[2 * count];
     }
@@ -67,7 +67,7 @@ final class KnownEdges implements EdgeTest {
     }
   }
 
-  private Known known(MetEdges edges, int edge) {
+  private Known known(VisitedEdges edges, int edge) {
     Known[] tables = edges.left(edge) <= edges.right(edge) ? forward : backward;
     return tables[edges.edgeTable(edge)];
   }

@@ -42,7 +42,7 @@ final class CodedKeys {
       BytesColumn key = (BytesColumn) keys[i];
       // One text is looked up as quickly as it is coded.
       boolean worth = key.dictionary() == null && keys.length > 1 && rows >= LEAST_ROWS;
-      BytesColumn texts = worth ? FewTexts.coded(key) : key;
+      BytesColumn texts = worth ? SmallDictionary.coded(key) : key;
       BytesColumn dictionary = texts == null ? null : texts.dictionary();
       if (texts == null || dictionary == null) {
         return null;

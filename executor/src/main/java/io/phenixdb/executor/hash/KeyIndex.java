@@ -21,7 +21,7 @@ public abstract sealed class KeyIndex
         LongsKeyIndex,
         DirectKeyIndex,
         RankedKeyIndex,
-        SievedKeyIndex,
+        BloomFilteredKeyIndex,
         PackedKeyIndex,
         TextKeyIndex,
         EncodedKeyIndex {
@@ -110,7 +110,7 @@ public abstract sealed class KeyIndex
     long worth = RANKED_FACTOR * count + Math.min(RANKED_PLACES, LEAST_RANKED * count);
     return range.places() <= Math.min(worth, Integer.MAX_VALUE)
         ? new RankedKeyIndex(column, range.least(), (int) range.places())
-        : new SievedKeyIndex(column);
+        : new BloomFilteredKeyIndex(column);
   }
 
   /** An empty index in which NULL equals NULL. */

@@ -26,7 +26,7 @@ final class BlockJoinCursor implements BatchCursor {
   private final Buffer buffer;
   private final Buffer marksBuffer;
   private final ExecutionContext context;
-  private final @Nullable LeftMarks marks;
+  private final @Nullable MatchedLeftRows marks;
   private @Nullable BatchCursor block;
   private @Nullable BatchCursor lastPass;
 
@@ -48,8 +48,8 @@ final class BlockJoinCursor implements BatchCursor {
           case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> false;
         };
     if (marked) {
-      marksBuffer.add(LeftMarks.sizeBytes(left.rows()));
-      marks = new LeftMarks(left.rows());
+      marksBuffer.add(MatchedLeftRows.sizeBytes(left.rows()));
+      marks = new MatchedLeftRows(left.rows());
     } else {
       marks = null;
     }
@@ -117,7 +117,7 @@ final class BlockJoinCursor implements BatchCursor {
     return lastPass == null || marks == null ? null : markedRows(lastPass, marks);
   }
 
-  private @Nullable Batch markedRows(BatchCursor rows, LeftMarks leftMarks) {
+  private @Nullable Batch markedRows(BatchCursor rows, MatchedLeftRows leftMarks) {
     for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
       context.checkCancelled();
       boolean[] matched = leftMarks.take(batch.size());

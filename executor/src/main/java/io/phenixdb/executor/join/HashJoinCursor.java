@@ -38,7 +38,7 @@ final class HashJoinCursor implements BatchCursor {
   private final boolean last;
   private final boolean marksLeft;
   private final JoinKind kind;
-  private final @Nullable LeftMarks marks;
+  private final @Nullable MatchedLeftRows marks;
 
   private @Nullable Batch batch;
   private boolean[] leftMatched = {};
@@ -87,7 +87,7 @@ final class HashJoinCursor implements BatchCursor {
       BuildSide build,
       Buffer buffer,
       ExecutionContext context,
-      @Nullable LeftMarks marks) {
+      @Nullable MatchedLeftRows marks) {
     this(join, kind, left, build, buffer, context, marks, rightMarks(kind, build), true);
   }
 
@@ -112,7 +112,7 @@ final class HashJoinCursor implements BatchCursor {
       BuildSide build,
       Buffer buffer,
       ExecutionContext context,
-      @Nullable LeftMarks marks,
+      @Nullable MatchedLeftRows marks,
       boolean @Nullable [] rightMatched,
       boolean last) {
     this.join = join;

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.mirror;
 
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -14,6 +12,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.schedule.Scheduler;
 import io.phenixdb.storage.tier.RemoteStore;
 import io.phenixdb.storage.tier.RemoteStores;
 import java.io.IOException;
@@ -107,7 +106,10 @@ public final class TierMirrors implements AutoCloseable {
   /** Has a thread of its own bring them up to date from now on. */
   public void start() {
     if (folder != null) {
-      scheduler.schedule(TASK, PAUSE, hurried -> {
+      scheduler.schedule(
+          TASK,
+          PAUSE,
+          hurried -> {
             runAll(hurried);
             return PAUSE;
           });

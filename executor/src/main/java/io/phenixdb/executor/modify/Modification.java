@@ -4,7 +4,7 @@ import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.value.Columns;
@@ -146,7 +146,7 @@ public abstract sealed class Modification implements CompiledModification
       return;
     }
     List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
-    try (KeptRows rows = new KeptRows(plan, types, context)) {
+    try (MaterializedRows rows = new MaterializedRows(plan, types, context)) {
       rows.addAll(input);
       BatchCursor cursor = rows.read();
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {

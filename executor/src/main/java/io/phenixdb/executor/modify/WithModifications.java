@@ -4,7 +4,7 @@ import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
-import io.phenixdb.executor.operator.KeptRows;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
@@ -54,7 +54,7 @@ public final class WithModifications implements CompiledModification {
   }
 
   private interface Source {
-    void run(ExecutionContext context, DeferredWriter writer, KeptRows rows);
+    void run(ExecutionContext context, DeferredWriter writer, MaterializedRows rows);
   }
 
   private interface Last {
@@ -105,11 +105,11 @@ public final class WithModifications implements CompiledModification {
     int position = transaction.position();
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
-    List<KeptRows> returned = new ArrayList<>();
+    List<MaterializedRows> returned = new ArrayList<>();
     boolean done = false;
     try (DeferredWriter writer = new DeferredWriter(context)) {
       for (Part part : parts) {
-        KeptRows rows = new KeptRows(part, part.types(), context);
+        MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);
         part.source().run(context, writer, rows);
         context.setWorkingTable(part.name(), rows);
@@ -121,7 +121,7 @@ public final class WithModifications implements CompiledModification {
       Modification.measure(profile, started, result.updateCount());
       return result;
     } finally {
-      returned.forEach(KeptRows::close);
+      returned.forEach(MaterializedRows::close);
       if (!done) {
         transaction.rollbackTo(position);
       }

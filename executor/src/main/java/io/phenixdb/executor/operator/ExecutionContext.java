@@ -51,7 +51,7 @@ public final class ExecutionContext implements EvaluationContext {
   private final StatementProgress progress;
   private final StatementResources resources;
   private final @Nullable QueryProfile profile;
-  private final Map<String, KeptRows> workingTables;
+  private final Map<String, MaterializedRows> workingTables;
   private final boolean forked;
   private @Nullable OnceValues once;
   private @Nullable CatalogCalls catalogCalls;
@@ -100,7 +100,7 @@ public final class ExecutionContext implements EvaluationContext {
       StatementProgress progress,
       StatementResources resources,
       @Nullable QueryProfile profile,
-      Map<String, KeptRows> workingTables,
+      Map<String, MaterializedRows> workingTables,
       @Nullable OnceValues once) {
     this.workingTables = workingTables;
     this.forked = once != null;
@@ -438,12 +438,12 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   /** The rows that the last turn of a recursive query has added; null before its first. */
-  public @Nullable KeptRows workingTable(String name) {
+  public @Nullable MaterializedRows workingTable(String name) {
     return workingTables.get(name);
   }
 
   /** Replaces the working table of a recursive query. */
-  public void setWorkingTable(String name, KeptRows rows) {
+  public void setWorkingTable(String name, MaterializedRows rows) {
     workingTables.put(name, rows);
   }
 

@@ -24,8 +24,8 @@ public record OnceOperator(PhysicalPlan first, Operator operator, List<DataType>
     return context.once(first, () -> rows(context)).read();
   }
 
-  private KeptRows rows(ExecutionContext context) {
-    KeptRows rows = new KeptRows(this, types, context);
+  private MaterializedRows rows(ExecutionContext context) {
+    MaterializedRows rows = new MaterializedRows(this, types, context);
     try (BatchCursor cursor = Gather.open(operator, context)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();

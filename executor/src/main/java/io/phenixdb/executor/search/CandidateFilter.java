@@ -80,14 +80,14 @@ public final class CandidateFilter {
   }
 
   /** The share of rows that passed when this was last known. */
-  public PassingShare passingShare() {
+  public FilterSelectivity passingShare() {
     return filter.share();
   }
 
   /** The filter for an input row, to be asked about rows that a search comes across. */
-  public AskedRows asked(@Nullable Batch input, int inputRow) {
+  public CandidateRows asked(@Nullable Batch input, int inputRow) {
     int[] columns = plan.filterColumns().stream().mapToInt(Integer::intValue).toArray();
-    return new AskedRows(
+    return new CandidateRows(
         table(),
         columns,
         condition,

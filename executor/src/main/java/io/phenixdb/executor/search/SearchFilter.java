@@ -25,7 +25,7 @@ public record SearchFilter(
     List<SegmentScanOperator.Range> ranges,
     @Nullable Operator lookup,
     @Nullable FilterIdentity identity,
-    PassingShare share,
+    FilterSelectivity share,
     RecentFilters recent) {
 
   /** The filter of a search that has not run yet. */
@@ -41,7 +41,7 @@ public record SearchFilter(
         ranges,
         lookup,
         FilterIdentity.of(plan, compiler),
-        new PassingShare(),
+        new FilterSelectivity(),
         recent);
   }
 }

@@ -1,13 +1,11 @@
 package io.phenixdb.executor.session;
 
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
-
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
+import io.phenixdb.storage.schedule.Scheduler;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends sessions whose open transaction has been idle for longer than they allow ({@code

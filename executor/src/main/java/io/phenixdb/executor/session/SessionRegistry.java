@@ -1,8 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.executor.notification.Channels;
+import io.phenixdb.storage.schedule.Scheduler;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,8 @@ public final class SessionRegistry {
    * by them and replicated, so a session must not have the number of one on the leader.
    */
   public static SessionRegistry ofNode(Runnable onFailure) {
-    return new SessionRegistry(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2), onFailure);
+    return new SessionRegistry(
+        ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2), onFailure);
   }
 
   /** What sessions tell each other. */

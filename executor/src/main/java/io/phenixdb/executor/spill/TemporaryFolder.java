@@ -1,6 +1,6 @@
 package io.phenixdb.executor.spill;
 
-import io.phenixdb.storage.crypt.ScratchSealing;
+import io.phenixdb.storage.crypt.ScratchCipher;
 import io.phenixdb.storage.file.DiskFailure;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -18,7 +18,7 @@ public final class TemporaryFolder implements AutoCloseable {
   private static final String SUFFIX = ".spill";
 
   private final @Nullable Path wanted;
-  private final @Nullable ScratchSealing sealing;
+  private final @Nullable ScratchCipher sealing;
   private final LongAdder written = new LongAdder();
   private @Nullable Path folder;
 
@@ -29,7 +29,7 @@ public final class TemporaryFolder implements AutoCloseable {
    * @param encrypted whether what is in the files is nobody else's business
    */
   public TemporaryFolder(@Nullable Path database, boolean encrypted) {
-    this.sealing = encrypted ? new ScratchSealing() : null;
+    this.sealing = encrypted ? new ScratchCipher() : null;
     this.wanted = database == null ? null : database.resolve("tmp");
     if (wanted != null && Files.isDirectory(wanted)) {
       clean(wanted);
@@ -64,7 +64,7 @@ public final class TemporaryFolder implements AutoCloseable {
 
   /** How many there are then. */
   int storedBytes(int count) {
-    return sealing == null ? count : count + ScratchSealing.EXTRA_BYTES;
+    return sealing == null ? count : count + ScratchCipher.EXTRA_BYTES;
   }
 
   /** The bytes that were stored. */

@@ -6,8 +6,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowCount;
 import io.phenixdb.executor.scan.TierFilter;
-import io.phenixdb.executor.search.AskedRows;
 import io.phenixdb.executor.search.CandidateFilter;
+import io.phenixdb.executor.search.CandidateRows;
 import io.phenixdb.executor.search.RowCondition;
 import io.phenixdb.executor.search.SearchFilter;
 import io.phenixdb.planner.expression.Expression;
@@ -101,7 +101,7 @@ public final class TextSearchOperator implements Operator {
   private static TextMatches best(
       TextReader index, TextReader.Prepared query, int most, CandidateFilter candidates) {
     if (candidates.areAsked()) {
-      AskedRows asked = candidates.asked(null, 0);
+      CandidateRows asked = candidates.asked(null, 0);
       TextMatches found = index.bestAsking(query, most, asked);
       candidates.passingShare().observe(asked.passed(), asked.asked());
       if (found != null) {

@@ -2,8 +2,8 @@ package io.phenixdb.executor.vector;
 
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.search.AskedRows;
 import io.phenixdb.executor.search.CandidateFilter;
+import io.phenixdb.executor.search.CandidateRows;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.VectorColumn;
@@ -84,7 +84,7 @@ final class IndexMatcher implements VectorMatcher {
 
   /** The nearest rows that pass the filter, or null when too few near the query do. */
   private @Nullable VectorMatches nearestAsking(Batch input, int row, float[] query) {
-    AskedRows filter = candidates.asked(input, row);
+    CandidateRows filter = candidates.asked(input, row);
     VectorMatches matches =
         index.nearestAsking(query, bounds.count(), plan.accuracyPercent(), filter);
     candidates.passingShare().observe(filter.passed(), filter.asked());

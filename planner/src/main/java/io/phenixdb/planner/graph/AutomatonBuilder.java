@@ -5,7 +5,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.physical.PathAutomaton;
 import io.phenixdb.planner.physical.PathAutomaton.Transition;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.pgm.path.MetEdges;
+import io.phenixdb.storage.pgm.path.VisitedEdges;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -178,8 +178,8 @@ final class AutomatonBuilder {
     ToIntFunction<ElementVariable> placeOf =
         element ->
             element == hop.edge()
-                ? MetEdges.EDGE
-                : element == hop.after() ? MetEdges.RIGHT : placeBefore(element, link.from());
+                ? VisitedEdges.EDGE
+                : element == hop.after() ? VisitedEdges.RIGHT : placeBefore(element, link.from());
     return new Transition(
         link.from().state(),
         link.to(),
@@ -214,7 +214,7 @@ final class AutomatonBuilder {
   private int placeBefore(ElementVariable element, Front front) {
     PathShape.Hop last = entered.get(front.state());
     if (last == null || front.named().contains(element) || element == last.after()) {
-      return MetEdges.LEFT;
+      return VisitedEdges.LEFT;
     }
     return memory.remembered(last).indexOf(element);
   }

@@ -53,7 +53,7 @@ public record PathAutomaton(
    * @param steps positions among the steps of the specification
    * @param hop the edge pattern, counted in the order of the text; a state is entered by one hop
    * @param tests comparisons that the edge must pass
-   * @param remembered the elements that later comparisons read: places of {@code MetEdges}
+   * @param remembered the elements that later comparisons read: places of {@code VisitedEdges}
    */
   public record Transition(
       int from,
@@ -95,7 +95,8 @@ public record PathAutomaton(
    * A comparison at one place of the path.
    *
    * @param comparison position among the comparisons
-   * @param places where each of the compared elements is found there: places of {@code MetEdges}
+   * @param places where each of the compared elements is found there: places of {@code
+   *     VisitedEdges}
    */
   public record Test(int comparison, List<Integer> places) {
     public Test {

@@ -8,13 +8,13 @@ final class ContentStream extends InputStream {
   /** Large, for a store in the network may be behind it. */
   private static final int PIECE_BYTES = 8 << 20;
 
-  private final SealedContent content;
+  private final EncryptedContent content;
   private final byte[] piece;
   private int length;
   private int position;
   private long next;
 
-  ContentStream(SealedContent content) {
+  ContentStream(EncryptedContent content) {
     this.content = content;
     this.piece = new byte[(int) Math.min(PIECE_BYTES, content.sizeBytes())];
   }

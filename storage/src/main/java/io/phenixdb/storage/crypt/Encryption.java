@@ -31,17 +31,17 @@ public final class Encryption {
   private final @Nullable VaultToken token;
 
   /** What seals pieces of files that others write. */
-  private final @Nullable LogSealing logSealing;
+  private final @Nullable LogCipher logSealing;
 
-  private final @Nullable PieceSealing journalSealing;
+  private final @Nullable PieceCipher journalSealing;
 
   Encryption(Disk stored, @Nullable FolderKeys keys) {
     this.stored = stored;
-    this.disk = keys == null ? stored : new SealedDisk(stored, keys.data());
+    this.disk = keys == null ? stored : new EncryptedDisk(stored, keys.data());
     this.keys = keys;
     this.token = keys == null ? null : MasterKeySources.token(keys.location());
-    this.logSealing = keys == null ? null : new LogSealing(keys.data());
-    this.journalSealing = keys == null ? null : new PieceSealing(keys.data(), "phenixdb journal");
+    this.logSealing = keys == null ? null : new LogCipher(keys.data());
+    this.journalSealing = keys == null ? null : new PieceCipher(keys.data(), "phenixdb journal");
   }
 
   /** That of a plain database. */
@@ -123,12 +123,12 @@ public final class Encryption {
 
   /** Another disk, on which files are encrypted as they are here. */
   public Disk over(Disk other) {
-    return keys == null ? other : new SealedDisk(other, keys.data());
+    return keys == null ? other : new EncryptedDisk(other, keys.data());
   }
 
   /** A store in the network, in which objects are encrypted as files are here. */
   public RemoteStore over(RemoteStore store) {
-    return keys == null ? store : new SealedStore(store, keys.data(), stored);
+    return keys == null ? store : new EncryptedStore(store, keys.data(), stored);
   }
 
   /**
@@ -203,12 +203,12 @@ public final class Encryption {
 
   /** The log of the database: payloads are sealed on their way into this one. */
   public CommitLog log(CommitLog log) {
-    return logSealing == null ? log : new SealedLog(log, logSealing);
+    return logSealing == null ? log : new EncryptedLog(log, logSealing);
   }
 
   /** What seals the log that machines share; null for a plain database. */
-  public @Nullable SharedSealing shared() {
-    return keys == null ? null : new SharedSealing(keys.data());
+  public @Nullable SharedLogCipher shared() {
+    return keys == null ? null : new SharedLogCipher(keys.data());
   }
 
   /** What another machine needs besides a backup, for {@link KeyHandover#take}. */
@@ -315,7 +315,7 @@ public final class Encryption {
 
   /** The same disk, on which every new file is of a table. */
   public Disk ofTable(long tableId) {
-    return keys == null ? disk : new SealedDisk(stored, keys.data(), tableId);
+    return keys == null ? disk : new EncryptedDisk(stored, keys.data(), tableId);
   }
 
   /** Whether keys of schemas were destroyed, so that something may be unreadable for good. */
@@ -328,7 +328,7 @@ public final class Encryption {
     try {
       return keys == null || !disk.exists(file)
           ? null
-          : keys.data().lostSchema(((SealedDisk) disk).keyId(file));
+          : keys.data().lostSchema(((EncryptedDisk) disk).keyId(file));
     } catch (IOException e) {
       throw DiskFailure.of("cannot read " + file, e);
     }
@@ -338,7 +338,7 @@ public final class Encryption {
   public @Nullable String lostSchema(LogRecord content) {
     return keys == null || !content.sealed()
         ? null
-        : keys.data().lostSchema(PieceSealing.keyId(content.payload()));
+        : keys.data().lostSchema(PieceCipher.keyId(content.payload()));
   }
 
   /** Gives a restored database its keys, those of schemas such that it can destroy them alone. */

@@ -59,7 +59,7 @@ public final class KeyHandover {
         out.putInt(key.id()).put(keys.data().get(key.id(), EncryptionFile.NAME).bytes());
       }
     }
-    return new SharedSealing(keys.data()).seal(out.array(), 0, out.position(), PURPOSE);
+    return new SharedLogCipher(keys.data()).seal(out.array(), 0, out.position(), PURPOSE);
   }
 
   /**
@@ -108,7 +108,7 @@ public final class KeyHandover {
   }
 
   private static Map<Integer, DataKey> open(DataKeys data, byte[] given) {
-    byte[] opened = new SharedSealing(data).open(given, PURPOSE);
+    byte[] opened = new SharedLogCipher(data).open(given, PURPOSE);
     if (opened == null) {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED,

@@ -36,7 +36,7 @@ public final class PlainFileWork {
   private static final Set<String> REPLACED = Set.of("json", "bin");
 
   private final Encryption encryption;
-  private final SealedDisk disk;
+  private final EncryptedDisk disk;
   private final Path directory;
   private final Path cold;
   private final Runnable endOfLog;
@@ -52,7 +52,7 @@ public final class PlainFileWork {
    */
   public PlainFileWork(Encryption encryption, Path directory, Path cold, Runnable endOfLog) {
     this.encryption = encryption;
-    this.disk = (SealedDisk) encryption.disk();
+    this.disk = (EncryptedDisk) encryption.disk();
     this.directory = directory;
     this.endOfLog = endOfLog;
     this.cold = cold;

@@ -62,14 +62,14 @@ final class Checkpointer {
   private final CommitSequencer sequencer;
   private final TransactionSystem transactions;
   private final CommitLog log;
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final @Nullable IndexFiles indexFiles;
   private final LogRetention retention;
   private final int segmentRows;
   private final @Nullable String databaseId;
 
   /** What the next checkpoint freezes where the log is shared. */
-  private final AgreedCuts agreed;
+  private final PendingAlignments agreed;
 
   private Consumer<RowMove> mover = move -> {};
 
@@ -107,12 +107,12 @@ final class Checkpointer {
       CommitSequencer sequencer,
       TransactionSystem transactions,
       CommitLog log,
-      SegmentDepot depot,
+      SegmentStores depot,
       @Nullable IndexFiles indexFiles,
       LogRetention retention,
       int segmentRows,
       Manifest opened,
-      AgreedCuts agreed) {
+      PendingAlignments agreed) {
     this.agreed = agreed;
     this.directory = directory;
     this.state = state;
@@ -214,7 +214,7 @@ final class Checkpointer {
 
   /** Whether the log holds something that the manifest does not. */
   synchronized boolean isBehind() {
-    long known = header.applied().index() + (log.isShared() ? AgreedCuts.PLACE_RECORDS : 0);
+    long known = header.applied().index() + (log.isShared() ? PendingAlignments.PLACE_RECORDS : 0);
     return directory != null && log.last().index() > known;
   }
 
@@ -259,7 +259,7 @@ final class Checkpointer {
 
   /** Freezes up to each cut that has come through a shared log, and carries out its move. */
   synchronized void freezeAgreed() {
-    for (AgreedCuts.Agreed next : agreed.all()) {
+    for (PendingAlignments.Agreed next : agreed.all()) {
       RowMove move = next.move();
       if (move != null && closing) {
         return; // The next opening finds it in the log.
@@ -460,7 +460,7 @@ final class Checkpointer {
       return before;
     }
     if (segment.ends().count() == 0) {
-      return new Described(SegmentDepot.describe(segment), 0);
+      return new Described(SegmentStores.describe(segment), 0);
     }
     long[] count = new long[1];
     byte[] marks =

@@ -35,13 +35,13 @@ import java.util.Objects;
  */
 final class DatabaseCheck {
   private final DatabaseState state;
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final List<String> problems = new ArrayList<>();
   private long blocks;
   private long rows;
   private long entries;
 
-  DatabaseCheck(DatabaseState state, SegmentDepot depot) {
+  DatabaseCheck(DatabaseState state, SegmentStores depot) {
     this.state = state;
     this.depot = depot;
   }

@@ -180,11 +180,11 @@ public final class DatabaseFiles {
               empty(),
               log,
               state,
-              SegmentDepot.inMemory(hot, () -> settings.current().blockCacheBytes()),
+              SegmentStores.inMemory(hot, () -> settings.current().blockCacheBytes()),
               null,
               0,
               SharedPlace.NONE,
-              new AgreedCuts(),
+              new PendingAlignments(),
               Encryption.none(new LocalDisk())));
     }
     return open(options, factory, path, encryption(options, path, disk));
@@ -217,11 +217,11 @@ public final class DatabaseFiles {
       Manifest manifest,
       CommitLog log,
       DatabaseState state,
-      SegmentDepot depot,
+      SegmentStores depot,
       @Nullable KeyFiles keyFiles,
       long replayedBytes,
       SharedPlace place,
-      AgreedCuts agreed,
+      PendingAlignments agreed,
       Encryption encryption) {}
 
   private static Manifest empty() {
@@ -250,7 +250,7 @@ public final class DatabaseFiles {
     Path cold = options.coldDirectory();
     SharedLog shared = options.shared();
     if (shared != null && encryption.isNew() && !shared.isNew()) {
-      throw ClusterSeat.notEncrypted();
+      throw ClusterParticipation.notEncrypted();
     }
     if (!options.readOnly()) {
       encryption.remember();
@@ -274,8 +274,8 @@ public final class DatabaseFiles {
       manifest = manifest.withDatabaseId(newDatabaseId());
     }
     HotBudget hotBudget = new HotBudget(options.hotMemory().budgetBytes());
-    SegmentDepot depot =
-        SegmentDepot.in(
+    SegmentStores depot =
+        SegmentStores.in(
             directory.disk(),
             directory.path(),
             new RemotePlaces(
@@ -319,7 +319,7 @@ public final class DatabaseFiles {
       DatabaseState state = new DatabaseState(log, factory, hotBudget, spill);
       encryption.owners(new ObjectSchemas(() -> state.published().catalog()));
       state.restore(catalog, manifest.timestamp(), manifest.sequences(), stores);
-      AgreedCuts agreed = new AgreedCuts();
+      PendingAlignments agreed = new PendingAlignments();
       long nextObjectId = manifest.nextObjectId();
       LogReplay replay =
           new LogReplay(
@@ -376,7 +376,7 @@ public final class DatabaseFiles {
   private static List<TableStore> openTables(
       Manifest manifest,
       Predicate<SegmentFiles> isLost,
-      SegmentDepot depot,
+      SegmentStores depot,
       HotBudget hotBudget,
       KeySpill spill) {
     List<TableStore> stores = new ArrayList<>();
@@ -399,7 +399,7 @@ public final class DatabaseFiles {
   }
 
   /** Deletes what a crash has left between writing segments and writing the manifest. */
-  private static void deleteOrphans(Manifest manifest, SegmentDepot depot, boolean ownsCold) {
+  private static void deleteOrphans(Manifest manifest, SegmentStores depot, boolean ownsCold) {
     Set<String> named = new HashSet<>();
     for (TableFiles table : manifest.tables()) {
       for (SegmentFiles segment : table.segments()) {

@@ -36,7 +36,7 @@ final class HeatLayout {
 
   private final DatabaseState state;
   private final Checkpointer checkpointer;
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final int segmentRows;
   private final Clock clock;
   private final MoveLog moves;
@@ -54,7 +54,7 @@ final class HeatLayout {
   HeatLayout(
       DatabaseState state,
       Checkpointer checkpointer,
-      SegmentDepot depot,
+      SegmentStores depot,
       int segmentRows,
       Clock clock,
       MoveLog moves,

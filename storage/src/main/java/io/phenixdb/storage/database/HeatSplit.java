@@ -29,7 +29,7 @@ final class HeatSplit {
 
   private static final int LEAST_BLOCK_ROWS = 64;
 
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final TableStore store;
   private final TableDefinition table;
   private final ColumnSelection all;
@@ -44,7 +44,7 @@ final class HeatSplit {
    * @param rowBytes what a row takes, on average
    */
   HeatSplit(
-      SegmentDepot depot,
+      SegmentStores depot,
       TableStore store,
       TableDefinition table,
       int segmentRows,

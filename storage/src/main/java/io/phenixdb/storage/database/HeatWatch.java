@@ -32,7 +32,10 @@ final class HeatWatch {
    * @param directory where the file is; null in memory, where nothing is kept
    */
   HeatWatch(
-      DatabaseState state, SegmentDepot depot, @Nullable DatabaseDirectory directory, Clock clock) {
+      DatabaseState state,
+      SegmentStores depot,
+      @Nullable DatabaseDirectory directory,
+      Clock clock) {
     this.state = state;
     this.counts = depot.counts();
     this.file = directory == null ? null : new HeatFile(directory.disk(), directory.path());

@@ -152,7 +152,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   }
 
   private IndexFile write(Owner owner, DerivedIndex index) throws IOException {
-    String folder = SegmentDepot.folder(FOLDER, owner.name(), owner.id());
+    String folder = SegmentStores.folder(FOLDER, owner.name(), owner.id());
     Path temporary = directory.path().resolve(folder + "/new.tmp");
     try (ImageOutput out = new ImageOutput(new NewFile(directory.disk(), temporary))) {
       StructureWriter writer = new StructureWriter(out::write);
@@ -175,7 +175,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
         continue;
       }
       try {
-        SegmentDepot.verify(store, file.file(), file.sizeBytes(), file.crc32c());
+        SegmentStores.verify(store, file.file(), file.sizeBytes(), file.crc32c());
       } catch (DatabaseException e) {
         problems.add(e.getMessage() + "; the next checkpoint replaces it");
         each.setValue(new Saved(file, DAMAGED));

@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
  *       a commit that could not be fed, because the disk is full, is fed again as a whole.
  * </ol>
  *
- * <p>Whatever callers ask for is done on {@link OwnThread}: they may be interrupted.
+ * <p>Whatever callers ask for is done on {@link UninterruptibleCall}: they may be interrupted.
  */
 final class JournalFeeder implements EventJournal, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(JournalFeeder.class);
@@ -135,7 +135,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       Start start) {
     JournalFeeder feeder = new JournalFeeder(state, log, options, clock, place, start);
     try {
-      var unused = OwnThread.call(feeder::queues);
+      var unused = UninterruptibleCall.call(feeder::queues);
     } catch (DatabaseException e) {
       if (e.state() != SqlState.DISK_FULL) {
         feeder.unpin();
@@ -303,7 +303,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
 
   /** Feeds and forces everything up to a position, which is durable already. */
   void catchUp(LogPosition position) {
-    OwnThread.run(() -> feedUpTo(position));
+    UninterruptibleCall.run(() -> feedUpTo(position));
   }
 
   private synchronized void feedUpTo(LogPosition position) {
@@ -356,7 +356,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   @Override
   public void accesses(Consumer<AccessEvent> consumer) {
     if (options.accesses()) {
-      OwnThread.run(() -> Objects.requireNonNull(fed().accesses()).read(consumer));
+      UninterruptibleCall.run(() -> Objects.requireNonNull(fed().accesses()).read(consumer));
     }
   }
 
@@ -369,7 +369,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   public void audit(String kind, String actor, String detail) {
     if (options.audit()) {
       // Definitions that are durable by now come before it.
-      OwnThread.run(() ->
+      UninterruptibleCall.run(() ->
           Objects.requireNonNull(fed().audit()).append(clock.millis(), 0, kind, actor, detail));
     }
   }
@@ -380,7 +380,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       return List.of();
     }
     log.sync();
-    return OwnThread.call(() -> Objects.requireNonNull(fed().audit()).events());
+    return UninterruptibleCall.call(() -> Objects.requireNonNull(fed().audit()).events());
   }
 
   @Override
@@ -412,17 +412,18 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     // Beyond what a timestamp can hold there is no commit.
     long latest = Long.MAX_VALUE >> COUNTER_BITS;
     long from = Math.min(request.sinceMillis(), latest) << COUNTER_BITS;
-    OwnThread.run(() -> Objects.requireNonNull(fed().feed()).read(request, from, consumer));
+    UninterruptibleCall.run(
+        () -> Objects.requireNonNull(fed().feed()).read(request, from, consumer));
   }
 
   /** What is wrong with the journal. */
   List<String> verify() {
-    return OwnThread.call(() -> queues().verify());
+    return UninterruptibleCall.call(() -> queues().verify());
   }
 
   @Override
   public void close() {
-    OwnThread.run(this::closeQueues);
+    UninterruptibleCall.run(this::closeQueues);
   }
 
   private synchronized void closeQueues() {

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.crypt.SealedFileCheck;
+import io.phenixdb.storage.crypt.EncryptedFileCheck;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
@@ -94,7 +94,7 @@ public final class KeylessCheck {
       if (disk.isFolder(entry)) {
         folder(entry);
       } else if (disk.exists(entry) && !entry.toString().endsWith(".tmp")) {
-        problems.addAll(SealedFileCheck.problems(disk, entry));
+        problems.addAll(EncryptedFileCheck.problems(disk, entry));
         files++;
       }
     }

@@ -87,7 +87,7 @@ final class LiveSettings implements EngineSettings {
         // Else the next opening would fail.
         boolean begins = Encryption.of(directory.disk(), directory.path(), key, true).isNew();
         if (begins && options.shared() != null) {
-          throw ClusterSeat.notEncrypted();
+          throw ClusterParticipation.notEncrypted();
         }
       }
       return setting.get(changed);

@@ -1,12 +1,11 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.schedule.Scheduler;
 import java.util.Objects;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>It leaves the log, so that it neither leads nor counts. Queries go on.
  *   <li>{@link NodeRecovery#renew} waits for room, and copies the database if need be.
- *   <li>The database is closed and opened again, under its sessions: {@link RenewedEngine}.
+ *   <li>The database is closed and opened again, under its sessions: {@link ReopenableEngine}.
  * </ol>
  *
  * <p>What needs a newer release (0A000) ends with the first step. Thread-safe.
@@ -35,7 +34,7 @@ final class Renewal {
   private static final long MAX_PAUSE_MILLIS = 16_000;
 
   private final Function<SharedLog, StorageDatabase> opener;
-  private final RenewedEngine engine;
+  private final ReopenableEngine engine;
   private final Thread thread;
 
   /** Guards {@code closed}, and is held by steps that must not be interrupted. */
@@ -50,7 +49,7 @@ final class Renewal {
   private Renewal(Function<SharedLog, StorageDatabase> opener, SharedLog log) {
     this.opener = opener;
     this.recovery = Objects.requireNonNull(log.recovery());
-    this.engine = new RenewedEngine(openFirst(log), this::stop);
+    this.engine = new ReopenableEngine(openFirst(log), this::stop);
     this.thread = Thread.ofPlatform().daemon().name("phenix-renewal").unstarted(this::run);
   }
 

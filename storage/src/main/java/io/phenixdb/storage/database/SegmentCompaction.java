@@ -29,7 +29,7 @@ final class SegmentCompaction {
 
   private final DatabaseState state;
   private final Checkpointer checkpointer;
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final int segmentRows;
   private final IoBudget budget;
   private final TableUpkeep upkeep;
@@ -43,7 +43,7 @@ final class SegmentCompaction {
   SegmentCompaction(
       DatabaseState state,
       Checkpointer checkpointer,
-      SegmentDepot depot,
+      SegmentStores depot,
       int segmentRows,
       IoBudget budget,
       TableUpkeep upkeep) {

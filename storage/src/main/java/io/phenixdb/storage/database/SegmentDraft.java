@@ -19,7 +19,7 @@ final class SegmentDraft implements AutoCloseable {
   /** Encoded bytes at which a segment ends, whatever its rows. */
   private static final long MAX_BYTES = 256L << 20;
 
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final TableDefinition table;
   private final Placement placement;
   private final SegmentWriter writer;
@@ -33,7 +33,7 @@ final class SegmentDraft implements AutoCloseable {
    *
    * @param keptBytes how many bytes of its first rows go to the cache
    */
-  SegmentDraft(SegmentDepot depot, TableDefinition table, Placement placement, long keptBytes)
+  SegmentDraft(SegmentStores depot, TableDefinition table, Placement placement, long keptBytes)
       throws IOException {
     ColumnSelection all = ColumnSelection.all(table);
     this.depot = depot;

@@ -41,7 +41,7 @@ final class SegmentRepair {
   }
 
   /** The bytes of a segment that another machine asks for; null when there is none like it. */
-  static @Nullable InputStream find(String content, DatabaseState state, SegmentDepot depot) {
+  static @Nullable InputStream find(String content, DatabaseState state, SegmentStores depot) {
     return state.tables().stream()
         .flatMap(table -> table.segments().stream())
         .filter(own -> content(own.name(), own.sizeBytes(), own.crc32c()).equals(content))
@@ -86,7 +86,7 @@ final class SegmentRepair {
 
   private static boolean isWhole(Segment.Address segment, ObjectStore store) {
     try {
-      SegmentDepot.verify(store, segment.name(), segment.sizeBytes(), segment.crc32c());
+      SegmentStores.verify(store, segment.name(), segment.sizeBytes(), segment.crc32c());
       return true;
     } catch (DatabaseException e) {
       return false;

@@ -18,12 +18,12 @@ import java.util.List;
  * at a time.
  */
 final class SegmentRewrite {
-  private final SegmentDepot depot;
+  private final SegmentStores depot;
   private final TableStore store;
   private final TableDefinition table;
   private final int segmentRows;
 
-  SegmentRewrite(SegmentDepot depot, TableStore store, TableDefinition table, int segmentRows) {
+  SegmentRewrite(SegmentStores depot, TableStore store, TableDefinition table, int segmentRows) {
     this.depot = depot;
     this.store = store;
     this.table = table;

@@ -1,9 +1,5 @@
 package io.phenixdb.storage.database;
 
-import java.util.concurrent.atomic.LongAdder;
-
-import io.phenixdb.storage.schedule.Scheduler;
-
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -11,7 +7,6 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.crypt.PlainFileWork;
 import io.phenixdb.storage.effects.RowMove;
-import io.phenixdb.storage.engine.ArrangingWait;
 import io.phenixdb.storage.engine.BackupProgress;
 import io.phenixdb.storage.engine.BackupReport;
 import io.phenixdb.storage.engine.CheckReport;
@@ -23,6 +18,7 @@ import io.phenixdb.storage.engine.EngineMetrics;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
+import io.phenixdb.storage.engine.IndexBuildWait;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
@@ -49,6 +45,7 @@ import io.phenixdb.storage.log.CommitLog.Role;
 import io.phenixdb.storage.log.ReadOnlyLog;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.remote.RemotePlaces;
+import io.phenixdb.storage.schedule.Scheduler;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.TableStore;
@@ -57,6 +54,7 @@ import io.phenixdb.storage.transaction.TransactionSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -97,7 +95,7 @@ final class StorageDatabase implements StorageEngine {
   private final LongAdder backgroundFailures = new LongAdder();
   private final Scheduler background = new Scheduler(backgroundFailures::increment);
   private final EngineReports reports;
-  private final ClusterSeat cluster;
+  private final ClusterParticipation cluster;
   private @Nullable PlainFileWork oldFiles;
   private long checkpointLogBytes;
   private WarmStart warmStart = new WarmStart(List.of());
@@ -113,7 +111,7 @@ final class StorageDatabase implements StorageEngine {
       DatabaseState state,
       CommitSequencer sequencer,
       TransactionSystem transactions,
-      SegmentDepot depot,
+      SegmentStores depot,
       @Nullable KeyFiles keyFiles,
       Checkpointer checkpointer,
       OnlineBackup backup,
@@ -126,7 +124,7 @@ final class StorageDatabase implements StorageEngine {
     this.parts = parts;
     this.options = parts.options();
     this.reports = new EngineReports(parts);
-    this.cluster = new ClusterSeat(parts);
+    this.cluster = new ClusterParticipation(parts);
     this.state = parts.state();
     this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
@@ -180,7 +178,7 @@ final class StorageDatabase implements StorageEngine {
         });
   }
 
-  ClusterSeat cluster() {
+  ClusterParticipation cluster() {
     return cluster;
   }
 
@@ -260,7 +258,7 @@ final class StorageDatabase implements StorageEngine {
         background.finish("encryption", this::encryptNext);
       }
       background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, this::maintain);
-      background.repeat(IndexArranging.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
+      background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
       JournalFeeder journal = parts.journal();
       if (journal != null) {
         background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
@@ -580,8 +578,9 @@ final class StorageDatabase implements StorageEngine {
   }
 
   @Override
-  public void awaitArranged(long indexId, ArrangingWait wait) {
-    new IndexArranging(state.followers(), background, backgroundFailures::sum).await(indexId, wait);
+  public void awaitArranged(long indexId, IndexBuildWait wait) {
+    new IndexBuildWaiter(state.followers(), background, backgroundFailures::sum)
+        .await(indexId, wait);
   }
 
   @Override

@@ -22,7 +22,7 @@ public final class DeltaChunk {
   public static final int ROWS = 4096;
 
   /** The end of a row that nobody has ended. */
-  public static final long NO_END = RowEnds.NO_END;
+  public static final long NO_END = BlockTombstones.NO_END;
 
   private final boolean fullExpected;
   private volatile Columns columns = Columns.NONE;
@@ -33,7 +33,7 @@ public final class DeltaChunk {
   // Rows of one commit share their begin, and most rows have no end: the arrays come when needed.
   private long firstBegin;
   private volatile long @Nullable [] begins;
-  private volatile @Nullable RowEnds ends;
+  private volatile @Nullable BlockTombstones ends;
   private volatile int count;
 
   /** An empty chunk that starts small. */
@@ -96,7 +96,7 @@ public final class DeltaChunk {
 
   /** Rows that have an end, absent ones included. */
   public int endedCount() {
-    RowEnds all = ends;
+    BlockTombstones all = ends;
     return all == null ? 0 : all.count();
   }
 
@@ -149,10 +149,10 @@ public final class DeltaChunk {
     }
   }
 
-  private RowEnds ends() {
-    RowEnds all = ends;
+  private BlockTombstones ends() {
+    BlockTombstones all = ends;
     if (all == null) {
-      all = new RowEnds(ROWS);
+      all = new BlockTombstones(ROWS);
       ends = all;
     }
     return all;
@@ -262,7 +262,7 @@ public final class DeltaChunk {
 
   /** When a row ends, or {@link #NO_END}. */
   public long end(int position) {
-    RowEnds all = ends;
+    BlockTombstones all = ends;
     return all == null ? NO_END : all.end(position);
   }
 
@@ -326,7 +326,7 @@ public final class DeltaChunk {
   /** Bytes held in memory. */
   public long memoryBytes() {
     long[] allBegins = begins;
-    RowEnds allEnds = ends;
+    BlockTombstones allEnds = ends;
     long sum = 8L * (allBegins == null ? 0 : allBegins.length);
     sum += allEnds == null ? 0 : allEnds.memoryBytes();
     for (GrowingColumn column : columns.columns()) {

@@ -5,7 +5,7 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.derived.GraphMaintainer.EdgeSide;
-import io.phenixdb.storage.derived.OwnGraph.OwnEdge;
+import io.phenixdb.storage.derived.UncommittedGraph.OwnEdge;
 import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.TableReader;
@@ -55,7 +55,7 @@ final class GraphView implements GraphReader, GraphTopology {
   private final GraphMaintainer graph;
   private final RowSource source;
   private final VertexDirectory directory;
-  private final OwnGraph own;
+  private final UncommittedGraph own;
   private final TableReader[] vertexReaders;
   private final TableReader[] edgeReaders;
   private byte[] @Nullable [] visibility;
@@ -69,7 +69,7 @@ final class GraphView implements GraphReader, GraphTopology {
     this.graph = graph;
     this.source = source;
     this.directory = graph.directory();
-    this.own = new OwnGraph(graph, source);
+    this.own = new UncommittedGraph(graph, source);
     this.vertexReaders =
         graph.vertexSides().stream()
             .map(side -> source.reader(side.definition().tableId()))

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.catalog.TextIndexDefinition;
-import io.phenixdb.storage.engine.OwnRows;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TextReader;
+import io.phenixdb.storage.engine.UncommittedRows;
 import io.phenixdb.storage.text.QueryReader;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
@@ -80,7 +80,7 @@ final class IndexTextReader implements TextReader {
 
   /** The transaction's own rows that a filter accepts. */
   private RowFilter ownAccepted(BatchFilter filter) {
-    OwnRows own = source.ownRows(definition.tableId());
+    UncommittedRows own = source.ownRows(definition.tableId());
     int count = own.rows().size();
     RowIdSet rows = new RowIdSet();
     if (count > 0) {
@@ -94,7 +94,7 @@ final class IndexTextReader implements TextReader {
   }
 
   private TextMatches withOwn(TextMatches committed, Prepared query, int limit, RowFilter filter) {
-    OwnRows own = source.ownRows(definition.tableId());
+    UncommittedRows own = source.ownRows(definition.tableId());
     if (own.rows().size() == 0) {
       return committed;
     }
@@ -112,7 +112,7 @@ final class IndexTextReader implements TextReader {
     void add(long rowId, double score);
   }
 
-  private void score(OwnRows own, Prepared query, RowFilter filter, Scored scored) {
+  private void score(UncommittedRows own, Prepared query, RowFilter filter, Scored scored) {
     for (int row = 0; row < own.rows().size(); row++) {
       long rowId = own.rowIds()[row];
       @Nullable String[] texts = TextIndexMaintainer.texts(own.rows(), definition.columns(), row);
@@ -126,7 +126,7 @@ final class IndexTextReader implements TextReader {
   public TextMatches all(Prepared query) {
     TableReader table = source.reader(definition.tableId());
     TextMatches committed = index.all(query.query(), query.weights(), table::visible);
-    OwnRows own = source.ownRows(definition.tableId());
+    UncommittedRows own = source.ownRows(definition.tableId());
     int more = own.rows().size();
     if (more == 0) {
       return committed;

@@ -2,10 +2,10 @@ package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.engine.OwnRows;
 import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.engine.UncommittedRows;
 import io.phenixdb.storage.engine.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -61,7 +61,7 @@ final class IndexVectorReader implements VectorReader {
 
   /** The transaction's own rows that a filter accepts, or null when it has none. */
   private @Nullable RowIdSet ownAccepted(BatchFilter filter) {
-    OwnRows own = source.ownRows(definition.tableId());
+    UncommittedRows own = source.ownRows(definition.tableId());
     int count = own.rows().size();
     if (count == 0) {
       return null;
@@ -118,7 +118,7 @@ final class IndexVectorReader implements VectorReader {
   /** Ranks the transaction's own rows; returns null when there are none. */
   private @Nullable Ranking rankOwn(
       float[] query, double radius, @Nullable RowIdSet filter, NearestRows nearest) {
-    OwnRows own = source.ownRows(definition.tableId());
+    UncommittedRows own = source.ownRows(definition.tableId());
     int count = own.rows().size();
     if (count == 0) {
       return null;

@@ -11,9 +11,9 @@ final class VertexOrder {
   private final GraphView view;
   private final GraphMaintainer graph;
   private final VertexDirectory directory;
-  private final OwnGraph own;
+  private final UncommittedGraph own;
 
-  VertexOrder(GraphView view, GraphMaintainer graph, OwnGraph own) {
+  VertexOrder(GraphView view, GraphMaintainer graph, UncommittedGraph own) {
     this.view = view;
     this.graph = graph;
     this.directory = graph.directory();

@@ -21,5 +21,5 @@ public interface RowSource {
   }
 
   /** Own uncommitted rows of a table; an empty batch when there are none. */
-  OwnRows ownRows(long tableId);
+  UncommittedRows ownRows(long tableId);
 }

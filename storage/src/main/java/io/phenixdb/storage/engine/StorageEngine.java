@@ -269,7 +269,7 @@ public interface StorageEngine extends AutoCloseable {
    * nobody will do it: the index is dropped, the database closes, or background work fails or is
    * turned off.
    */
-  void awaitArranged(long indexId, ArrangingWait wait);
+  void awaitArranged(long indexId, IndexBuildWait wait);
 
   /**
    * Tells how many bytes of the heap statements hold, so that the cache of blocks gives way to

@@ -21,7 +21,7 @@ final class GraphWalk {
   private final LinkGraph graph;
   private final SlotHeap open = SlotHeap.nearestFirst();
   private final SlotHeap nearest = SlotHeap.farthestFirst();
-  private final MetNodes met = new MetNodes();
+  private final VisitedNodes met = new VisitedNodes();
   private final SlotRanker ranker;
   private final int[] links;
   private final long[] rowIds;

@@ -49,7 +49,7 @@ final class JournalQueue implements AutoCloseable {
   private final Encryption encryption;
   private final Disk disk;
   private final Path folder;
-  private final QueueSeals seals;
+  private final QueueChecksums seals;
   private final QueueDays days;
   private final QueueRoom room;
   private final ChronicleQueue queue;
@@ -84,7 +84,7 @@ final class JournalQueue implements AutoCloseable {
   }
 
   private JournalQueue(
-      Encryption files, Path folder, QueueSeals seals, QueueDays days, ChronicleQueue queue) {
+      Encryption files, Path folder, QueueChecksums seals, QueueDays days, ChronicleQueue queue) {
     this.encryption = files;
     this.disk = files.disk();
     this.folder = folder;
@@ -117,14 +117,14 @@ final class JournalQueue implements AutoCloseable {
       throws IOException {
     Disk disk = files.disk();
     disk.createFolders(folder);
-    QueueSeals seals = new QueueSeals(disk, folder);
+    QueueChecksums seals = new QueueChecksums(disk, folder);
     List<Path> crashed = new ArrayList<>();
     for (Path day : seals.days()) {
-      if (seals.entries(day) == QueueSeals.UNSEALED) {
+      if (seals.entries(day) == QueueChecksums.UNSEALED) {
         crashed.add(day);
       }
     }
-    if (seals.entries(seals.metadata()) == QueueSeals.UNSEALED) {
+    if (seals.entries(seals.metadata()) == QueueChecksums.UNSEALED) {
       // It holds the lock of a process that is gone, whose id may be another one's by now, or ours.
       // All else in it Chronicle finds out again.
       disk.delete(seals.metadata());
@@ -172,7 +172,7 @@ final class JournalQueue implements AutoCloseable {
       throws IOException {
     for (Path day : seals.days()) {
       long sealed = seals.entries(day);
-      if (sealed >= 0 && sealed != QueueSeals.ALL) {
+      if (sealed >= 0 && sealed != QueueChecksums.ALL) {
         entries.end(dayOf(day), sealed);
       }
     }
@@ -242,7 +242,7 @@ final class JournalQueue implements AutoCloseable {
    */
   synchronized void sealAgain() throws IOException {
     for (Path day : seals.days()) {
-      if (seals.entries(day) == QueueSeals.ALL) {
+      if (seals.entries(day) == QueueChecksums.ALL) {
         seals.forget(day);
         unsealed.add(day);
       }

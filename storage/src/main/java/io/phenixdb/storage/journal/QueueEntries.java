@@ -39,9 +39,9 @@ final class QueueEntries {
     ended.put(day, count);
   }
 
-  /** How many entries of a day count, or {@link QueueSeals#ALL}. */
+  /** How many entries of a day count, or {@link QueueChecksums#ALL}. */
   long counted(long day) {
-    return ended.getOrDefault(day, QueueSeals.ALL);
+    return ended.getOrDefault(day, QueueChecksums.ALL);
   }
 
   /** Reads the entries of a day that count and returns how many there were. */

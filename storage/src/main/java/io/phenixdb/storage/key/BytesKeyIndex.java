@@ -132,7 +132,7 @@ public final class BytesKeyIndex extends KeyIndex {
     }
   }
 
-  BytesKeyIndex(RowLife life) {
+  BytesKeyIndex(RowLiveness life) {
     state = new State(new RowChains(life), KeyRuns.NONE);
   }
 

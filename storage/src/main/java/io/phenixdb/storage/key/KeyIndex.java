@@ -24,7 +24,7 @@ public abstract sealed class KeyIndex permits LongKeyIndex, BytesKeyIndex {
 
   /** An empty index over columns of the given types, whose rows do not end. */
   public static KeyIndex over(List<DataType> types) {
-    return over(types, RowLife.ENDLESS);
+    return over(types, RowLiveness.ENDLESS);
   }
 
   /**
@@ -32,7 +32,7 @@ public abstract sealed class KeyIndex permits LongKeyIndex, BytesKeyIndex {
    *
    * @param life asked by the writer alone
    */
-  public static KeyIndex over(List<DataType> types, RowLife life) {
+  public static KeyIndex over(List<DataType> types, RowLiveness life) {
     if (types.size() == 1 && types.getFirst().layout() == Layout.LONG) {
       return new LongKeyIndex(life);
     }

@@ -33,7 +33,7 @@ public final class LongKeyIndex extends KeyIndex {
   /** The newest row of each key, what lies under it, and older rows in files; replaced together. */
   private record State(LongHashTable heads, RowChains chains, KeyRuns runs) {}
 
-  LongKeyIndex(RowLife life) {
+  LongKeyIndex(RowLiveness life) {
     state = new State(new LongHashTable(), new RowChains(life), KeyRuns.NONE);
   }
 

@@ -20,10 +20,10 @@ final class RowChains {
   /** A row that is its own successor is the last one: {@link LongHashTable} forgets no key. */
   private final LongHashTable older = new LongHashTable();
 
-  private final RowLife life;
+  private final RowLiveness life;
 
   /** No rows. */
-  RowChains(RowLife life) {
+  RowChains(RowLiveness life) {
     this.life = life;
   }
 

@@ -39,7 +39,7 @@ final class EntryReader {
           "the shared log holds an entry of format version "
               + version
               + ", this release reads up to "
-              + EntrySealing.FORMAT_VERSION
+              + EntryCipher.FORMAT_VERSION
               + "; start this node with a newer release");
     }
     return entry.getLong();

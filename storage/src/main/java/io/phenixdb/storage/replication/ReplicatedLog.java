@@ -1,6 +1,6 @@
 package io.phenixdb.storage.replication;
 
-import io.phenixdb.storage.crypt.SharedSealing;
+import io.phenixdb.storage.crypt.SharedLogCipher;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.Durability;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicatedLog implements CommitLog {
   private final CommitLog own;
   private final SharedLog shared;
-  private final EntrySealing sealing;
+  private final EntryCipher sealing;
   private final List<RoleListener> listeners = new ArrayList<>();
 
   /** Guards what follows. */
@@ -64,8 +64,8 @@ public final class ReplicatedLog implements CommitLog {
    * @param shared where the order is decided; closed with this one, before the other
    * @param keys of an encrypted database, else null
    */
-  public ReplicatedLog(CommitLog own, SharedLog shared, @Nullable SharedSealing keys) {
-    this.sealing = new EntrySealing(keys);
+  public ReplicatedLog(CommitLog own, SharedLog shared, @Nullable SharedLogCipher keys) {
+    this.sealing = new EntryCipher(keys);
     this.own = own;
     this.shared = shared;
   }

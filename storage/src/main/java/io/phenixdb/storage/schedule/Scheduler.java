@@ -1,14 +1,13 @@
 package io.phenixdb.storage.schedule;
 
-import java.util.Set;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
-
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs periodic background tasks, each on its own thread. Every failure, including an {@link
@@ -65,7 +64,11 @@ public final class Scheduler implements AutoCloseable {
 
   /** Starts a task that runs without pauses until it returns false. */
   public void finish(String name, BooleanSupplier step) {
-    start(name, Duration.ZERO, Duration.ofSeconds(1), hurried -> step.getAsBoolean() ? Duration.ZERO : null);
+    start(
+        name,
+        Duration.ZERO,
+        Duration.ofSeconds(1),
+        hurried -> step.getAsBoolean() ? Duration.ZERO : null);
   }
 
   private void start(String name, Duration firstPause, Duration retryPause, Task task) {

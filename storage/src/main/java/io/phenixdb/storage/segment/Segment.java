@@ -43,7 +43,7 @@ public final class Segment {
   private final BlockReader reader;
   private final long[] starts;
   private final @Nullable SortedSearch[] searches;
-  private final EndMarks ends;
+  private final SegmentTombstones ends;
   private final BlockCache.Slots cached;
   private final SegmentReads reads;
   private final Consumer<DatabaseException> repair;
@@ -99,7 +99,7 @@ public final class Segment {
     this.starts = starts(footer.blocks());
     this.searches = searches();
     int[] blockRows = footer.blocks().stream().mapToInt(Block::rows).toArray();
-    this.ends = new EndMarks(blockRows);
+    this.ends = new SegmentTombstones(blockRows);
     this.cached = cache.slots(tableId(), footer.blocks().size() * footer.columns().size());
     this.reads = new SegmentReads(blockRows, counts);
   }
@@ -226,7 +226,7 @@ public final class Segment {
   }
 
   /** Marks of ended rows. */
-  public EndMarks ends() {
+  public SegmentTombstones ends() {
     return ends;
   }
 

@@ -116,7 +116,7 @@ public final class KeySpill {
     }
     long sortBytes = Math.min(MAX_SORT_BYTES, hot.keyLimitBytes() / 2);
     KeyRunBuilder builder = index.index().runBuilder(files, sortBytes);
-    RememberedRows kept = new RememberedRows(keep, below);
+    MemoizedRowFilter kept = new MemoizedRowFilter(keep, below);
     ColumnVector[] key = new ColumnVector[index.columnIds().length];
     hot.add(sortBytes); // So that others give way.
     try {

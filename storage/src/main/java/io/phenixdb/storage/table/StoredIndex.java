@@ -8,7 +8,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.RowLife;
+import io.phenixdb.storage.key.RowLiveness;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,7 +27,7 @@ public record StoredIndex(
     int[] columnIds, List<DataType> types, ColumnSelection key, KeyIndex index) {
 
   /** An empty index. */
-  static StoredIndex empty(int[] columnIds, TableDefinition table, RowLife life) {
+  static StoredIndex empty(int[] columnIds, TableDefinition table, RowLiveness life) {
     int[] ordinals = new int[columnIds.length];
     for (int i = 0; i < ordinals.length; i++) {
       int ordinal = 0;

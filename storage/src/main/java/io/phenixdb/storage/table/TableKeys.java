@@ -8,7 +8,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyRuns;
-import io.phenixdb.storage.key.RowLife;
+import io.phenixdb.storage.key.RowLiveness;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,11 +30,11 @@ public final class TableKeys {
   private final HotBudget hotBudget;
   private final KeySpill spill;
   private final KeyEncoder encoder = new KeyEncoder();
-  private final RowLife life;
+  private final RowLiveness life;
   private volatile StoredIndex[] indexes = {};
 
   /** No indexes yet; their rows end as a table's do. */
-  TableKeys(TableStore store, HotBudget hotBudget, KeySpill spill, RowLife life) {
+  TableKeys(TableStore store, HotBudget hotBudget, KeySpill spill, RowLiveness life) {
     this.store = store;
     this.hotBudget = hotBudget;
     this.spill = spill;

@@ -14,7 +14,7 @@ import io.phenixdb.storage.engine.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.RowLife;
+import io.phenixdb.storage.key.RowLiveness;
 import io.phenixdb.storage.segment.Segment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class TableStore {
   private volatile TableContents contents = TableContents.EMPTY;
   private volatile long lastCommitTimestamp;
   private volatile long liveRows;
-  private final RecentEnds recentEnds = new RecentEnds();
+  private final RecentTombstones recentEnds = new RecentTombstones();
   private long garbage;
 
   /** No snapshot is older, now or later; kept by whoever applies commits. */
@@ -77,7 +77,7 @@ public final class TableStore {
             this,
             hotBudget,
             spill,
-            new RowLife() {
+            new RowLiveness() {
               @Override
               public boolean ended(long rowId) {
                 return !standing(rowId);

@@ -27,7 +27,7 @@ import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.TimestampSource;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.OwnTable.StandingRows;
+import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -179,7 +179,7 @@ public final class CommitSequencer {
 
   /** Of many rows at once the keys would double tables that could have been moved into files. */
   private void makeRoom(WriteSet writes) {
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableStore store = own.standingCount() < MIN_ALIGNED_ROWS ? null : state.table(own.tableId());
       if (store != null) {
         state.hotBudget().makeRoom(store.keys().growthBytes(own.standingCount()));
@@ -276,7 +276,7 @@ public final class CommitSequencer {
     long timestamp = CommitTimes.areIn(writes) ? timestamps.nextMoment() : timestamps.next();
     CommitTimes times = new CommitTimes(writes.catalog(), timestamp);
     List<TableEffects> tables = new ArrayList<>();
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (table != null && !own.untouched()) {
         tables.add(tableEffects(own, table, times));
@@ -291,7 +291,7 @@ public final class CommitSequencer {
         tables);
   }
 
-  private TableEffects tableEffects(OwnTable own, TableDefinition table, CommitTimes times) {
+  private TableEffects tableEffects(TableWriteSet own, TableDefinition table, CommitTimes times) {
     TableStore store = state.table(own.tableId());
     // A table of this very transaction: nobody else can reserve ids in it.
     TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
@@ -317,7 +317,7 @@ public final class CommitSequencer {
   }
 
   private static @Nullable InsertedRows insertedRows(
-      OwnTable own, int chunk, TableDefinition table, TableStore reserving) {
+      TableWriteSet own, int chunk, TableDefinition table, TableStore reserving) {
     StoredColumns file = own.stored(chunk, table);
     if (file != null) {
       int count = own.standingPositions(chunk).length;

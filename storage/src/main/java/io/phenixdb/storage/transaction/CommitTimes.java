@@ -38,7 +38,7 @@ final class CommitTimes {
 
   /** Whether a transaction has written rows that bear the time of its commit. */
   static boolean areIn(WriteSet writes) {
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (table != null && table.versioning() != null) {
         return true;

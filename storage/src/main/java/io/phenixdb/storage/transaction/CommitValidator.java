@@ -16,7 +16,7 @@ import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
-import io.phenixdb.storage.transaction.OwnTable.StandingRows;
+import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.HashSet;
 import java.util.Set;
@@ -77,7 +77,7 @@ final class CommitValidator {
             throw conflict("what it has read");
           }
         });
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (own.untouched() || table == null) {
         continue;
@@ -131,7 +131,7 @@ final class CommitValidator {
     for (LockStrength strength : LockStrength.values()) {
       transaction.locks().unwritten().of(strength).forEach(claim -> concerned.add(claim.tableId()));
     }
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (table == null) {
         continue;
@@ -173,7 +173,7 @@ final class CommitValidator {
     }
     if (latest != writes.base()) {
       // The private checks were made against an older catalog: new foreign keys may concern us.
-      for (OwnTable own : writes.tables()) {
+      for (TableWriteSet own : writes.tables()) {
         TableDefinition before = writes.base().table(own.tableId());
         if (before != null && !before.equals(latest.table(own.tableId()))) {
           throw conflict("table " + before.name());
@@ -182,7 +182,7 @@ final class CommitValidator {
     }
   }
 
-  private void checkEnded(OwnTable own, TableDefinition table) {
+  private void checkEnded(TableWriteSet own, TableDefinition table) {
     TableStore store = state.table(own.tableId());
     for (long[] rowIds : own.endedRows()) {
       for (long rowId : rowIds) {
@@ -193,7 +193,7 @@ final class CommitValidator {
     }
   }
 
-  private void checkKeys(OwnTable own, TableDefinition table) {
+  private void checkKeys(TableWriteSet own, TableDefinition table) {
     TableStore store = state.table(own.tableId());
     for (KeyDefinition definition : table.keys()) {
       KeyProbe probe = new KeyProbe(table, definition.columns());
@@ -218,7 +218,7 @@ final class CommitValidator {
   private boolean takenByCommitted(
       @Nullable TableStore store,
       @Nullable StoredIndex index,
-      OwnTable own,
+      TableWriteSet own,
       ColumnVector[] key,
       int row) {
     return store != null
@@ -228,7 +228,8 @@ final class CommitValidator {
   }
 
   /** Both sides of foreign keys, where the other side has changed since the snapshot. */
-  private void checkReferences(OwnTable own, TableDefinition table, EngineTransaction transaction) {
+  private void checkReferences(
+      TableWriteSet own, TableDefinition table, EngineTransaction transaction) {
     CatalogVersion catalog = transaction.writeSet().catalog();
     if (own.standingCount() > 0) {
       for (Reference reference : ForeignKeys.of(catalog, table)) {
@@ -249,7 +250,7 @@ final class CommitValidator {
     }
   }
 
-  private void checkParentsStand(Reference reference, OwnTable own, WriteSet writes) {
+  private void checkParentsStand(Reference reference, TableWriteSet own, WriteSet writes) {
     KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
     for (int i = 0; i < own.chunkCount(); i++) {
       StandingRows rows = own.standingRows(i, reference.child());
@@ -271,7 +272,7 @@ final class CommitValidator {
   /** Whether a row with the key will stand once these writes are committed. */
   private boolean stands(
       long tableId, KeyProbe probe, ColumnVector[] key, int row, WriteSet writes) {
-    OwnTable own = writes.find(tableId);
+    TableWriteSet own = writes.find(tableId);
     if (own != null && own.find(probe.columnIds, probe.types, key, row, encoder) != 0) {
       return true;
     }
@@ -289,7 +290,7 @@ final class CommitValidator {
             != 0;
   }
 
-  private void checkNoChildren(Reference reference, OwnTable own, WriteSet writes) {
+  private void checkNoChildren(Reference reference, TableWriteSet own, WriteSet writes) {
     TableStore store = state.table(own.tableId());
     if (store == null) {
       return;

@@ -19,7 +19,6 @@ import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
-import io.phenixdb.storage.engine.OwnRows;
 import io.phenixdb.storage.engine.PartitionedScan;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.RowSource;
@@ -29,6 +28,7 @@ import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TextReader;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.UncommittedRows;
 import io.phenixdb.storage.engine.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -59,7 +59,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private final DatabaseState state;
   private final SnapshotRegistry.Pin pin;
   private final WriteSet writes;
-  private final OwnSequences sequences;
+  private final TransactionSequences sequences;
   private final Map<Long, TransactionReader> readers = HashMap.newHashMap(1);
   private final Map<Long, TableReads> reads = new HashMap<>();
   private final TransactionLocks locks;
@@ -88,7 +88,7 @@ final class EngineTransaction implements Transaction, RowSource {
     this.state = system.state();
     this.pin = pin;
     this.writes = new WriteSet(system.catalogAt(pin), state.hotBudget(), system.files());
-    this.sequences = new OwnSequences(writes, state);
+    this.sequences = new TransactionSequences(writes, state);
     this.firstSnapshot = pin.snapshot();
     this.locks = new TransactionLocks(system.locks());
     this.changes = new RowChanges(this, system, writes, locks);
@@ -354,20 +354,21 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public boolean hasRowsOf(long tableId) {
-    OwnTable own = writes.find(tableId);
+    TableWriteSet own = writes.find(tableId);
     return own != null && own.ordinals() > 0;
   }
 
   @Override
-  public OwnRows ownRows(long tableId) {
-    OwnTable own = writes.find(tableId);
-    long[] rowIds = own == null ? OwnRows.NONE.rowIds() : own.standingRowIds();
+  public UncommittedRows ownRows(long tableId) {
+    TableWriteSet own = writes.find(tableId);
+    long[] rowIds = own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
     if (rowIds.length == 0) {
-      return OwnRows.NONE;
+      return UncommittedRows.NONE;
     }
     TableReader reader = reader(tableId);
     int[] columns = IntStream.range(0, reader.table().columns().size()).toArray();
-    return new OwnRows(rowIds, reader.fetch(rowIds, rowIds.length, columns, new ScanStatistics()));
+    return new UncommittedRows(
+        rowIds, reader.fetch(rowIds, rowIds.length, columns, new ScanStatistics()));
   }
 
   @Override
@@ -511,7 +512,7 @@ final class EngineTransaction implements Transaction, RowSource {
     sequences.restart(sequenceId, value);
   }
 
-  OwnSequences sequences() {
+  TransactionSequences sequences() {
     return sequences;
   }
 

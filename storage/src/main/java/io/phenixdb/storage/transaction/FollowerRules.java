@@ -16,7 +16,7 @@ final class FollowerRules {
   private FollowerRules() {}
 
   /** Whether the writer of a table has told all views that follow it by now. */
-  static boolean wereKnown(OwnTable own, CatalogVersion latest) {
+  static boolean wereKnown(TableWriteSet own, CatalogVersion latest) {
     List<StaleTable.Follower> followers = latest.followersOf(own.tableId());
     return followers.isEmpty() || own.followers().containsAll(followers);
   }

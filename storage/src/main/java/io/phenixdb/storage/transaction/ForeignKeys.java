@@ -233,7 +233,7 @@ final class ForeignKeys {
         transaction
             .reader(reference.parent())
             .fetch(
-                new long[] {OwnTable.rowId(successor)},
+                new long[] {TableWriteSet.rowId(successor)},
                 1,
                 toArray(reference.key().referencedColumns()),
                 new ScanStatistics());
@@ -309,7 +309,7 @@ final class ForeignKeys {
     int count = 0;
     for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
       if (inserted.table().standing(ordinal)) {
-        rowIds[count++] = OwnTable.rowId(ordinal);
+        rowIds[count++] = TableWriteSet.rowId(ordinal);
       }
     }
     Batch keys =

@@ -46,7 +46,7 @@ final class LockRules {
         throw conflict("locked what it has written");
       }
     }
-    for (OwnTable own : transaction.writeSet().tables()) {
+    for (TableWriteSet own : transaction.writeSet().tables()) {
       if (!own.untouched() && wereLocked(own, snapshot, !eachStatementIsNew)) {
         throw conflict("locked what it has written");
       }
@@ -66,7 +66,7 @@ final class LockRules {
    * @param rows whether to look at its rows one by one; those that it has the locks of were waited
    *     for, which is all that READ COMMITTED asks for
    */
-  private boolean wereLocked(OwnTable own, long snapshot, boolean rows) {
+  private boolean wereLocked(TableWriteSet own, long snapshot, boolean rows) {
     if (recent.forbid(Claim.ofTable(own.tableId()), LockStrength.EXCLUSIVE, snapshot)) {
       return true;
     }

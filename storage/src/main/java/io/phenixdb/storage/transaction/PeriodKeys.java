@@ -15,7 +15,7 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.OwnTable.StandingRows;
+import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;
@@ -83,7 +83,7 @@ final class PeriodKeys {
       if (!inserted.table().standing(ordinal)) {
         continue;
       }
-      long[] own = {OwnTable.rowId(ordinal)};
+      long[] own = {TableWriteSet.rowId(ordinal)};
       ColumnVector[] row =
           TransactionReader.columns(reader.fetch(own, 1, ordinals, new ScanStatistics()));
       ColumnVector[] keys = Arrays.copyOf(row, row.length - 2);
@@ -102,7 +102,7 @@ final class PeriodKeys {
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
-  static void validate(DatabaseState state, OwnTable own, TableDefinition table) {
+  static void validate(DatabaseState state, TableWriteSet own, TableDefinition table) {
     ValidTime time = Objects.requireNonNull(table.validTime());
     TableStore store = state.table(own.tableId());
     for (ValidTime.Key key : time.keys()) {

@@ -68,7 +68,7 @@ final class RowChanges {
     ColumnVector[] columns = RowChecks.check(table, rows);
     keyLocks.take(table, columns, rows.size(), changed);
     int position = writes.position();
-    OwnTable own = writes.table(table.id());
+    TableWriteSet own = writes.table(table.id());
     int from = own.ordinals();
     long[] rowIds = own.append(table.columnIds(), columns, rows.size());
     writes.inserted(own, from);
@@ -90,7 +90,7 @@ final class RowChanges {
    * since: a newer snapshot would show their version beside ours, and commit would refuse anyway.
    */
   void requireEndedStanding(long before) {
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       TableStore store = system.state().table(own.tableId());
       TableDefinition table = writes.catalog().table(own.tableId());
       if (store != null

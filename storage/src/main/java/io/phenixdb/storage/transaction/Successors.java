@@ -26,7 +26,7 @@ final class Successors implements ToLongFunction<Claim> {
   /** The id of the row's new version once the commit is applied, or 0. */
   @Override
   public long applyAsLong(Claim row) {
-    OwnTable own = writes.find(row.tableId());
+    TableWriteSet own = writes.find(row.tableId());
     if (own == null || writes.position() > MAX_OPERATIONS) {
       return 0;
     }
@@ -40,8 +40,8 @@ final class Successors implements ToLongFunction<Claim> {
         version = replaced(version, ended, inserted);
       }
     }
-    return version < 0 && own.standing(OwnTable.ordinal(version))
-        ? committedId(own, OwnTable.ordinal(version))
+    return version < 0 && own.standing(TableWriteSet.ordinal(version))
+        ? committedId(own, TableWriteSet.ordinal(version))
         : 0;
   }
 
@@ -49,14 +49,14 @@ final class Successors implements ToLongFunction<Claim> {
     long[] rowIds = ended.rowIds();
     for (int i = 0; i < rowIds.length; i++) {
       if (rowIds[i] == version) {
-        return OwnTable.rowId(inserted.from() + i);
+        return TableWriteSet.rowId(inserted.from() + i);
       }
     }
     return version;
   }
 
   /** The own rows that stand get their ids in their order. */
-  private long committedId(OwnTable own, int ordinal) {
+  private long committedId(TableWriteSet own, int ordinal) {
     int rank = 0;
     for (int earlier = 0; earlier < ordinal; earlier++) {
       rank += own.standing(earlier) ? 1 : 0;

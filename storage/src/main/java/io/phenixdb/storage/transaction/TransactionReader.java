@@ -87,7 +87,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     return probe;
   }
 
-  private @Nullable OwnTable own() {
+  private @Nullable TableWriteSet own() {
     return transaction.writeSet().find(table.id());
   }
 
@@ -98,7 +98,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (committed == null || !committed.visible(rowId, transaction.snapshotTimestamp())) {
       return false;
     }
-    OwnTable own = own();
+    TableWriteSet own = own();
     return own == null || !own.hasEnded(rowId);
   }
 
@@ -117,8 +117,8 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (rowId >= 0) {
       return test(rowId);
     }
-    OwnTable own = own();
-    return own != null && own.standing(OwnTable.ordinal(rowId));
+    TableWriteSet own = own();
+    return own != null && own.standing(TableWriteSet.ordinal(rowId));
   }
 
   @Override
@@ -126,7 +126,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     transaction.checkActive();
     requireNotDropped();
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
-    OwnTable own = own();
+    TableWriteSet own = own();
     AccessTrace trace = transaction.trace();
     // Counted apart, for the given counts may be of several scans.
     ScanStatistics counted = trace == null ? statistics : new ScanStatistics();
@@ -174,7 +174,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   /** Committed rows, then the own rows that stood when the scan began. */
   private static final class MergedScan implements BatchCursor {
     private @Nullable TableScan committed;
-    private final @Nullable OwnTable own;
+    private final @Nullable TableWriteSet own;
     private final ColumnSelection columns;
     private final boolean wantsOwn;
     private final ScanStatistics statistics;
@@ -183,7 +183,7 @@ final class TransactionReader implements TableReader, LongPredicate {
 
     MergedScan(
         @Nullable TableScan committed,
-        @Nullable OwnTable own,
+        @Nullable TableWriteSet own,
         ColumnSelection columns,
         ScanRequest request,
         ScanStatistics statistics) {
@@ -206,7 +206,7 @@ final class TransactionReader implements TableReader, LongPredicate {
         scan.close();
         committed = null;
       }
-      OwnTable rows = own;
+      TableWriteSet rows = own;
       while (rows != null && wantsOwn && nextOrdinal < ordinalLimit) {
         int base = nextOrdinal;
         nextOrdinal += DeltaChunk.ROWS;
@@ -219,9 +219,9 @@ final class TransactionReader implements TableReader, LongPredicate {
           }
         }
         if (standing > 0) {
-          RowBlock block = rows.block(OwnTable.rowId(base));
+          RowBlock block = rows.block(TableWriteSet.rowId(base));
           int end = positions[standing - 1] + 1;
-          Batch all = columns.read(block, end, wanted -> OwnTable.rowIds(base, wanted));
+          Batch all = columns.read(block, end, wanted -> TableWriteSet.rowIds(base, wanted));
           statistics.add(Tier.HOT, standing, 0, 1, 0);
           return standing == end ? all : all.select(positions, standing);
         }
@@ -258,7 +258,7 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** The visible row with a unique key, or 0. */
   long find(KeyProbe probe, ColumnVector[] key, int row) {
-    OwnTable own = own();
+    TableWriteSet own = own();
     if (own != null) {
       long found = own.find(probe.columnIds, probe.types, key, row, encoder);
       if (found != 0) {
@@ -290,7 +290,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   private boolean standsForAll(long rowId) {
-    OwnTable own = own();
+    TableWriteSet own = own();
     return standing(rowId) && (own == null || !own.hasEnded(rowId));
   }
 
@@ -361,7 +361,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   public long lookupLong(int key, long value) {
     transaction.checkActive();
     KeyProbe probe = probe(key);
-    OwnTable own = own();
+    TableWriteSet own = own();
     if (own != null && own.standingCount() > 0) {
       LongKeyIndex index = (LongKeyIndex) own.index(probe.columnIds, probe.types);
       long found = index.find(value, id -> own.standing((int) (id - 1)));
@@ -409,7 +409,7 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** Adds the transaction's own rows with a key. */
   private long[] withOwn(FoundRows found, KeyProbe probe, ColumnVector[] key, int row) {
-    OwnTable own = own();
+    TableWriteSet own = own();
     if (own != null) {
       own.forEach(
           probe.columnIds,
@@ -417,7 +417,7 @@ final class TransactionReader implements TableReader, LongPredicate {
           key,
           row,
           encoder,
-          ordinal -> found.add(OwnTable.rowId(ordinal)));
+          ordinal -> found.add(TableWriteSet.rowId(ordinal)));
     }
     return found.sorted();
   }
@@ -455,7 +455,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     transaction.checkActive();
     RowBlock[] blocks = new RowBlock[count];
     int[] offsets = new int[count];
-    OwnTable own = own();
+    TableWriteSet own = own();
     for (int i = 0; i < count; i++) {
       long rowId = rowIds[i];
       if (rowId < 0 && own != null) {
@@ -510,7 +510,7 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   @Override
   public long version() {
-    OwnTable own = own();
+    TableWriteSet own = own();
     TableStore committed = store;
     if (committed == null || (own != null && !own.untouched())) {
       return NO_VERSION;
@@ -532,7 +532,7 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   @Override
   public long estimatedRows() {
-    OwnTable own = own();
+    TableWriteSet own = own();
     long committed = store == null ? 0 : store.liveRows();
     return own == null
         ? committed

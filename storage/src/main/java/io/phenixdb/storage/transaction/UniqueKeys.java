@@ -28,7 +28,7 @@ final class UniqueKeys {
    */
   static void check(
       TransactionReader reader,
-      OwnTable own,
+      TableWriteSet own,
       ColumnVector[] columns,
       long[] rowIds,
       @Nullable BitSet changed) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * operations. Confined to the transaction's thread until the commit, then read only.
  */
 final class WriteSet {
-  private final Map<Long, OwnTable> tables = new TreeMap<>();
+  private final Map<Long, TableWriteSet> tables = new TreeMap<>();
   private final List<Operation> operations = new ArrayList<>();
   private final HotBudget hotBudget;
   private final @Nullable ScratchFiles files;
@@ -34,10 +34,10 @@ final class WriteSet {
   /** One step, with what undoing it needs. */
   sealed interface Operation {
     /** Own rows were inserted: those that are there of ordinals {@code from} to {@code to}. */
-    record Inserted(OwnTable table, int from, int to) implements Operation {}
+    record Inserted(TableWriteSet table, int from, int to) implements Operation {}
 
     /** Rows were ended: own ones (negative ids) or committed ones. */
-    record Ended(OwnTable table, RowIdRuns rows, boolean update) implements Operation {
+    record Ended(TableWriteSet table, RowIdRuns rows, boolean update) implements Operation {
       /** The rows, made anew each time when they are many. */
       long[] rowIds() {
         return rows.toArray();
@@ -123,22 +123,22 @@ final class WriteSet {
   }
 
   /** What was written to a table, or null when nothing was. */
-  @Nullable OwnTable find(long tableId) {
+  @Nullable TableWriteSet find(long tableId) {
     return tables.isEmpty() ? null : tables.get(tableId);
   }
 
-  OwnTable table(long tableId) {
-    return tables.computeIfAbsent(tableId, id -> new OwnTable(id, base, hotBudget, files));
+  TableWriteSet table(long tableId) {
+    return tables.computeIfAbsent(tableId, id -> new TableWriteSet(id, base, hotBudget, files));
   }
 
   /** The rows no longer count as memory: the transaction has ended. */
   void releaseMemory() {
-    for (OwnTable table : tables.values()) {
+    for (TableWriteSet table : tables.values()) {
       table.releaseMemory();
     }
   }
 
-  Collection<OwnTable> tables() {
+  Collection<TableWriteSet> tables() {
     return tables.values();
   }
 
@@ -146,7 +146,7 @@ final class WriteSet {
     if (catalogChanges > 0 || restarts > 0) {
       return false;
     }
-    for (OwnTable table : tables.values()) {
+    for (TableWriteSet table : tables.values()) {
       if (!table.untouched()) {
         return false;
       }
@@ -156,24 +156,25 @@ final class WriteSet {
 
   /** Appends rows that need no check: those that the engine keeps beside a table's own. */
   void append(long tableId, int[] columnIds, Batch rows) {
-    OwnTable own = table(tableId);
+    TableWriteSet own = table(tableId);
     int from = own.ordinals();
     long[] unused = own.append(columnIds, TransactionReader.columns(rows), rows.size());
     inserted(own, from);
   }
 
   /** Rows were appended from an ordinal on. */
-  void inserted(OwnTable table, int from) {
+  void inserted(TableWriteSet table, int from) {
     operations.add(new Operation.Inserted(table, from, table.ordinals()));
   }
 
   /** Ends rows that stand; ids that were ended before are left out. */
-  void end(OwnTable table, long[] rowIds, int count, boolean update) {
+  void end(TableWriteSet table, long[] rowIds, int count, boolean update) {
     long[] ended = new long[count];
     int endedCount = 0;
     for (int i = 0; i < count; i++) {
       long rowId = rowIds[i];
-      boolean ends = rowId < 0 ? table.endOwn(OwnTable.ordinal(rowId)) : table.endCommitted(rowId);
+      boolean ends =
+          rowId < 0 ? table.endOwn(TableWriteSet.ordinal(rowId)) : table.endCommitted(rowId);
       if (ends) {
         ended[endedCount++] = rowId;
       }
@@ -210,7 +211,7 @@ final class WriteSet {
         case Operation.Ended ended -> {
           for (long rowId : ended.rowIds()) {
             if (rowId < 0) {
-              ended.table().reopenOwn(OwnTable.ordinal(rowId));
+              ended.table().reopenOwn(TableWriteSet.ordinal(rowId));
             } else {
               ended.table().reopenCommitted(rowId);
             }

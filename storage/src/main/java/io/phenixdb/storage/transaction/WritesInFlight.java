@@ -38,10 +38,10 @@ final class WritesInFlight {
   private static final class TableWrites {
     int commits;
     final Set<Long> ended = new HashSet<>();
-    final List<OwnTable> endingMany = new ArrayList<>();
-    final Queue<OwnTable> inserting = new ArrayDeque<>();
+    final List<TableWriteSet> endingMany = new ArrayList<>();
+    final Queue<TableWriteSet> inserting = new ArrayDeque<>();
 
-    void add(OwnTable own) {
+    void add(TableWriteSet own) {
       commits++;
       if (own.standingCount() > 0) {
         inserting.add(own);
@@ -57,10 +57,10 @@ final class WritesInFlight {
       }
     }
 
-    void remove(OwnTable own) {
+    void remove(TableWriteSet own) {
       commits--;
       if (own.standingCount() > 0) {
-        OwnTable oldest = inserting.remove();
+        TableWriteSet oldest = inserting.remove();
         assert oldest == own : "commits are applied in order";
       }
       if (own.endedCount() >= MANY_ENDED_ROWS) {
@@ -84,7 +84,7 @@ final class WritesInFlight {
   void add(WriteSet writes, BooleanSupplier applied) {
     flights.add(new Flight(writes, applied));
     catalogChanges += writes.hasCatalogChanges() ? 1 : 0;
-    for (OwnTable own : writes.tables()) {
+    for (TableWriteSet own : writes.tables()) {
       tables.computeIfAbsent(own.tableId(), id -> new TableWrites()).add(own);
     }
   }
@@ -96,7 +96,7 @@ final class WritesInFlight {
         head = flights.peek()) {
       flights.remove();
       catalogChanges -= head.writes().hasCatalogChanges() ? 1 : 0;
-      for (OwnTable own : head.writes().tables()) {
+      for (TableWriteSet own : head.writes().tables()) {
         TableWrites table = tables.get(own.tableId());
         if (table != null) {
           table.remove(own);
@@ -131,7 +131,7 @@ final class WritesInFlight {
     if (table.ended.contains(rowId)) {
       return true;
     }
-    for (OwnTable own : table.endingMany) {
+    for (TableWriteSet own : table.endingMany) {
       if (own.hasEnded(rowId)) {
         return true;
       }
@@ -143,7 +143,7 @@ final class WritesInFlight {
   boolean bringKey(long tableId, KeyProbe probe, ColumnVector[] key, int row, KeyEncoder encoder) {
     TableWrites table = tables.get(tableId);
     if (table != null) {
-      for (OwnTable own : table.inserting) {
+      for (TableWriteSet own : table.inserting) {
         if (own.find(probe.columnIds, probe.types, key, row, encoder) != 0) {
           return true;
         }

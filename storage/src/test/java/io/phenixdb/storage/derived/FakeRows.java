@@ -6,12 +6,12 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.OwnRows;
 import io.phenixdb.storage.engine.RowSource;
 import io.phenixdb.storage.engine.ScanRequest;
 import io.phenixdb.storage.engine.ScanStatistics;
 import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.TierUsage;
+import io.phenixdb.storage.engine.UncommittedRows;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class FakeRows implements RowSource {
   }
 
   @Override
-  public OwnRows ownRows(long tableId) {
+  public UncommittedRows ownRows(long tableId) {
     return tables.get(tableId).ownRows();
   }
 
@@ -90,8 +90,9 @@ final class FakeRows implements RowSource {
       return batch(types, rows);
     }
 
-    OwnRows ownRows() {
-      return new OwnRows(ownIds.stream().mapToLong(Long::longValue).toArray(), batch(types, own));
+    UncommittedRows ownRows() {
+      return new UncommittedRows(
+          ownIds.stream().mapToLong(Long::longValue).toArray(), batch(types, own));
     }
 
     @Override

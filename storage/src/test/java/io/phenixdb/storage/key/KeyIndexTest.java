@@ -61,8 +61,8 @@ class KeyIndexTest {
     int live = 100;
     long[] newest = new long[1];
     KeyEncoder encoder = new KeyEncoder();
-    RowLife life =
-        new RowLife() {
+    RowLiveness life =
+        new RowLiveness() {
           @Override
           public boolean ended(long rowId) {
             return rowId < newest[0];

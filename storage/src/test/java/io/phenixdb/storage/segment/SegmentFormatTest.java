@@ -183,7 +183,7 @@ class SegmentFormatTest {
 
   @Test
   void endMarksHaveTheLayoutOfThePage() {
-    EndMarks marks = new EndMarks(new int[] {3, 2, 4});
+    SegmentTombstones marks = new SegmentTombstones(new int[] {3, 2, 4});
     marks.mark(0, 2, 100, 0);
     marks.mark(2, 0, 300, 0);
     marks.mark(2, 3, 400, 0);

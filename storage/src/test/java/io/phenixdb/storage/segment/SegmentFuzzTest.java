@@ -51,7 +51,7 @@ class SegmentFuzzTest {
 
   @Test
   void damagedEndMarksGiveAnErrorOrOtherMarks() {
-    EndMarks marks = new EndMarks(new int[] {30, 20});
+    SegmentTombstones marks = new SegmentTombstones(new int[] {30, 20});
     for (int i = 0; i < 20; i += 3) {
       marks.mark(i % 2, i, 100 + i, 0);
     }
@@ -64,7 +64,7 @@ class SegmentFuzzTest {
                 int crc = crc(bytes, bytes.length - 4);
                 ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(bytes.length - 4, crc);
               }
-              new EndMarks(new int[] {30, 20}).restore(bytes, 5, "x");
+              new SegmentTombstones(new int[] {30, 20}).restore(bytes, 5, "x");
             });
   }
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.phenixdb.executor.file.text.MomentStyle;
+import io.phenixdb.executor.file.text.TimestampStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -63,7 +63,7 @@ final class JsonGuess {
   }
 
   /** The order of day and month in a column of dates like {@code 31.01.2024}, else null. */
-  @Nullable MomentStyle order() {
+  @Nullable TimestampStyle order() {
     return text && !type().isCharacter() ? texts.order() : null;
   }
 

@@ -5,7 +5,7 @@ import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.FoundTypes;
-import io.phenixdb.executor.file.text.MomentStyle;
+import io.phenixdb.executor.file.text.TimestampStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.file.FileOptions;
@@ -32,7 +32,7 @@ final class JsonRows implements FileRows {
    * @param found whether its type was found from the first rows
    * @param order of day and month in its dates, or null for those of ISO 8601
    */
-  record Member(String name, boolean found, @Nullable MomentStyle order) {}
+  record Member(String name, boolean found, @Nullable TimestampStyle order) {}
 
   /** Opens a file. */
   JsonRows(SourceFile file, FileOptions options, List<Member> members, ZoneId zone) {

@@ -74,7 +74,7 @@ final class CsvColumns {
         Stream.of(said.dates(), said.timestamps())
             .filter(Objects::nonNull)
             .distinct()
-            .map(StyledMoments::new)
+            .map(StyledTimestamps::new)
             .toList());
   }
 
@@ -168,8 +168,8 @@ final class CsvColumns {
       return column(name, given == null ? DataType.VARCHAR : given, said, false);
     }
     char separator = separator(name, guess, usual);
-    MomentStyle dates = said.dates() == null ? guess.order() : said.dates();
-    MomentStyle timestamps = said.timestamps() == null ? guess.order() : said.timestamps();
+    TimestampStyle dates = said.dates() == null ? guess.order() : said.dates();
+    TimestampStyle timestamps = said.timestamps() == null ? guess.order() : said.timestamps();
     ValueStyle style =
         new ValueStyle(separator, said.grouped() || guess.grouped(separator), dates, timestamps);
     TextColumn column = column(name, guess.type(separator), style, true);

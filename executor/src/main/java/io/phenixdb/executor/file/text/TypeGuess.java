@@ -51,7 +51,7 @@ public final class TypeGuess {
     TEXT
   }
 
-  private final List<StyledMoments> styled;
+  private final List<StyledTimestamps> styled;
   private Kind kind = Kind.NOTHING;
   private boolean trueSeen;
   private boolean falseSeen;
@@ -94,7 +94,7 @@ public final class TypeGuess {
    *
    * @param styled ways in which dates or timestamps are said to be written
    */
-  TypeGuess(List<StyledMoments> styled) {
+  TypeGuess(List<StyledTimestamps> styled) {
     this.styled = styled;
   }
 
@@ -130,7 +130,7 @@ public final class TypeGuess {
 
   /** What the texts are. */
   Kind kind() {
-    for (StyledMoments moments : styled) {
+    for (StyledTimestamps moments : styled) {
       if (moments.fits()) {
         return moments.timed() ? Kind.TIMESTAMP : Kind.DATE;
       }
@@ -172,8 +172,8 @@ public final class TypeGuess {
   }
 
   /** The order in which the dates have day and month, or null when they need none. */
-  public @Nullable MomentStyle order() {
-    return !numbered ? null : dayFirst ? MomentStyle.DAY_FIRST : MomentStyle.MONTH_FIRST;
+  public @Nullable TimestampStyle order() {
+    return !numbered ? null : dayFirst ? TimestampStyle.DAY_FIRST : TimestampStyle.MONTH_FIRST;
   }
 
   /** Whether thousands are parted, when fractions begin with a character. */

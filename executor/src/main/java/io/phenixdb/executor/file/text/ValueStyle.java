@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record ValueStyle(
     char decimalSeparator,
     boolean grouped,
-    @Nullable MomentStyle dates,
-    @Nullable MomentStyle timestamps) {
+    @Nullable TimestampStyle dates,
+    @Nullable TimestampStyle timestamps) {
   /** The way of SQL. */
   public static final ValueStyle SQL = new ValueStyle('.', false, null, null);
 
@@ -28,8 +28,8 @@ public record ValueStyle(
     if (decimal != null && decimal != '.' && decimal != ',') {
       throw FileOptions.bad(FileOption.DECIMAL_SEPARATOR, "must be a point or a comma");
     }
-    MomentStyle dates = MomentStyle.of(options, FileOption.DATE_FORMAT);
-    MomentStyle timestamps = MomentStyle.of(options, FileOption.TIMESTAMP_FORMAT);
+    TimestampStyle dates = TimestampStyle.of(options, FileOption.DATE_FORMAT);
+    TimestampStyle timestamps = TimestampStyle.of(options, FileOption.TIMESTAMP_FORMAT);
     return new ValueStyle(
         decimal == null ? '.' : decimal,
         options.has(FileOption.THOUSANDS),

@@ -44,13 +44,14 @@ public final class DatetimeFunctions {
               (row, out) ->
                   out.appendLong(
                       date(args.longAt(0, row), args.longAt(1, row), args.longAt(2, row)));
-      case MAKE_TIME -> args -> (row, out) -> out.appendLong(MomentFunctions.time(args, row));
+      case MAKE_TIME -> args -> (row, out) -> out.appendLong(TimestampFunctions.time(args, row));
       case MAKE_TIMESTAMP ->
-          args -> (row, out) -> out.appendLong(MomentFunctions.ofParts(args, row));
-      case TO_DATE -> MomentFunctions::toDate;
-      case TO_TIMESTAMP -> MomentFunctions::timestamp;
-      case TIMEZONE -> MomentFunctions::inZone;
-      case DATE_BIN -> args -> (row, out) -> out.appendLong(MomentFunctions.gridPoint(args, row));
+          args -> (row, out) -> out.appendLong(TimestampFunctions.ofParts(args, row));
+      case TO_DATE -> TimestampFunctions::toDate;
+      case TO_TIMESTAMP -> TimestampFunctions::timestamp;
+      case TIMEZONE -> TimestampFunctions::inZone;
+      case DATE_BIN ->
+          args -> (row, out) -> out.appendLong(TimestampFunctions.gridPoint(args, row));
       case AGE -> args -> (row, out) -> out.appendString(Age.of(args, 0, row).text());
       case AGE_LENGTH -> args -> (row, out) -> out.appendLong(Age.of(args, 0, row).length());
       case INTERVAL_LENGTH ->
@@ -60,7 +61,7 @@ public final class DatetimeFunctions {
                       args.type(0).kind() == TypeKind.INTERVAL_MONTH
                           ? Math.multiplyExact(args.longAt(0, row), Age.MICROS_PER_MONTH)
                           : args.longAt(0, row));
-      case AGE_PART -> MomentFunctions::agePart;
+      case AGE_PART -> TimestampFunctions::agePart;
       case TIME_BUCKET -> TimeBuckets::bucket;
       case TIME_BUCKETS -> TimeBuckets::between;
       case CURRENT_DATE ->

@@ -35,19 +35,18 @@ public final class NumberFunctions {
       case BIT_NOT -> args -> (row, out) -> out.appendLong(~args.longAt(0, row));
       case SHIFT_LEFT -> args -> (row, out) -> out.appendLong(shift(args, row, true, out.type()));
       case SHIFT_RIGHT -> args -> (row, out) -> out.appendLong(shift(args, row, false, out.type()));
-      case INTEGER_QUOTIENT -> WholeNumberFunctions::quotient;
-      case GCD -> WholeNumberFunctions::gcd;
-      case LCM -> WholeNumberFunctions::lcm;
-      case FACTORIAL -> WholeNumberFunctions::factorial;
-      case WIDTH_BUCKET ->
-          args -> (row, out) -> out.appendLong(WholeNumberFunctions.bucket(args, row));
+      case INTEGER_QUOTIENT -> IntegerFunctions::quotient;
+      case GCD -> IntegerFunctions::gcd;
+      case LCM -> IntegerFunctions::lcm;
+      case FACTORIAL -> IntegerFunctions::factorial;
+      case WIDTH_BUCKET -> args -> (row, out) -> out.appendLong(IntegerFunctions.bucket(args, row));
       case RANDOM ->
           args -> (row, out) -> out.appendDouble(ThreadLocalRandom.current().nextDouble());
       case SEEDED_RANDOM ->
           args ->
               (row, out) ->
                   out.appendDouble(
-                      WholeNumberFunctions.share(args.longAt(0, row), args.longAt(1, row)));
+                      IntegerFunctions.share(args.longAt(0, row), args.longAt(1, row)));
     };
   }
 

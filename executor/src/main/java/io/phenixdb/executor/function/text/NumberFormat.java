@@ -1,6 +1,6 @@
 package io.phenixdb.executor.function.text;
 
-import io.phenixdb.executor.function.datetime.MomentText;
+import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.type.DataType;
@@ -173,7 +173,7 @@ final class NumberFormat {
           }
           case "L" -> out.append(filled ? " " : "");
           case "TH" -> {
-            String suffix = negative || fractionPlaces > 0 ? "" : MomentText.ordinal(whole);
+            String suffix = negative || fractionPlaces > 0 ? "" : TimestampText.ordinal(whole);
             out.append(part.written().equals("th") ? suffix : suffix.toUpperCase(Locale.ROOT));
           }
           case "", "\"" -> out.append(part.written());

@@ -2,7 +2,7 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.function.datetime.MomentText;
+import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
@@ -132,15 +132,15 @@ public final class TextFunctions {
       out.appendString(
           switch (args.type(0).kind()) {
             case DATE ->
-                MomentText.of(
+                TimestampText.of(
                     DateTimes.local(args.longAt(0, row) * DateTimes.MICROS_PER_DAY), null, format);
             case TIME, TIMESTAMP ->
-                MomentText.of(DateTimes.local(args.longAt(0, row)), null, format);
+                TimestampText.of(DateTimes.local(args.longAt(0, row)), null, format);
             case TIMESTAMP_TZ ->
-                MomentText.of(
+                TimestampText.of(
                     DateTimes.local(DateTimes.toLocal(args.longAt(0, row), zone)), zone, format);
-            case INTERVAL_MICROS -> MomentText.ofInterval(0, args.longAt(0, row), format);
-            case INTERVAL_MONTH -> MomentText.ofInterval(args.longAt(0, row), 0, format);
+            case INTERVAL_MICROS -> TimestampText.ofInterval(0, args.longAt(0, row), format);
+            case INTERVAL_MONTH -> TimestampText.ofInterval(args.longAt(0, row), 0, format);
             default -> NumberFormat.of(format).write(number(args, row));
           });
     };

@@ -36,7 +36,7 @@ public final class Components {
             && graph.offersIncoming()
             && (long) graph.vertexCount() + graph.edgeCount() >= MUCH_WORK;
     if (together) {
-      new GreatComponent(graph, components, VertexParts.PART_WORK).close();
+      new GiantComponent(graph, components, VertexParts.PART_WORK).close();
     }
     return new Strong(graph, components).run();
   }

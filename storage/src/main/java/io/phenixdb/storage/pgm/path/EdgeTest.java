@@ -10,5 +10,5 @@ public interface EdgeTest {
    * @param positions of the edges in question; the first {@code count} count
    * @return how many are accepted: their positions are the first ones now
    */
-  int accept(MetEdges edges, int[] positions, int count);
+  int accept(VisitedEdges edges, int[] positions, int count);
 }

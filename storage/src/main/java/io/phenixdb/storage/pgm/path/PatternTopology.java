@@ -30,7 +30,7 @@ public final class PatternTopology implements GraphTopology {
    *
    * @param leaving accepts the vertex that is left, or null for any
    * @param test accepts the edge by the elements around it, or null for any
-   * @param remembered what a path remembers behind the edge: places of {@link MetEdges}
+   * @param remembered what a path remembers behind the edge: places of {@link VisitedEdges}
    */
   public record Transition(
       int from,
@@ -60,7 +60,7 @@ public final class PatternTopology implements GraphTopology {
   private int size;
 
   private final PathMemories memories = new PathMemories();
-  private final MetEdges met = new MetEdges(memories);
+  private final VisitedEdges met = new VisitedEdges(memories);
 
   /** The tests of the transitions, each once. */
   private final List<EdgeTest> tests = new ArrayList<>();

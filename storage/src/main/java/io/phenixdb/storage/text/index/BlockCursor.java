@@ -6,8 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Reads a word's list of documents in a {@link FrozenPart}, but only the blocks in which a document
- * is asked for. Goes forward alone. Confined to one thread.
+ * Reads a word's list of documents in a {@link IndexSegment}, but only the blocks in which a
+ * document is asked for. Goes forward alone. Confined to one thread.
  */
 final class BlockCursor {
   /** Of a document: its distance and its frequency. */

@@ -10,7 +10,7 @@ import java.util.List;
  * @param fresh may have been frozen since, and is no longer written then
  * @param lock of the index, held while the fresh rows are asked
  */
-record PartCounts(List<FrozenPart> frozen, FreshPart fresh, Object lock)
+record PartCounts(List<IndexSegment> frozen, IndexBuffer fresh, Object lock)
     implements QueryWeights.Counts {
 
   @Override

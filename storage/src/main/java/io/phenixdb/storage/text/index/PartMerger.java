@@ -33,21 +33,21 @@ final class PartMerger {
    *
    * @param removed rows that are gone
    */
-  record Input(FrozenPart part, BitSet removed) {}
+  record Input(IndexSegment part, BitSet removed) {}
 
   /**
    * A part and where it is being read.
    *
    * @param numbers of its documents in the new part, -1 for those that are gone
    */
-  private record Source(WordCursor words, int[] numbers) {}
+  private record Source(TermCursor words, int[] numbers) {}
 
   private PartMerger(List<Input> inputs, GraphMemory memory) {
     long documentBytes = 0;
     long positionBytes = 0;
     int all = 0;
     for (Input input : inputs) {
-      FrozenPart part = input.part();
+      IndexSegment part = input.part();
       documentBytes += part.documentBytes().byteSize() + (long) GROWTH_BYTES * part.words().count();
       positionBytes += part.positionBytes().byteSize();
       all += part.documents();
@@ -59,12 +59,12 @@ final class PartMerger {
   }
 
   /** The merged part. */
-  static FrozenPart merge(List<Input> inputs, GraphMemory memory) {
+  static IndexSegment merge(List<Input> inputs, GraphMemory memory) {
     return new PartMerger(inputs, memory).run();
   }
 
   private void take(Input input) {
-    FrozenPart part = input.part();
+    IndexSegment part = input.part();
     int[] numbers = new int[part.documents()];
     for (int document = 0; document < numbers.length; document++) {
       if (input.removed().get(document)) {
@@ -76,13 +76,13 @@ final class PartMerger {
       lengths[size] = part.lengths()[document];
       numbers[document] = size++;
     }
-    WordCursor words = part.cursor();
+    TermCursor words = part.cursor();
     if (words.next()) {
       sources.add(new Source(words, numbers));
     }
   }
 
-  private FrozenPart run() {
+  private IndexSegment run() {
     List<Source> same = new ArrayList<>();
     while (!sources.isEmpty()) {
       same.clear();
@@ -114,7 +114,7 @@ final class PartMerger {
       append(source);
     }
     if (count > 0) {
-      WordCursor word = same.getFirst().words;
+      TermCursor word = same.getFirst().words;
       writer.add(
           word.word(),
           word.wordLength(),

@@ -7,7 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
 
 /**
- * Writes a {@link FrozenPart} word by word, in the order of their bytes. Confined to one thread.
+ * Writes a {@link IndexSegment} word by word, in the order of their bytes. Confined to one thread.
  *
  * <p>The dictionary holds for each word how many first bytes it shares with the word before, how
  * many follow, these, the number of its documents, and how many bytes their list and that of the
@@ -80,10 +80,10 @@ final class PartWriter {
     return at + length;
   }
 
-  FrozenPart finish(RowRuns rows, byte[] lengths, long texts, long length) {
+  IndexSegment finish(RowRuns rows, byte[] lengths, long texts, long length) {
     int count = Math.ceilDiv(words, BLOCK);
-    return new FrozenPart(
-        new FrozenPart.Words(
+    return new IndexSegment(
+        new IndexSegment.Words(
             Arrays.copyOf(dictionary.array(), dictionary.size()),
             words,
             Arrays.copyOf(blocks, count),

@@ -27,7 +27,7 @@ public final class TextIndex {
   /** Guarded by the lock, as everything below. */
   private List<Part> parts = List.of();
 
-  private FreshPart fresh = new FreshPart();
+  private IndexBuffer fresh = new IndexBuffer();
   private BitSet freshRemoved = new BitSet();
   private long changes;
 
@@ -36,7 +36,7 @@ public final class TextIndex {
    *
    * @param removed documents of rows that are gone; guarded by the lock
    */
-  record Part(FrozenPart rows, BitSet removed) {
+  record Part(IndexSegment rows, BitSet removed) {
     int live() {
       return rows.documents() - removed.cardinality();
     }
@@ -74,7 +74,7 @@ public final class TextIndex {
       List<Part> more = new ArrayList<>(parts);
       more.add(new Part(fresh.freeze(memory), freshRemoved));
       parts = List.copyOf(more);
-      fresh = new FreshPart();
+      fresh = new IndexBuffer();
       freshRemoved = new BitSet();
     }
   }
@@ -110,7 +110,7 @@ public final class TextIndex {
       texts = fresh.texts();
       length = fresh.length();
     }
-    for (FrozenPart part : counts.frozen()) {
+    for (IndexSegment part : counts.frozen()) {
       texts += part.texts();
       length += part.length();
     }
@@ -126,7 +126,7 @@ public final class TextIndex {
   private void search(
       TextQuery query,
       QueryWeights weights,
-      @Nullable BestSearch skipping,
+      @Nullable MaxScoreSearch skipping,
       Function<RowRuns, PartSearch.Hits> hits) {
     List<Part> frozen;
     PartSearch latest;
@@ -152,7 +152,7 @@ public final class TextIndex {
    */
   public TextMatches best(TextQuery query, QueryWeights weights, int limit, RowFilter filter) {
     NearestRows best = new NearestRows(limit);
-    search(query, weights, BestSearch.of(query, weights), rows -> new Best(rows, filter, best));
+    search(query, weights, MaxScoreSearch.of(query, weights), rows -> new Best(rows, filter, best));
     VectorMatches found = best.drain(rank -> -rank, 0, 0);
     return new TextMatches(found.rowIds(), found.distances(), found.count());
   }
@@ -265,7 +265,7 @@ public final class TextIndex {
   }
 
   /** All rows as frozen parts, for whoever writes them to a file. */
-  List<FrozenPart> frozen() {
+  List<IndexSegment> frozen() {
     synchronized (lock) {
       freeze();
       return parts.stream().map(Part::rows).toList();
@@ -273,9 +273,9 @@ public final class TextIndex {
   }
 
   /** Takes parts of a file into an empty index, but for the rows that are gone since. */
-  void restore(List<FrozenPart> saved, RowFilter standing) {
+  void restore(List<IndexSegment> saved, RowFilter standing) {
     List<Part> restored = new ArrayList<>();
-    for (FrozenPart part : saved) {
+    for (IndexSegment part : saved) {
       BitSet removed = new BitSet();
       for (int document = 0; document < part.documents(); document++) {
         if (!standing.accepts(part.rows().rowId(document))) {
@@ -307,6 +307,6 @@ public final class TextIndex {
 
   /** Bytes of all posting lists and dictionaries, on the heap or in files. */
   public long sizeBytes() {
-    return frozen().stream().mapToLong(FrozenPart::sizeBytes).sum();
+    return frozen().stream().mapToLong(IndexSegment::sizeBytes).sum();
   }
 }

@@ -23,14 +23,14 @@ public final class TextIndexFile {
 
   /** Writes all rows that are in an index now. */
   public static void write(TextIndex index, StructureWriter out) throws IOException {
-    List<FrozenPart> parts = index.frozen();
+    List<IndexSegment> parts = index.frozen();
     out.writeInt(parts.size());
-    for (FrozenPart part : parts) {
+    for (IndexSegment part : parts) {
       write(part, out);
     }
   }
 
-  private static void write(FrozenPart part, StructureWriter out) throws IOException {
+  private static void write(IndexSegment part, StructureWriter out) throws IOException {
     RowRuns rows = part.rows();
     out.writeInt(rows.size());
     out.writeInt(rows.count());
@@ -39,7 +39,7 @@ public final class TextIndexFile {
     out.writeBytes(part.lengths(), rows.size());
     out.writeLong(part.texts());
     out.writeLong(part.length());
-    FrozenPart.Words words = part.words();
+    IndexSegment.Words words = part.words();
     out.writeInt(words.count());
     out.writeInt(words.bytes().length);
     out.writeBytes(words.bytes(), words.bytes().length);
@@ -72,7 +72,7 @@ public final class TextIndexFile {
   public static long read(
       TextIndex index, StructureReader in, GraphMemory memory, RowFilter standing) {
     int count = in.readInt(0, MOST_PARTS);
-    List<FrozenPart> parts = new ArrayList<>();
+    List<IndexSegment> parts = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       parts.add(read(in, memory));
     }
@@ -80,7 +80,7 @@ public final class TextIndexFile {
     return index.size();
   }
 
-  private static FrozenPart read(StructureReader in, GraphMemory memory) {
+  private static IndexSegment read(StructureReader in, GraphMemory memory) {
     int size = in.readInt(1, MOST_BYTES);
     int runs = in.readInt(1, size);
     long[] rowIds = new long[runs];
@@ -97,8 +97,8 @@ public final class TextIndexFile {
     in.readBytes(lengths, size);
     long texts = in.readLong();
     long length = in.readLong();
-    FrozenPart.Words words = readWords(in);
-    return new FrozenPart(
+    IndexSegment.Words words = readWords(in);
+    return new IndexSegment(
         words,
         readLists(in, memory),
         readLists(in, memory),
@@ -108,7 +108,7 @@ public final class TextIndexFile {
         length);
   }
 
-  private static FrozenPart.Words readWords(StructureReader in) {
+  private static IndexSegment.Words readWords(StructureReader in) {
     int count = in.readInt(0, MOST_BYTES);
     byte[] bytes = new byte[in.readInt(0, MOST_BYTES)];
     in.readBytes(bytes, bytes.length);
@@ -123,7 +123,7 @@ public final class TextIndexFile {
         throw in.damaged("a block of words at " + block);
       }
     }
-    return new FrozenPart.Words(bytes, count, blocks, documents, positions);
+    return new IndexSegment.Words(bytes, count, blocks, documents, positions);
   }
 
   private static MemorySegment readLists(StructureReader in, GraphMemory memory) {

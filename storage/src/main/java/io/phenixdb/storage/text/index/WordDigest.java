@@ -41,9 +41,9 @@ public final class WordDigest {
   }
 
   /** Gives the digests of a part's rows. */
-  static void forEach(FrozenPart part, Consumer rows) {
+  static void forEach(IndexSegment part, Consumer rows) {
     long[] sums = new long[part.documents()];
-    WordCursor words = part.cursor();
+    TermCursor words = part.cursor();
     while (words.next()) {
       int hash = hash(words.word(), words.wordLength());
       PostingCursor cursor = new PostingCursor(words.postings(true));

@@ -102,7 +102,7 @@ class SeveralThreadsTest {
       Arrays.fill(expected, Components.OPEN);
       int[] found = expected.clone();
       new Components.Strong(graph, expected).run();
-      new GreatComponent(graph, found, PART_WORK).close();
+      new GiantComponent(graph, found, PART_WORK).close();
       assertArrayEquals(expected, new Components.Strong(graph, found).run(), name);
       assertArrayEquals(expected, Components.strong(graph), name);
     });

@@ -80,14 +80,14 @@ class SkippingSearchTest {
   @Test
   void misspellingsAreThoseOfTheWholeDictionary() {
     Random random = new Random(3);
-    List<FrozenPart> parts = INDEX.frozen();
+    List<IndexSegment> parts = INDEX.frozen();
     int found = 0;
     for (int i = 0; i < 60; i++) {
       TextQuery.Variants variants = new TextQuery.Variants(List.of(word(random)), i % 3);
       Spellings spellings = QueryWeights.plain(variants).of(variants).spellings();
-      FrozenPart part = parts.get(i % 2);
+      IndexSegment part = parts.get(i % 2);
       List<Integer> counts = new ArrayList<>();
-      for (WordCursor words = part.cursor(); words.next(); ) {
+      for (TermCursor words = part.cursor(); words.next(); ) {
         if (spellings.has(words.word(), words.wordLength())) {
           counts.add(words.count());
         }

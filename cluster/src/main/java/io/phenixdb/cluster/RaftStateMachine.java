@@ -1,0 +1,316 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.DiskFailure;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.MD5FileUtil;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the entries of Ratis's log to a {@link SharedLog.Reader}. What Ratis calls a snapshot is
+ * only a note here of how far the database is safe on this node's disk.
+ */
+final class RaftStateMachine extends BaseStateMachine {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RaftStateMachine.class);
+
+  /** Other nodes can have no more of the log kept for them than this: then they copy anew. */
+  private static final long MAX_KEPT_BYTES = 8L << 30;
+
+  /** After so long it is said once more that a node does not answer. */
+  private static final long SILENCE_NANOS = 600_000_000_000L;
+
+  /** A node that is being added gets one notice, or some when it is slow to answer. */
+  private static final int MOST_NOTICES = 10;
+
+  private final SimpleStateMachineStorage notes = new SimpleStateMachineStorage();
+  private final SharedLog.Reader reader;
+  private final Membership membership;
+  private final Fate fate;
+  private final Map<RaftPeerId, Long> lastTold = new ConcurrentHashMap<>();
+  private final EntriesInUse inUse = new EntriesInUse();
+  private final AppliedTimes times = new AppliedTimes();
+
+  /** Since an entry was last applied. */
+  private final AtomicInteger notices = new AtomicInteger();
+
+  private volatile boolean failed;
+  private long bytesSinceNote;
+  private volatile String nodes = "";
+
+  /** What becomes of the node. */
+  interface Fate {
+    /**
+     * Entries are missing that the others have no longer.
+     *
+     * @param firstIndex the first that they have
+     */
+    void tooFarBehind(long firstIndex);
+
+    /** No further entry can be stored or applied. */
+    void failed(DatabaseException why);
+
+    /** An entry was applied. */
+    void follows();
+
+    /** The others have removed it. */
+    void left();
+  }
+
+  /** A machine that has been given nothing yet. */
+  RaftStateMachine(SharedLog.Reader reader, Membership membership, Fate fate) {
+    this.reader = reader;
+    this.membership = membership;
+    this.fate = fate;
+  }
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    notes.init(storage);
+    TermIndex copied = membership.copied();
+    if (notes.getLatestSnapshot() == null && copied != null && copied.getIndex() >= 0) {
+      // So that this node votes for nobody who lacks what the copy has.
+      note(copied);
+      // The entry with the nodes may lie before the copy, and never come.
+      ((RaftStorageImpl) storage)
+          .writeRaftConfiguration(
+              LogEntryProto.newBuilder()
+                  .setTerm(copied.getTerm())
+                  .setIndex(copied.getIndex())
+                  .setConfigurationEntry(
+                      RaftConfigurationProto.newBuilder()
+                          .addAllPeers(ProtoUtils.toRaftPeerProtos(membership.begun().peers()))
+                          .addAllListeners(
+                              ProtoUtils.toRaftPeerProtos(membership.begun().listeners())))
+                  .build());
+    }
+    SnapshotInfo latest = notes.getLatestSnapshot();
+    if (latest != null) {
+      setLastAppliedTermIndex(latest.getTermIndex());
+    }
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return notes;
+  }
+
+  @Override
+  public SnapshotInfo getLatestSnapshot() {
+    return notes.getLatestSnapshot();
+  }
+
+  /** What other nodes need of the log. */
+  EntriesInUse inUse() {
+    return inUse;
+  }
+
+  AppliedTimes times() {
+    return times;
+  }
+
+  /** Called for entries that hold nothing for the database. */
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    if (failed) {
+      return; // Commits before it are missing here, and must not be taken for lost.
+    }
+    super.notifyTermIndexUpdated(term, index);
+    notices.set(0);
+    times.applied(index);
+    reader.begin(term);
+    fate.follows();
+  }
+
+  @Override
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    if (failed) {
+      return refusal(); // What comes after something missing must not be applied.
+    }
+    LogEntryProto entry = transaction.getLogEntry();
+    try {
+      reader.accept(
+          entry.getTerm(),
+          entry.getIndex(),
+          entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+    } catch (RuntimeException | Error e) {
+      fail(e);
+      return refusal();
+    }
+    notices.set(0);
+    times.applied(entry.getIndex());
+    bytesSinceNote += entry.getSerializedSize();
+    updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+    fate.follows();
+    return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  private void fail(Throwable cause) {
+    failed = true;
+    if (cause instanceof DatabaseException known) {
+      fate.failed(known);
+    } else {
+      LOGGER.error("an entry of the log was not applied", cause);
+      fate.failed(new DatabaseException(SqlState.INTERNAL_ERROR, cause.toString(), cause));
+    }
+  }
+
+  /** Without a trace: Ratis prints one for each entry that comes until the log is closed. */
+  private static CompletableFuture<Message> refusal() {
+    IOException refusal = new IOException("this node does not follow any more");
+    refusal.setStackTrace(new StackTraceElement[0]);
+    return CompletableFuture.failedFuture(refusal);
+  }
+
+  /** Ratis stores nothing after that, but would go on leading. */
+  @Override
+  public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+    IOException reason = new IOException(NodeServer.rootOf(cause).getMessage(), cause);
+    fate.failed(DiskFailure.of("cannot write the log of the cluster", reason));
+  }
+
+  /** Asked for its moment alone: when this node has everything that was in the log. */
+  @Override
+  public CompletableFuture<Message> query(Message request) {
+    return failed ? refusal() : CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  @Override
+  public long takeSnapshot() throws IOException {
+    TermIndex last = getLastAppliedTermIndex();
+    SnapshotInfo before = notes.getLatestSnapshot();
+    if (failed || last == null || last.getIndex() < 0 || isNeeded(last) || !reader.keep()) {
+      return before == null ? RaftLog.INVALID_LOG_INDEX : before.getIndex();
+    }
+    bytesSinceNote = 0;
+    note(last);
+    return last.getIndex();
+  }
+
+  /** With a note Ratis lets go of the entries up to it. */
+  private boolean isNeeded(TermIndex last) {
+    return inUse.first() <= last.getIndex() && bytesSinceNote < MAX_KEPT_BYTES;
+  }
+
+  private void note(TermIndex safe) throws IOException {
+    File note = notes.getSnapshotFile(safe.getTerm(), safe.getIndex());
+    Files.createDirectories(note.toPath().toAbsolutePath().getParent());
+    Files.writeString(note.toPath(), "the database has everything up to this entry\n");
+    MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(note);
+    notes.updateLatestSnapshot(
+        new SingleFileSnapshotInfo(
+            new FileInfo(note.toPath(), digest), safe.getTerm(), safe.getIndex()));
+  }
+
+  @Override
+  public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
+      RoleInfoProto role, TermIndex first) {
+    long missing = first.getIndex() - 1;
+    TermIndex last = getLastAppliedTermIndex();
+    if (last != null && missing <= last.getIndex()) {
+      return CompletableFuture.completedFuture(null); // Nothing is missing, nothing installed.
+    }
+    fate.tooFarBehind(first.getIndex());
+    return new CompletableFuture<>();
+  }
+
+  /**
+   * The leader says that it lacks entries for this node. If its log begins just where this one
+   * ends, Ratis answers here that nothing is missing; but the leader cannot name the entry before
+   * its first one, and says the same for ever in place of sending any.
+   */
+  void noticed(long firstIndex) {
+    if (notices.incrementAndGet() == MOST_NOTICES) {
+      fate.tooFarBehind(firstIndex);
+    }
+  }
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
+    String now =
+        Stream.concat(changed.getPeersList().stream(), changed.getListenersList().stream())
+            .map(peer -> peer.getId().toStringUtf8())
+            .collect(Collectors.joining(", "));
+    if (!now.equals(nodes)) {
+      nodes = now;
+      LOGGER.info("the cluster has the nodes {}", now);
+    }
+  }
+
+  @Override
+  public void notifyServerShutdown(RoleInfoProto role, boolean allLogs) {
+    if (!allLogs) {
+      fate.left();
+    }
+  }
+
+  /** Told every few seconds while a node does not answer. */
+  @Override
+  public void notifyFollowerSlowness(RoleInfoProto role, RaftPeer silent) {
+    long now = System.nanoTime();
+    Long told = lastTold.get(silent.getId());
+    if (told == null || now - told > SILENCE_NANOS) {
+      lastTold.put(silent.getId(), now);
+      LOGGER.warn(
+          "node {} ({}) does not answer; the cluster goes on while most of its nodes do",
+          silent.getId(),
+          silent.getAddress());
+    }
+  }
+
+  @Override
+  public void notifyLeaderReady() {
+    if (failed) {
+      return;
+    }
+    long term;
+    try {
+      term = getServer().join().getDivision(getGroupId()).getInfo().getCurrentTerm();
+    } catch (IOException e) {
+      throw new IllegalStateException("the log of the cluster has gone", e);
+    }
+    reader.lead(term);
+    LOGGER.info("this node leads the cluster (term {})", term);
+  }
+
+  @Override
+  public void notifyNotLeader(Collection<TransactionContext> pending) {
+    reader.follow();
+    LOGGER.info("this node does not lead the cluster any more");
+  }
+}

@@ -1,0 +1,64 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.expression.SessionChannels;
+import io.phenixdb.executor.notification.Channels;
+import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.notification.Notification;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** LISTEN and NOTIFY of one session; what they do waits for the transaction to commit. */
+final class SessionSubscriptions implements SessionChannels {
+  private final Channels channels;
+  private final TransactionEffects effects;
+  private final long sessionId;
+  private final Inbox inbox = new Inbox();
+
+  SessionSubscriptions(Channels channels, TransactionEffects effects, long sessionId) {
+    this.channels = channels;
+    this.effects = effects;
+    this.sessionId = sessionId;
+  }
+
+  Inbox inbox() {
+    return inbox;
+  }
+
+  @Override
+  public void listen(String channel) {
+    Notification.requireChannel(channel);
+    effects.add(new Subscription(() -> channels.listen(channel, inbox)));
+  }
+
+  @Override
+  public void unlisten(@Nullable String channel) {
+    effects.add(new Subscription(() -> channels.unlisten(channel, inbox)));
+  }
+
+  private record Subscription(Runnable change) implements TransactionEffects.Effect {
+    @Override
+    public void commit() {
+      change.run();
+    }
+  }
+
+  @Override
+  public void send(String channel, String payload) {
+    effects.add(new TransactionEffects.Sending(new Notification(channel, payload, sessionId)));
+  }
+
+  @Override
+  public List<String> listening() {
+    return channels.of(inbox);
+  }
+
+  @Override
+  public List<Notification> take(long millis, Runnable check) {
+    return inbox.take(millis, check);
+  }
+
+  /** The session has ended. */
+  void close() {
+    channels.unlisten(null, inbox);
+  }
+}

@@ -1,0 +1,140 @@
+package io.phenixdb.executor.function.datetime;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+
+/** Functions that make timestamps: of their parts, of another zone, of a grid; and AGE. */
+final class TimestampFunctions {
+  private TimestampFunctions() {}
+
+  static RowFunction agePart(Arguments args) {
+    return (row, out) ->
+        Decimals.append(out, Age.of(args, 1, row).part(DatetimeField.of(args.string(0, row))));
+  }
+
+  static RowFunction toDate(Arguments args) {
+    return (row, out) ->
+        out.appendLong(
+            TimestampPattern.parse(args.string(0, row), args.string(1, row))
+                .local()
+                .toLocalDate()
+                .toEpochDay());
+  }
+
+  static long ofParts(Arguments args, int row) {
+    double seconds = args.doubleAt(5, row);
+    try {
+      LocalDateTime minute =
+          LocalDateTime.of(
+              DatetimeFunctions.year(args.intAt(0, row)),
+              args.intAt(1, row),
+              args.intAt(2, row),
+              args.intAt(3, row),
+              args.intAt(4, row));
+      if (!(seconds >= 0 && seconds <= 60)) {
+        throw new DateTimeException("second " + seconds);
+      }
+      return DateTimes.micros(minute) + Math.round(seconds * DateTimes.MICROS_PER_SECOND);
+    } catch (DateTimeException e) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "there is no such moment: " + e.getMessage(), e);
+    }
+  }
+
+  static long time(Arguments args, int row) {
+    long hour = args.longAt(0, row);
+    long minute = args.longAt(1, row);
+    double seconds = args.doubleAt(2, row);
+    if (hour < 0 || hour > 23 || minute < 0 || minute > 59 || !(seconds >= 0 && seconds < 60)) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW,
+          "there is no time " + hour + ":" + minute + ":" + seconds);
+    }
+    return hour * DateTimes.MICROS_PER_HOUR
+        + minute * DateTimes.MICROS_PER_MINUTE
+        + Math.round(seconds * DateTimes.MICROS_PER_SECOND);
+  }
+
+  /** The zone that the first argument names, or the distance to UTC that it is. */
+  private static ZoneId zone(Arguments args, int row) {
+    if (args.type(0).kind() != TypeKind.INTERVAL_MICROS) {
+      return TimeZones.require(args.string(0, row));
+    }
+    long seconds = args.longAt(0, row) / DateTimes.MICROS_PER_SECOND;
+    try {
+      return ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds));
+    } catch (DateTimeException | ArithmeticException e) {
+      throw Errors.invalidArgument("no time zone is " + seconds + " seconds ahead of UTC");
+    }
+  }
+
+  /** The wall clock of a zone at a moment, or the moment of a zone's wall clock. */
+  static RowFunction inZone(Arguments args) {
+    TypeKind kind = args.type(1).kind();
+    return (row, out) -> {
+      ZoneId zone = zone(args, row);
+      long value = args.longAt(1, row);
+      out.appendLong(
+          switch (kind) {
+            case TIMESTAMP_TZ -> DateTimes.toLocal(value, zone);
+            case DATE -> DateTimes.toUtc(Math.multiplyExact(value, DateTimes.MICROS_PER_DAY), zone);
+            case TIMESTAMP -> DateTimes.toUtc(value, zone);
+            default -> throw Errors.invalidArgument("AT TIME ZONE of a value of " + args.type(1));
+          });
+    };
+  }
+
+  static long gridPoint(Arguments args, int row) {
+    long width = args.longAt(0, row);
+    if (width <= 0) {
+      throw Errors.invalidArgument("the width of DATE_BIN must be positive");
+    }
+    long origin = args.longAt(2, row);
+    return origin + Math.floorDiv(args.longAt(1, row) - origin, width) * width;
+  }
+
+  static RowFunction timestamp(Arguments args) {
+    boolean text = args.type(0).isCharacter();
+    if (text && args.count() < 2) {
+      throw Errors.invalidArgument("TO_TIMESTAMP of a text needs a format, such as 'YYYY-MM-DD'");
+    }
+    return (row, out) -> {
+      if (text) {
+        TimestampPattern.Moment moment =
+            TimestampPattern.parse(args.string(0, row), args.string(1, row));
+        ZoneId zone = moment.offset() == null ? args.context().zone() : moment.offset();
+        out.appendLong(DateTimes.toUtc(DateTimes.micros(moment.local()), zone));
+      } else {
+        appendEpoch(args, row, out);
+      }
+    };
+  }
+
+  private static void appendEpoch(Arguments args, int row, ColumnBuilder out) {
+    BigDecimal seconds =
+        args.column(0) instanceof DoubleColumn doubles
+            ? BigDecimal.valueOf(doubles.get(args.position(0, row)))
+            : Decimals.get(args.column(0), args.position(0, row));
+    try {
+      out.appendLong(seconds.movePointRight(6).setScale(0, RoundingMode.HALF_UP).longValueExact());
+    } catch (ArithmeticException e) {
+      throw Errors.datetimeOverflow(DataType.TIMESTAMP_TZ);
+    }
+  }
+}

@@ -1,0 +1,269 @@
+package io.phenixdb.executor.function.datetime;
+
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.Month;
+import java.time.ZoneOffset;
+import java.time.format.TextStyle;
+import java.time.temporal.IsoFields;
+import java.time.temporal.JulianFields;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads dates and times in PostgreSQL's formats; separators match any separator. Confined to one
+ * text.
+ */
+final class TimestampPattern {
+  private static final List<String> ROMAN_MONTHS =
+      List.of("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII");
+
+  /** Years of fewer digits are those next to this one. */
+  private static final int NEAR_YEAR = 2020;
+
+  private final String text;
+  private final String format;
+  private int at;
+
+  /** The numbers that were read, by their fields; those of one meaning share a name. */
+  private final Map<String, Integer> numbers = new HashMap<>();
+
+  private boolean twelveHours;
+  private boolean afternoon;
+  private boolean beforeChrist;
+  private int zoneSign = 1;
+
+  private TimestampPattern(String text, String format) {
+    this.text = text;
+    this.format = format;
+  }
+
+  /** A wall clock and how far it is from UTC, where the text says so. */
+  record Moment(LocalDateTime local, @Nullable ZoneOffset offset) {}
+
+  /** The moment that a text names; 22007 when it does not fit the format, 22008 for no moment. */
+  static Moment parse(String text, String format) {
+    return new TimestampPattern(text, format).parse();
+  }
+
+  private Moment parse() {
+    for (TimestampFormat.Part part : TimestampFormat.of(format).parts()) {
+      switch (part) {
+        case TimestampFormat.Field field -> {
+          skipBlanks();
+          read(field);
+          at = Math.min(text.length(), at + field.suffix().length());
+        }
+        case TimestampFormat.Literal literal when literal.quoted() ->
+            at = Math.min(text.length(), at + literal.text().length());
+        case TimestampFormat.Literal literal -> skipSeparator(literal.text().charAt(0));
+      }
+    }
+    try {
+      return new Moment(date().atTime(time()), offset());
+    } catch (DateTimeException e) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "'" + text + "' is no moment: " + e.getMessage(), e);
+    }
+  }
+
+  private int number(String field, int otherwise) {
+    return numbers.getOrDefault(field, otherwise);
+  }
+
+  private LocalDate date() {
+    if (numbers.containsKey("J")) {
+      return LocalDate.MIN.with(JulianFields.JULIAN_DAY, number("J", 0));
+    }
+    if (numbers.containsKey("IYYY")) {
+      LocalDate first =
+          LocalDate.of(number("IYYY", 1), 1, 4)
+              .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, 1)
+              .with(java.time.DayOfWeek.MONDAY);
+      return numbers.containsKey("IDDD")
+          ? first.plusDays(number("IDDD", 1) - 1L)
+          : first.plusWeeks(number("IW", 1) - 1L).plusDays(number("ID", 1) - 1L);
+    }
+    int year = number("YYYY", numbers.containsKey("CC") ? number("CC", 1) * 100 - 99 : 1);
+    year = beforeChrist ? 1 - year : year;
+    if (numbers.containsKey("DDD")) {
+      return LocalDate.ofYearDay(year, number("DDD", 1));
+    }
+    if (numbers.containsKey("WW")) {
+      return LocalDate.ofYearDay(year, number("WW", 1) * 7 - 6);
+    }
+    int day = number("DD", numbers.containsKey("W") ? number("W", 1) * 7 - 6 : 1);
+    return LocalDate.of(year, number("MM", 1), day);
+  }
+
+  private LocalTime time() {
+    int micros = number("US", 0);
+    if (numbers.containsKey("SSSS")) {
+      return LocalTime.ofSecondOfDay(number("SSSS", 0)).plusNanos(micros * 1_000L);
+    }
+    int hour = number("HH", twelveHours ? 12 : 0);
+    if (twelveHours && (hour < 1 || hour > 12)) {
+      throw new DateTimeException("hour " + hour + " of a clock of twelve hours");
+    }
+    int ofDay = twelveHours ? hour % 12 + (afternoon ? 12 : 0) : hour;
+    return LocalTime.of(ofDay, number("MI", 0), number("SS", 0), micros * 1_000);
+  }
+
+  private @Nullable ZoneOffset offset() {
+    return numbers.containsKey("TZH") || numbers.containsKey("TZM")
+        ? ZoneOffset.ofHoursMinutes(zoneSign * number("TZH", 0), zoneSign * number("TZM", 0))
+        : null;
+  }
+
+  private void skipBlanks() {
+    while (at < text.length() && text.charAt(at) == ' ') {
+      at++;
+    }
+  }
+
+  /** A letter in the format stands for any character, a separator for any separator. */
+  private void skipSeparator(char wanted) {
+    if (at < text.length()
+        && (Character.isLetterOrDigit(wanted) || !Character.isLetterOrDigit(text.charAt(at)))
+        && !(text.charAt(at) == '-' && wanted == ' ')) {
+      at++;
+    }
+  }
+
+  private void read(TimestampFormat.Field field) {
+    String name = field.name();
+    switch (name) {
+      case "YYYY" -> numbers.put("YYYY", digits(4, name));
+      case "Y,YYY" -> {
+        int thousands = digits(1, name);
+        skipSeparator(',');
+        numbers.put("YYYY", thousands * 1000 + digits(3, name));
+      }
+      case "YYY", "YY", "Y" -> numbers.put("YYYY", near(digits(name.length(), name)));
+      case "IYYY" -> numbers.put("IYYY", digits(4, name));
+      case "IYY", "IY", "I" -> numbers.put("IYYY", near(digits(name.length(), name)));
+      case "MON", "MONTH" -> numbers.put("MM", monthName(name.equals("MON")));
+      case "RM" -> {
+        int month = ROMAN_MONTHS.indexOf(word().toUpperCase(Locale.ROOT)) + 1;
+        if (month == 0) {
+          throw misfit("a month in Roman digits");
+        }
+        numbers.put("MM", month);
+      }
+      case "DAY", "DY" -> word();
+      case "DDD", "IDDD" -> numbers.put(name, digits(3, name));
+      case "J" -> numbers.put(name, digits(7, name));
+      case "D", "ID", "W", "Q" -> numbers.put(name, digits(1, name));
+      case "MM", "DD", "WW", "IW", "CC", "MI", "SS" -> numbers.put(name, digits(2, name));
+      case "HH24" -> numbers.put("HH", digits(2, name));
+      case "HH", "HH12" -> {
+        numbers.put("HH", digits(2, name));
+        twelveHours = true;
+      }
+      case "SSSS", "SSSSS" -> numbers.put("SSSS", digits(5, name));
+      case "MS" -> numbers.put("US", fraction(3) * 1_000);
+      case "US" -> numbers.put("US", fraction(6));
+      case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
+        int width = name.charAt(2) - '0';
+        numbers.put("US", fraction(width) * (int) Math.pow(10, 6 - width));
+      }
+      case "AM", "PM", "A.M.", "P.M." -> {
+        afternoon = oneOf("AM", "PM") == 1;
+        twelveHours = true;
+      }
+      case "AD", "BC", "A.D.", "B.C." -> beforeChrist = oneOf("AD", "BC") == 1;
+      case "TZH" -> {
+        char sign = at < text.length() ? text.charAt(at) : ' ';
+        zoneSign = sign == '-' ? -1 : 1;
+        at += sign == '-' || sign == '+' ? 1 : 0;
+        numbers.put(name, digits(2, name));
+      }
+      case "TZM" -> numbers.put(name, digits(2, name));
+      default ->
+          throw Errors.notSupported(
+              "the field " + field.written() + " is for TO_CHAR alone; use TZH and TZM for zones");
+    }
+  }
+
+  private int digits(int width, String field) {
+    int start = at;
+    while (at < text.length() && at < start + width && Character.isDigit(text.charAt(at))) {
+      at++;
+    }
+    if (at == start) {
+      throw misfit("digits of " + field);
+    }
+    return Integer.parseInt(text.substring(start, at));
+  }
+
+  private static int near(int year) {
+    int unit = year < 100 ? 100 : 1000;
+    int candidate = NEAR_YEAR / unit * unit + year;
+    return year >= 1000 ? year : candidate >= NEAR_YEAR + unit / 2 ? candidate - unit : candidate;
+  }
+
+  /** Digits behind the point, as if there were {@code width} of them. */
+  private int fraction(int width) {
+    int start = at;
+    int value = digits(width, "the fraction");
+    for (int i = at - start; i < width; i++) {
+      value *= 10;
+    }
+    return value;
+  }
+
+  private String word() {
+    int start = at;
+    while (at < text.length() && Character.isLetter(text.charAt(at))) {
+      at++;
+    }
+    return text.substring(start, at);
+  }
+
+  /** Which of the words, perhaps with points in it, comes next. */
+  private int oneOf(String... words) {
+    int start = at;
+    while (at < text.length() && (Character.isLetter(text.charAt(at)) || text.charAt(at) == '.')) {
+      at++;
+    }
+    String found = text.substring(start, at).replace(".", "").toUpperCase(Locale.ROOT);
+    int index = Arrays.asList(words).indexOf(found);
+    if (index < 0) {
+      throw misfit(String.join(" or ", words));
+    }
+    return index;
+  }
+
+  private int monthName(boolean shortened) {
+    String name = word();
+    for (Month candidate : Month.values()) {
+      TextStyle style = shortened ? TextStyle.SHORT : TextStyle.FULL;
+      if (candidate.getDisplayName(style, Locale.ENGLISH).equalsIgnoreCase(name)) {
+        return candidate.getValue();
+      }
+    }
+    throw misfit("the name of a month");
+  }
+
+  private DatabaseException misfit(String wanted) {
+    return new DatabaseException(
+        SqlState.INVALID_DATETIME_FORMAT,
+        "'"
+            + text
+            + "' does not fit the format '"
+            + format
+            + "': "
+            + wanted
+            + " expected at character "
+            + (at + 1));
+  }
+}

@@ -1,0 +1,112 @@
+package io.phenixdb.executor.operator;
+
+import io.phenixdb.executor.spill.SpillFile;
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows that are read more than once, in their order: as many as the work memory takes, the others
+ * in a temporary file. Written by one thread; then any number of threads may read at the same time.
+ */
+public final class MaterializedRows implements AutoCloseable {
+  private final Object operator;
+  private final List<DataType> types;
+  private final ExecutionContext context;
+  private final Buffer buffer;
+  private final List<Batch> held = new ArrayList<>();
+  private long heldBytes;
+  private @Nullable SpillFile file;
+
+  /**
+   * No rows yet.
+   *
+   * @param operator in whose profile a temporary file counts
+   * @param types of the rows' columns
+   */
+  public MaterializedRows(Object operator, List<DataType> types, ExecutionContext context) {
+    this.operator = operator;
+    this.types = List.copyOf(types);
+    this.context = context;
+    this.buffer = context.workBuffer();
+  }
+
+  /** Adds rows; 53100 or 53400 when neither memory nor disk have room. */
+  public void add(Batch batch) {
+    if (batch.size() == 0) {
+      return;
+    }
+    SpillFile out = file;
+    if (out == null) {
+      Batch rows = Columns.dense(batch);
+      long bytes = Columns.sizeBytes(rows);
+      if (buffer.tryResize(heldBytes + bytes)) {
+        heldBytes += bytes;
+        held.add(rows);
+        return;
+      }
+      out = context.newSpillFile(operator, types);
+      file = out;
+    }
+    out.write(batch);
+  }
+
+  /** Adds all rows of an operator. */
+  public void addAll(Operator input) {
+    try (BatchCursor cursor = Gather.open(input, context)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        context.checkCancelled();
+        add(batch);
+      }
+    }
+  }
+
+  /** Whether there are none. */
+  public boolean isEmpty() {
+    return held.isEmpty() && file == null;
+  }
+
+  /** All rows from the first on; closing the cursor keeps them. */
+  public BatchCursor read() {
+    return new Reader();
+  }
+
+  private final class Reader implements BatchCursor {
+    private int next;
+    private final @Nullable BatchCursor rest = file == null ? null : file.read();
+
+    @Override
+    public @Nullable Batch next() {
+      if (next < held.size()) {
+        return held.get(next++);
+      }
+      if (rest == null) {
+        return null;
+      }
+      synchronized (MaterializedRows.this) { // readers share the file's position
+        return rest.next();
+      }
+    }
+
+    @Override
+    public void close() {
+      next = held.size();
+      if (rest != null) {
+        rest.close();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    held.clear();
+    buffer.close();
+    if (file != null) {
+      file.close();
+    }
+  }
+}

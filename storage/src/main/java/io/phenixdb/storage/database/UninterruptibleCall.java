@@ -1,0 +1,49 @@
+package io.phenixdb.storage.database;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/**
+ * Does something on a thread that nobody can interrupt while the caller waits: for libraries that
+ * close what others use when their caller is interrupted. Stateless.
+ */
+final class UninterruptibleCall {
+  private UninterruptibleCall() {}
+
+  /** Returns or throws what the action does. An interrupt of the caller stays with the caller. */
+  static <T> T call(Supplier<T> action) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    var unused =
+        Thread.ofPlatform()
+            .daemon()
+            .name("phenix-journal-call")
+            .start(() -> {
+              try {
+                result.complete(action.get());
+              } catch (Throwable e) {
+                result.completeExceptionally(e);
+              }
+            });
+    try {
+      return result.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof RuntimeException cause) {
+        throw cause;
+      }
+      if (e.getCause() instanceof Error cause) {
+        throw cause;
+      }
+      throw e;
+    }
+  }
+
+  /** Does something that returns nothing. */
+  static void run(Runnable action) {
+    var unused =
+        call(() -> {
+          action.run();
+          return true;
+        });
+  }
+}

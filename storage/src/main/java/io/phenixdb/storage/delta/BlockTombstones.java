@@ -1,0 +1,224 @@
+package io.phenixdb.storage.delta;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When the rows of a block end. One writer, readers without locks; a reader may rely on ends that
+ * were published before it learnt its snapshot.
+ *
+ * <p>Rows that ended together cost a bit each: a block keeps the end that most of them share and a
+ * list of the others; an array of all comes only where very many differ. Whenever the list is full,
+ * rows that have ended for every snapshot leave it: their ends need not be told apart any more.
+ */
+public final class BlockTombstones {
+  /** The end of a row that nobody has ended. */
+  public static final long NO_END = Long.MAX_VALUE;
+
+  /** The end of rows that no snapshot sees. */
+  private static final long LONG_AGO = 1;
+
+  private static final int MIN_LISTED = 32;
+  private static final int MAX_LISTED = 256;
+  private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
+
+  private final int rows;
+  private volatile @Nullable Form form;
+  private volatile long @Nullable [] each;
+  private volatile int count;
+
+  /** Nothing has ended yet in a block of so many rows. */
+  public BlockTombstones(int rows) {
+    this.rows = rows;
+  }
+
+  /** Ends of which most are alike; replaced when there is no more room for others. */
+  private static final class Form {
+    /** A bit a row: whether it has ended. Written last, so that who sees it finds its end. */
+    final long[] ended;
+
+    /** A bit a row: whether it ended long ago. Never changed. */
+    final long[] gone;
+
+    /** When all of the others ended that are not listed. */
+    final long common;
+
+    final short[] positions;
+    final long[] ends;
+    int listed;
+
+    Form(long[] ended, long[] gone, long common, int room) {
+      this.ended = ended;
+      this.gone = gone;
+      this.common = common;
+      this.positions = new short[room];
+      this.ends = new long[room];
+    }
+
+    long end(int position) {
+      int word = position >>> 6;
+      if (((long) WORDS.getAcquire(ended, word) & 1L << position) == 0) {
+        return NO_END;
+      } else if (gone.length > 0 && (gone[word] & 1L << position) != 0) {
+        return LONG_AGO;
+      }
+      for (int i = listed - 1; i >= 0; i--) {
+        if (positions[i] == position) {
+          return ends[i];
+        }
+      }
+      return common;
+    }
+
+    boolean takes(long end) {
+      return end == common || listed < positions.length;
+    }
+
+    void set(int position, long end) {
+      list(position, end);
+      int word = position >>> 6;
+      WORDS.setRelease(ended, word, ended[word] | 1L << position);
+    }
+
+    void list(int position, long end) {
+      if (end != common) {
+        positions[listed] = (short) position;
+        ends[listed++] = end;
+      }
+    }
+  }
+
+  /** Rows that have ended. */
+  public int count() {
+    return count;
+  }
+
+  /** When a row ends. */
+  public long end(int position) {
+    long[] all = each;
+    if (all != null) {
+      return all[position];
+    }
+    Form current = form;
+    return current == null ? NO_END : current.end(position);
+  }
+
+  /**
+   * Ends a row; false when it had an end already. Writer only.
+   *
+   * @param oldest no snapshot is older than this one, now or later
+   */
+  public boolean mark(int position, long end, long oldest) {
+    if (end(position) != NO_END) {
+      return false;
+    }
+    long[] all = each;
+    if (all == null) {
+      Form current = form;
+      if (current == null) {
+        current = new Form(new long[(rows + 63) / 64], new long[0], end, 0);
+        form = current;
+      } else if (!current.takes(end)) {
+        current = withRoomFor(end, oldest);
+      }
+      if (current != null) {
+        current.set(position, end);
+        count++;
+        return true;
+      }
+      all = toArray();
+      each = all;
+    }
+    all[position] = end;
+    count++;
+    return true;
+  }
+
+  /** Arranges the ends anew for another one; null when too many of them differ. */
+  private @Nullable Form withRoomFor(long end, long oldest) {
+    Form old = Objects.requireNonNull(form);
+    long[] gone = old.gone.length == 0 ? new long[old.ended.length] : old.gone.clone();
+    long[] usual = old.ended.clone(); // Those that ended at the common time.
+    int recent = 0;
+    int same = 0;
+    for (int i = 0; i < old.listed; i++) {
+      int word = old.positions[i] >>> 6;
+      long bit = 1L << old.positions[i];
+      usual[word] &= ~bit;
+      if (old.ends[i] <= oldest) {
+        gone[word] |= bit;
+      } else {
+        recent++;
+        same += old.ends[i] == end ? 1 : 0;
+      }
+    }
+    int usualCount = 0;
+    for (int word = 0; word < usual.length; word++) {
+      usual[word] &= ~gone[word];
+      if (old.common <= oldest) {
+        gone[word] |= usual[word];
+        usual[word] = 0;
+      }
+      usualCount += Long.bitCount(usual[word]);
+    }
+    int others = recent + usualCount - Math.max(same, usualCount);
+    if (others >= MAX_LISTED) {
+      return null;
+    }
+    long common = usualCount > same ? old.common : end;
+    Form next = new Form(old.ended.clone(), gone, common, Math.max(MIN_LISTED, 2 * others));
+    for (int i = 0; i < old.listed; i++) {
+      if (old.ends[i] > oldest) {
+        next.list(old.positions[i], old.ends[i]);
+      }
+    }
+    for (int word = 0; common != old.common && word < usual.length; word++) {
+      for (long rest = usual[word]; rest != 0; rest &= rest - 1) {
+        next.list((word << 6) + Long.numberOfTrailingZeros(rest), old.common);
+      }
+    }
+    form = next;
+    return next;
+  }
+
+  private long[] toArray() {
+    long[] all = new long[rows];
+    Arrays.setAll(all, this::end);
+    return all;
+  }
+
+  /** Takes an end back: the writer of private rows undoes its own work. Writer only. */
+  public void reopen(int position) {
+    assert end(position) != NO_END : position;
+    count--;
+    long[] all = each;
+    if (all != null) {
+      all[position] = NO_END;
+      return;
+    }
+    Form current = Objects.requireNonNull(form);
+    for (int i = current.listed - 1; i >= 0; i--) {
+      if (current.positions[i] == position) {
+        int last = --current.listed;
+        current.positions[i] = current.positions[last];
+        current.ends[i] = current.ends[last];
+      }
+    }
+    current.ended[position >>> 6] &= ~(1L << position);
+  }
+
+  /** Bytes held in memory. */
+  public long memoryBytes() {
+    long[] all = each;
+    if (all != null) {
+      return 8L * all.length;
+    }
+    Form current = form;
+    return current == null
+        ? 0
+        : 8L * (current.ended.length + current.gone.length) + 10L * current.positions.length;
+  }
+}

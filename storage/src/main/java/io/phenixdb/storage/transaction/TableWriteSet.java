@@ -1,0 +1,470 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.delta.ChunkFiles;
+import io.phenixdb.storage.delta.DeltaChunk;
+import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.delta.RowSizes;
+import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.effects.EndedRows;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.key.KeyIndex;
+import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a transaction has written to one table: new rows, numbered from 0 in order of insertion, and
+ * the committed rows that it has ended. Confined to the transaction's thread until the commit, then
+ * read only.
+ *
+ * <p>Row {@code ordinal} has the row id {@code -(ordinal + 1)}. Numbers are never used again: a
+ * rollback ends rows, it does not take them away, so key indexes need no undo. Rows that take more
+ * than their part of the memory move into files, chunk by chunk.
+ */
+final class TableWriteSet {
+  /** Bytes of values that a chunk takes before the next rows go to a new one. */
+  private static final long CHUNK_BYTES = 32L << 20;
+
+  /** The part of the memory for new rows that those of one table may take. */
+  private static final int MEMORY_SHARE = 4;
+
+  /** The part of the memory for new rows that is worth a file. */
+  private static final int FILE_SHARE = 16;
+
+  /** The end of an own row that no longer stands; own rows are looked at as of 0. */
+  private static final long GONE = 0;
+
+  private final HotBudget hotBudget;
+  private final @Nullable ScratchFiles files;
+  private final long tableId;
+  private final @Nullable TableDefinition base;
+  private final List<StaleTable.Follower> followers;
+  private final List<DeltaChunk> chunks = new ArrayList<>();
+  private final List<RowBlock> blocks = new ArrayList<>();
+  private final List<UncommittedKeys> indexes = new ArrayList<>();
+  private final PendingTombstones ended = new PendingTombstones();
+  private final KeyEncoder encoder = new KeyEncoder();
+  private final Twin twin = new Twin();
+  private int nextOrdinal;
+  private int appendedFrom;
+  private long chunkBytes;
+  private long reservedBytes;
+  private int standingCount;
+  private boolean newKeys;
+
+  /** Chunks before this one are in files. */
+  private int storedChunks;
+
+  /** Bytes of the others. */
+  private long heldBytes;
+
+  /** A chunk of own rows as a block. */
+  private record Chunk(DeltaChunk chunk) implements RowBlock {
+    @Override
+    public int rows() {
+      return chunk.count();
+    }
+
+    @Override
+    public ColumnVector column(int columnId, DataType type, int rows) {
+      return chunk.column(columnId, type, rows);
+    }
+
+    @Override
+    public boolean has(int columnId) {
+      return chunk.has(columnId);
+    }
+
+    @Override
+    public ColumnVector residentColumn(int columnId, DataType type) {
+      return chunk.column(columnId, type, chunk.count());
+    }
+
+    @Override
+    public Tier tier() {
+      return Tier.HOT;
+    }
+  }
+
+  /**
+   * Nothing yet.
+   *
+   * @param committed the catalog that the transaction has started from
+   * @param files where rows go that do not fit into the memory, or null
+   */
+  TableWriteSet(
+      long tableId, CatalogVersion committed, HotBudget hotBudget, @Nullable ScratchFiles files) {
+    this.hotBudget = hotBudget;
+    this.files = files;
+    this.tableId = tableId;
+    this.base = committed.table(tableId);
+    this.followers = committed.followersOf(tableId);
+  }
+
+  /** The committed definition under which the first row was written. */
+  @Nullable TableDefinition base() {
+    return base;
+  }
+
+  /** The committed continuous aggregates that followed the table when the first row was written. */
+  List<StaleTable.Follower> followers() {
+    return followers;
+  }
+
+  long tableId() {
+    return tableId;
+  }
+
+  static long rowId(int ordinal) {
+    return -(ordinal + 1L);
+  }
+
+  /** The ids of consecutive rows. */
+  static LongColumn rowIds(int firstOrdinal, int count) {
+    long[] rowIds = new long[count];
+    for (int i = 0; i < count; i++) {
+      rowIds[i] = rowId(firstOrdinal + i);
+    }
+    return new LongColumn(DataType.BIGINT, rowIds, null, count);
+  }
+
+  static int ordinal(long rowId) {
+    return (int) (-rowId - 1);
+  }
+
+  private static int position(int ordinal) {
+    return ordinal & (DeltaChunk.ROWS - 1);
+  }
+
+  private DeltaChunk chunk(int ordinal) {
+    return chunks.get(ordinal / DeltaChunk.ROWS);
+  }
+
+  /** Number of rows ever inserted, in ordinals. */
+  int ordinals() {
+    return nextOrdinal;
+  }
+
+  /** Rows have come whose unique keys another transaction may have brought too. */
+  void bringsKeys() {
+    newKeys = true;
+  }
+
+  /** Whether the own rows have unique keys that the rows which they replace had not. */
+  boolean hasNewKeys() {
+    return newKeys;
+  }
+
+  /** Rows that stand. */
+  int standingCount() {
+    return standingCount;
+  }
+
+  /** The ids of the rows that stand. */
+  long[] standingRowIds() {
+    long[] rowIds = new long[standingCount];
+    int count = 0;
+    for (int ordinal = 0; ordinal < ordinals(); ordinal++) {
+      if (standing(ordinal)) {
+        rowIds[count++] = rowId(ordinal);
+      }
+    }
+    return rowIds;
+  }
+
+  boolean untouched() {
+    return standingCount == 0 && ended.count() == 0;
+  }
+
+  /**
+   * Appends rows.
+   *
+   * @return their row ids
+   */
+  long[] append(int[] columnIds, ColumnVector[] columns, int rows) {
+    reserve(RowSizes.bytes(columns, 0, rows));
+    long[] rowIds = new long[rows];
+    appendedFrom = nextOrdinal;
+    int from = 0;
+    while (from < rows) {
+      int room = DeltaChunk.ROWS - position(nextOrdinal);
+      int to = Math.min(rows, from + room);
+      long bytes = RowSizes.bytes(columns, from, to);
+      while (to > from + 1 && chunkBytes + bytes > CHUNK_BYTES) {
+        to = from + (to - from) / 2;
+        bytes = RowSizes.bytes(columns, from, to);
+      }
+      boolean newChunk = position(nextOrdinal) == 0;
+      if (!newChunk && chunkBytes + bytes > CHUNK_BYTES) {
+        nextOrdinal = chunks.size() * DeltaChunk.ROWS;
+        chunkBytes = 0;
+        continue;
+      }
+      if (newChunk) {
+        DeltaChunk next = new DeltaChunk(!chunks.isEmpty());
+        chunks.add(next);
+        blocks.add(new Chunk(next));
+        chunkBytes = 0;
+      }
+      DeltaChunk chunk = chunk(nextOrdinal);
+      long before = chunk.memoryBytes();
+      chunk.append(0, position(nextOrdinal), columnIds, columns, from, to - from);
+      long taken = chunk.memoryBytes() - before;
+      account(taken - bytes);
+      heldBytes += taken;
+      chunkBytes += bytes;
+      for (int i = from; i < to; i++) {
+        rowIds[i] = rowId(nextOrdinal++);
+      }
+      from = to;
+    }
+    standingCount += rows;
+    long before = indexBytes();
+    for (UncommittedKeys index : indexes) {
+      index.add(columnIds, columns, rowIds);
+    }
+    account(indexBytes() - before);
+    return rowIds;
+  }
+
+  /** Takes memory for rows, and makes room for them where others have moved into files. */
+  private void reserve(long bytes) {
+    if (reservedBytes + bytes > hotBudget.limitBytes() / MEMORY_SHARE) {
+      boolean unused = storeRows();
+    }
+    try {
+      hotBudget.reserve(bytes);
+    } catch (DatabaseException e) {
+      if (!storeRows()) {
+        throw e;
+      }
+      hotBudget.reserve(bytes);
+    }
+    reservedBytes += bytes;
+  }
+
+  /** Moves full chunks into a file; false when there is nothing worth it. */
+  private boolean storeRows() {
+    int full = chunks.size() - 1;
+    if (files == null || full <= storedChunks || heldBytes < hotBudget.limitBytes() / FILE_SHARE) {
+      return false;
+    }
+    ChunkFiles.move(files, chunks.subList(storedChunks, full));
+    storedChunks = full;
+    long left = chunks.getLast().memoryBytes();
+    account(left - heldBytes);
+    heldBytes = left;
+    return true;
+  }
+
+  private long indexBytes() {
+    long sum = 0;
+    for (UncommittedKeys index : indexes) {
+      sum += index.memoryBytes();
+    }
+    return sum;
+  }
+
+  /** Memory beside the values: room for rows to come, keys. */
+  private void account(long bytes) {
+    reservedBytes += bytes;
+    hotBudget.add(bytes);
+  }
+
+  void releaseMemory() {
+    account(-reservedBytes);
+  }
+
+  boolean standing(int ordinal) {
+    return ordinal >= 0 && ordinal < nextOrdinal && chunk(ordinal).visible(position(ordinal), 0);
+  }
+
+  /** Ends an own row; false when it does not stand. */
+  boolean endOwn(int ordinal) {
+    boolean ends = standing(ordinal) && chunk(ordinal).end(position(ordinal), GONE);
+    standingCount -= ends ? 1 : 0;
+    return ends;
+  }
+
+  void reopenOwn(int ordinal) {
+    chunk(ordinal).reopen(position(ordinal));
+    standingCount++;
+  }
+
+  /** Committed rows ended by the transaction. */
+  int endedCount() {
+    return ended.count();
+  }
+
+  boolean hasEnded(long rowId) {
+    return ended.contains(rowId);
+  }
+
+  /** Ends a committed row; false when that was done before. */
+  boolean endCommitted(long rowId) {
+    return ended.add(rowId);
+  }
+
+  void reopenCommitted(long rowId) {
+    ended.remove(rowId);
+  }
+
+  /** Committed rows ended by the transaction. */
+  EndedRows endedRows() {
+    return ended.rows();
+  }
+
+  RowBlock block(long rowId) {
+    return blocks.get(ordinal(rowId) / DeltaChunk.ROWS);
+  }
+
+  int offset(long rowId) {
+    return position(ordinal(rowId));
+  }
+
+  /** The newest own row with a key that stands, as a negative id, or 0. */
+  long find(
+      int[] columnIds, List<DataType> types, ColumnVector[] key, int row, KeyEncoder keyEncoder) {
+    if (standingCount == 0) {
+      return 0;
+    }
+    return -index(columnIds, types).find(key, row, keyEncoder, id -> standing((int) (id - 1)));
+  }
+
+  /**
+   * The first of some rows just appended whose key another own row that stands has too, or -1.
+   *
+   * @param rowIds the ids of the rows, which are the last ones appended
+   */
+  int firstTwin(int[] columnIds, List<DataType> types, ColumnVector[] key, long[] rowIds) {
+    UncommittedKeys own = keys(columnIds, types);
+    if (rowIds.length == 0 || own.ascend(key, appendedFrom, nextOrdinal)) {
+      return -1;
+    }
+    KeyIndex index = built(own);
+    for (int row = 0; row < rowIds.length; row++) {
+      twin.ordinal = ordinal(rowIds[row]);
+      if (index.find(key, row, encoder, twin) != 0) {
+        return row;
+      }
+    }
+    return -1;
+  }
+
+  /** Accepts standing rows but one; an object of its own, so that bulk inserts allocate nothing. */
+  private final class Twin implements LongPredicate {
+    private int ordinal;
+
+    @Override
+    public boolean test(long id) {
+      return id - 1 != ordinal && standing((int) (id - 1));
+    }
+  }
+
+  /** Every own row with a key that stands, as ordinals. */
+  void forEach(
+      int[] columnIds,
+      List<DataType> types,
+      ColumnVector[] key,
+      int row,
+      KeyEncoder keyEncoder,
+      IntConsumer consumer) {
+    if (standingCount > 0) {
+      index(columnIds, types)
+          .forEach(
+              key,
+              row,
+              keyEncoder,
+              id -> {
+                if (standing((int) (id - 1))) {
+                  consumer.accept((int) (id - 1));
+                }
+              });
+    }
+  }
+
+  /** The index over some columns, built on first use and kept up from then on. */
+  KeyIndex index(int[] columnIds, List<DataType> types) {
+    return built(keys(columnIds, types));
+  }
+
+  private KeyIndex built(UncommittedKeys keys) {
+    long before = keys.memoryBytes();
+    KeyIndex index = keys.index();
+    account(keys.memoryBytes() - before);
+    return index;
+  }
+
+  private UncommittedKeys keys(int[] columnIds, List<DataType> types) {
+    for (UncommittedKeys index : indexes) {
+      if (index.over(columnIds)) {
+        return index;
+      }
+    }
+    UncommittedKeys fresh =
+        new UncommittedKeys(chunks, columnIds, types, files, hotBudget.limitBytes() / FILE_SHARE);
+    indexes.add(fresh);
+    return fresh;
+  }
+
+  int chunkCount() {
+    return chunks.size();
+  }
+
+  /** Where the rows of a chunk stand that do. */
+  int[] standingPositions(int chunkNumber) {
+    DeltaChunk chunk = chunks.get(chunkNumber);
+    int[] positions = new int[chunk.count() - chunk.endedCount()];
+    int count = 0;
+    for (int i = 0; count < positions.length; i++) {
+      if (chunk.visible(i, 0)) {
+        positions[count++] = i;
+      }
+    }
+    return positions;
+  }
+
+  /** The columns of a chunk that are in a file and that a definition has, else null. */
+  @Nullable StoredColumns stored(int chunkNumber, TableDefinition table) {
+    StoredColumns file = chunks.get(chunkNumber).stored();
+    return file == null ? null : file.of(table);
+  }
+
+  /** The rows of one chunk that stand, with every column of a definition; null when none do. */
+  @Nullable StandingRows standingRows(int chunkNumber, TableDefinition table) {
+    DeltaChunk chunk = chunks.get(chunkNumber);
+    int[] positions = standingPositions(chunkNumber);
+    if (positions.length == 0) {
+      return null;
+    }
+    int width = table.columns().size();
+    ColumnVector[] columns = new ColumnVector[width];
+    for (int i = 0; i < width; i++) {
+      columns[i] =
+          chunk.column(table.columns().get(i).id(), table.columns().get(i).type(), chunk.count());
+    }
+    Batch all = Batch.of(chunk.count(), columns);
+    Batch rows = positions.length == chunk.count() ? all : all.select(positions, positions.length);
+    return new StandingRows(chunkNumber * DeltaChunk.ROWS, positions, rows);
+  }
+
+  /** Standing rows of a chunk: ordinal = base + position. */
+  record StandingRows(int base, int[] positions, Batch rows) {
+    long rowId(int row) {
+      return TableWriteSet.rowId(base + positions[row]);
+    }
+  }
+}
