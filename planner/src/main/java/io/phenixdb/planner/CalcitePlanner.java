@@ -141,7 +141,7 @@ public final class CalcitePlanner implements StatementPlanner {
     try {
       SqlNode statement = PhenixParser.parseStatement(sql, casts::apply);
       return PlanningLimits.within(
-        sql, PhenixParser.depth(statement), () -> plan(statement, context));
+          sql, PhenixParser.depth(statement), () -> plan(statement, context));
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError e) {
