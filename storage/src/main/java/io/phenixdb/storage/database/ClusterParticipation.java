@@ -143,7 +143,7 @@ final class ClusterParticipation {
         : sequencer.broken();
   }
 
-  /** Neither leads nor follows any more. */
+  /** Stops taking part in replication, as leader and as follower. */
   void leave() {
     log.stopSharing();
   }

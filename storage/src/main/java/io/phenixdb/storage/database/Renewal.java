@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * was full, a file is damaged, or it was away for too long.
  *
  * <ol>
- *   <li>It leaves the log, so that it neither leads nor counts. Queries go on.
+ *   <li>The node leaves the Raft group, so it cannot lead or vote. Queries continue.
  *   <li>{@link NodeRecovery#renew} waits for room, and copies the database if need be.
  *   <li>The database is closed and opened again, under its sessions: {@link ReopenableEngine}.
  * </ol>
@@ -61,7 +61,7 @@ final class Renewal {
   static StorageEngine open(SharedLog log, Function<SharedLog, StorageDatabase> opener) {
     Renewal renewal = new Renewal(opener, log);
     renewal.thread.start();
-    return renewal.engine.engine();
+    return renewal.engine;
   }
 
   private StorageDatabase openFirst(SharedLog log) {

@@ -4,46 +4,29 @@ import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One engine for those who use it, behind which one open database takes the place of another.
- * Transactions of the old one end with 40001; what is asked in between waits for the new one. It is
- * a proxy, so that no method of an engine can be forgotten here. Thread-safe; one thread exchanges.
+ * An engine whose database can be closed and replaced while sessions use it. Transactions of the
+ * old database fail with 40001, and calls made in between wait for the new one. Thread-safe; only
+ * one thread replaces the database.
  */
-final class ReopenableEngine implements InvocationHandler {
+final class ReopenableEngine extends ForwardingEngine {
   private static final long PATIENCE_SECONDS = 30;
   private static final long LOOK_NANOS = 5_000_000;
 
-  /** Methods that tell an engine of something for as long as it is open. */
-  private static final Set<String> LASTING =
-      Set.of("whenLeading", "policiesAreAppliedBy", "answerCalls", "retentionAppliesRules");
-
-  private final List<Call> lasting = new CopyOnWriteArrayList<>();
+  private final List<Consumer<StorageEngine>> registrations = new ArrayList<>();
   private final EngineSettings settings;
   private final Runnable closing;
   private volatile Opening current;
-
-  private record Call(Method method, Object @Nullable [] arguments) {
-    @Nullable Object on(Object target) throws Throwable {
-      try {
-        return method.invoke(target, arguments);
-      } catch (InvocationTargetException e) {
-        throw e.getTargetException();
-      }
-    }
-  }
 
   /** A database for as long as it is open. */
   private static final class Opening {
@@ -69,19 +52,7 @@ final class ReopenableEngine implements InvocationHandler {
   ReopenableEngine(StorageDatabase first, Runnable closing) {
     this.current = new Opening(first);
     this.closing = closing;
-    this.settings =
-        proxy(
-            EngineSettings.class,
-            (proxy, method, arguments) -> new Call(method, arguments).on(database().settings()));
-  }
-
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-  }
-
-  /** What users of the engine are given. */
-  StorageEngine engine() {
-    return proxy(StorageEngine.class, this);
+    this.settings = new ForwardingSettings(() -> database().settings());
   }
 
   /** The one that is open, or was last. */
@@ -90,33 +61,26 @@ final class ReopenableEngine implements InvocationHandler {
   }
 
   @Override
-  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
-      throws Throwable {
-    Call call = new Call(method, arguments);
-    String name = method.getName();
-    if (method.getDeclaringClass() == Object.class) {
-      return name.equals("equals") ? arguments != null && proxy == arguments[0] : call.on(this);
-    } else if (name.equals("settings")) {
-      return settings;
-    } else if (name.equals("close")) {
-      close();
-      return null;
-    } else if (LASTING.contains(name)) {
-      synchronized (this) {
-        lasting.add(call);
-        return current.retired ? null : call.on(database());
-      }
-    }
-    return forward(call);
+  public EngineSettings settings() {
+    return settings;
   }
 
+  @Override
+  synchronized void register(Consumer<StorageEngine> registration) {
+    registrations.add(registration);
+    if (!current.retired) {
+      registration.accept(database());
+    }
+  }
+
+  @Override
   @SuppressWarnings("ReferenceEquality")
-  private @Nullable Object forward(Call call) throws Throwable {
+  <T extends @Nullable Object> T call(Function<StorageEngine, T> call) {
     while (true) {
       Opening opening = current;
       opening.calls.incrementAndGet();
       try {
-        return call.on(opening.database);
+        return call.apply(opening.database);
       } catch (DatabaseException e) {
         if (!opening.retired || e.state() != SqlState.SERIALIZATION_FAILURE) {
           throw e;
@@ -154,16 +118,11 @@ final class ReopenableEngine implements InvocationHandler {
     Opening old = current;
     current = new Opening(next);
     old.over.complete(null);
-    for (Call call : lasting) {
-      try {
-        call.on(next);
-      } catch (Throwable e) {
-        throw new IllegalStateException("the engine before took " + call.method(), e);
-      }
-    }
+    registrations.forEach(registration -> registration.accept(next));
   }
 
-  private void close() {
+  @Override
+  public void close() {
     closing.run();
     current.over.complete(null);
     database().close();

@@ -1,0 +1,285 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierDefinition;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.BackupProgress;
+import io.phenixdb.storage.engine.BackupReport;
+import io.phenixdb.storage.engine.CheckReport;
+import io.phenixdb.storage.engine.ColumnCompression;
+import io.phenixdb.storage.engine.DerivedIndexInfo;
+import io.phenixdb.storage.engine.EncryptionState;
+import io.phenixdb.storage.engine.EngineMetrics;
+import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.IndexBuildWait;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.engine.NodeRecovery;
+import io.phenixdb.storage.engine.PointReader;
+import io.phenixdb.storage.engine.RemoteUsage;
+import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.SegmentHeat;
+import io.phenixdb.storage.engine.SegmentInfo;
+import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TableUpkeep;
+import io.phenixdb.storage.engine.TierMove;
+import io.phenixdb.storage.engine.TierUsage;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.TransactionOutcome;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** An engine that passes each call on to whichever engine its subclass chooses. */
+abstract class ForwardingEngine implements StorageEngine {
+  /** Makes a call on the current engine. */
+  abstract <T extends @Nullable Object> T call(Function<StorageEngine, T> call);
+
+  /** Registers a callback with the current engine and with every later one. */
+  abstract void register(Consumer<StorageEngine> registration);
+
+  private void run(Consumer<StorageEngine> action) {
+    call(engine -> {
+      action.accept(engine);
+      return true;
+    });
+  }
+
+  @Override
+  public Catalog catalog() {
+    return call(engine -> engine.catalog());
+  }
+
+  @Override
+  public @Nullable PointReader pointReader(
+      Catalog catalog,
+      TableDefinition table,
+      List<Integer> keyColumns,
+      int[] columns,
+      long sessionId) {
+    return call(engine -> engine.pointReader(catalog, table, keyColumns, columns, sessionId));
+  }
+
+  @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly) {
+    return call(engine -> engine.begin(isolation, readOnly));
+  }
+
+  @Override
+  public Transaction beginUnrecorded() {
+    return call(engine -> engine.beginUnrecorded());
+  }
+
+  @Override
+  public boolean mayWrite() {
+    return call(engine -> engine.mayWrite());
+  }
+
+  @Override
+  public void catchUp(long staleMillis) {
+    run(engine -> engine.catchUp(staleMillis));
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return call(engine -> engine.isCurrent());
+  }
+
+  @Override
+  public NodeRecovery.Health health() {
+    return call(engine -> engine.health());
+  }
+
+  @Override
+  public @Nullable TransactionOutcome outcome(long id) {
+    return call(engine -> engine.outcome(id));
+  }
+
+  @Override
+  public List<SharedLog.Member> members() {
+    return call(engine -> engine.members());
+  }
+
+  @Override
+  public @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver) {
+    return call(engine -> engine.callLeader(receiver));
+  }
+
+  @Override
+  public void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer) {
+    register(engine -> engine.answerCalls(answerer));
+  }
+
+  @Override
+  public List<SharedLog.Progress> progress() {
+    return call(engine -> engine.progress());
+  }
+
+  @Override
+  public void changeNodes(NodeChange change, Runnable alive) {
+    run(engine -> engine.changeNodes(change, alive));
+  }
+
+  @Override
+  public void whenLeading(Consumer<Catalog> action) {
+    register(engine -> engine.whenLeading(action));
+  }
+
+  @Override
+  public long moveTo(
+      TableDefinition table,
+      RowIdSet rowIds,
+      TierPlace target,
+      String reason,
+      LongConsumer progress) {
+    return call(engine -> engine.moveTo(table, rowIds, target, reason, progress));
+  }
+
+  @Override
+  public void prepareTier(TierDefinition tier) {
+    run(engine -> engine.prepareTier(tier));
+  }
+
+  @Override
+  public void requireEmptyTier(String name) {
+    run(engine -> engine.requireEmptyTier(name));
+  }
+
+  @Override
+  public long applyTierPolicies() {
+    return call(engine -> engine.applyTierPolicies());
+  }
+
+  @Override
+  public void policiesAreAppliedBy(LongSupplier policies) {
+    register(engine -> engine.policiesAreAppliedBy(policies));
+  }
+
+  @Override
+  public void retentionAppliesRules(RowRules rules) {
+    register(engine -> engine.retentionAppliesRules(rules));
+  }
+
+  @Override
+  public TableUpkeep upkeep() {
+    return call(engine -> engine.upkeep());
+  }
+
+  @Override
+  public long learnFromReads() {
+    return call(engine -> engine.learnFromReads());
+  }
+
+  @Override
+  public void sync() {
+    run(engine -> engine.sync());
+  }
+
+  @Override
+  public void checkpoint() {
+    run(engine -> engine.checkpoint());
+  }
+
+  @Override
+  public CheckReport check() {
+    return call(engine -> engine.check());
+  }
+
+  @Override
+  public BackupReport backup(String location, BackupProgress progress) {
+    return call(engine -> engine.backup(location, progress));
+  }
+
+  @Override
+  public @Nullable RemoteUsage remoteUsage(long tableId, TierPlace place) {
+    return call(engine -> engine.remoteUsage(tableId, place));
+  }
+
+  @Override
+  public @Nullable EncryptionState encryption() {
+    return call(engine -> engine.encryption());
+  }
+
+  @Override
+  public boolean encryptNext() {
+    return call(engine -> engine.encryptNext());
+  }
+
+  @Override
+  public void rotateEncryptionKey() {
+    run(engine -> engine.rotateEncryptionKey());
+  }
+
+  @Override
+  public EventJournal journal() {
+    return call(engine -> engine.journal());
+  }
+
+  @Override
+  public List<TierUsage> tierUsage(long tableId) {
+    return call(engine -> engine.tierUsage(tableId));
+  }
+
+  @Override
+  public List<SegmentInfo> segments() {
+    return call(engine -> engine.segments());
+  }
+
+  @Override
+  public List<ColumnCompression> compression(long tableId) {
+    return call(engine -> engine.compression(tableId));
+  }
+
+  @Override
+  public List<SegmentHeat> heat() {
+    return call(engine -> engine.heat());
+  }
+
+  @Override
+  public long placeByHeat() {
+    return call(engine -> engine.placeByHeat());
+  }
+
+  @Override
+  public List<TierMove> tierMoves() {
+    return call(engine -> engine.tierMoves());
+  }
+
+  @Override
+  public EngineMetrics.CacheUse cacheUse(long tableId) {
+    return call(engine -> engine.cacheUse(tableId));
+  }
+
+  @Override
+  public EngineMetrics metrics() {
+    return call(engine -> engine.metrics());
+  }
+
+  @Override
+  public DerivedIndexInfo derivedIndex(long objectId) {
+    return call(engine -> engine.derivedIndex(objectId));
+  }
+
+  @Override
+  public void awaitArranged(long indexId, IndexBuildWait wait) {
+    run(engine -> engine.awaitArranged(indexId, wait));
+  }
+
+  @Override
+  public void yieldMemory(long heldByStatements) {
+    run(engine -> engine.yieldMemory(heldByStatements));
+  }
+
+  @Override
+  public @Nullable Path directory() {
+    return call(engine -> engine.directory());
+  }
+}

@@ -1,0 +1,46 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.engine.EngineSettings;
+import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.OperationSetting;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The settings of whichever database is open at the time of each call. */
+record ForwardingSettings(Supplier<EngineSettings> target) implements EngineSettings {
+  @Override
+  public OperationOptions current() {
+    return target.get().current();
+  }
+
+  @Override
+  public OperationOptions given() {
+    return target.get().given();
+  }
+
+  @Override
+  public Set<OperationSetting> written() {
+    return target.get().written();
+  }
+
+  @Override
+  public Map<String, String> kept() {
+    return target.get().kept();
+  }
+
+  @Override
+  public void keep(Map<String, String> values) {
+    target.get().keep(values);
+  }
+
+  @Override
+  public void change(OperationSetting setting, String value) {
+    target.get().change(setting, value);
+  }
+
+  @Override
+  public String checked(OperationSetting setting, String value) {
+    return target.get().checked(setting, value);
+  }
+}

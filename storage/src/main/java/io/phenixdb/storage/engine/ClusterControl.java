@@ -1,0 +1,66 @@
+package io.phenixdb.storage.engine;
+
+import io.phenixdb.storage.catalog.Catalog;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Replication and cluster membership, as seen from one node. Thread-safe. */
+public interface ClusterControl {
+  /**
+   * Returns once transactions that begin now see every commit that was acknowledged anywhere before
+   * this call.
+   *
+   * @param staleMillis commits that were acknowledged so short a time before may be missing
+   * @throws DatabaseException 55000 when this machine cannot ask the others
+   */
+  void catchUp(long staleMillis);
+
+  /**
+   * Whether the cluster has a leader and this node has applied every commit that is older than five
+   * seconds; true without a cluster. Waits up to two seconds for the other nodes.
+   */
+  boolean isCurrent();
+
+  /** Whether this machine follows its cluster, and what it took to keep it so. */
+  NodeRecovery.Health health();
+
+  /**
+   * What became of a transaction, wherever it ran; null when it is so long ago that nobody
+   * remembers.
+   *
+   * @param id as {@link Transaction#name} told it
+   * @throws io.phenixdb.storage.error.DatabaseException 25006 where only the leader can tell, 55000
+   *     when this machine cannot ask the others
+   */
+  @Nullable TransactionOutcome outcome(long id);
+
+  /** The machines that keep the database, by their order; none when this is the only one. */
+  List<SharedLog.Member> members();
+
+  /** Opens a channel to the leader of the cluster; null while no other machine is known to lead. */
+  @Nullable NodeChannel callLeader(NodeChannel.Receiver receiver);
+
+  /** Names who answers the channels that other machines of the cluster open. */
+  void answerCalls(Function<NodeChannel, NodeChannel.Receiver> answerer);
+
+  /** How far each other machine is; none where this one does not lead. */
+  List<SharedLog.Progress> progress();
+
+  /**
+   * Changes the list of machines that keep the database.
+   *
+   * @param alive called now and then while nothing has been changed yet; what it throws ends that
+   * @throws io.phenixdb.storage.error.DatabaseException 0A000 on a machine of its own, 25006 where
+   *     another one leads, else as {@link SharedLog#change}
+   */
+  void changeNodes(NodeChange change, Runnable alive);
+
+  /**
+   * Runs an action soon after this machine has begun to lead others, each time.
+   *
+   * @param action takes the catalog as it was before anybody could write here
+   */
+  void whenLeading(Consumer<Catalog> action);
+}

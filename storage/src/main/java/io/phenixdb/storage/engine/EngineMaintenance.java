@@ -1,0 +1,70 @@
+package io.phenixdb.storage.engine;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Checkpoints, checks, backups, encryption and index upkeep. Thread-safe. */
+public interface EngineMaintenance {
+  /** Runs background tasks of single tables and knows which of them fail. */
+  TableUpkeep upkeep();
+
+  /**
+   * Learns how likely edges are to lead on from what was read so far, where graphs say so. A
+   * background thread calls it too.
+   *
+   * @return how many edges were strengthened
+   */
+  long learnFromReads();
+
+  /**
+   * Freezes committed delta rows into segments and writes a checkpoint, so that reopening reads
+   * little of the log.
+   */
+  void checkpoint();
+
+  /** Verifies every checksum, every key index and every derived index against its table. */
+  CheckReport check();
+
+  /**
+   * Backs the database up while it is used: all commits acknowledged before the call are in it. A
+   * folder that holds a backup of this database gets one more state, and only what it lacks.
+   *
+   * @param location a folder or an object store: absent, empty, or a backup of this database
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 when the folder holds something else,
+   *     55006 when another backup writes to it, 22023 when it lies in the database directory, 0A000
+   *     for a database in memory, XX001 when a file to be copied is damaged, 53100, 58030
+   */
+  BackupReport backup(String location, BackupProgress progress);
+
+  /** The same to a folder. */
+  default BackupReport backup(Path folder, BackupProgress progress) {
+    return backup(folder.toString(), progress);
+  }
+
+  /** How the database is encrypted; null when it is not. */
+  @Nullable EncryptionState encryption();
+
+  /**
+   * Encrypts the next file that the database has from before it was encrypted. A background thread
+   * does it too, which is not to run at the same time.
+   *
+   * @return whether there may be more
+   */
+  boolean encryptNext();
+
+  /**
+   * Has the newest master key take over; takes a moment, whatever the size of the database.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 when the database is not encrypted or
+   *     the newest master key is in use already; as for an opening when the keys cannot be read
+   */
+  void rotateEncryptionKey();
+
+  /**
+   * Hurries the background until a vector index has arranged as many vectors as it holds now, so
+   * that searches no longer rank them one by one. Commits go on meanwhile. Returns earlier when
+   * nobody will do it: the index is dropped, the database closes, or background work fails or is
+   * turned off.
+   */
+  void awaitArranged(long indexId, IndexBuildWait wait);
+}

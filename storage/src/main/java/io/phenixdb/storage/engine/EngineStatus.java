@@ -1,0 +1,41 @@
+package io.phenixdb.storage.engine;
+
+import io.phenixdb.storage.catalog.TierPlace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Statistics for the system tables and metrics. Thread-safe. */
+public interface EngineStatus {
+  /** What a table has in a tier that is an object store; null for every other tier. */
+  @Nullable RemoteUsage remoteUsage(long tableId, TierPlace place);
+
+  /** Use of each tier by a table. */
+  List<TierUsage> tierUsage(long tableId);
+
+  /** Live segments of all tables, for {@code sys.segments}. */
+  List<SegmentInfo> segments();
+
+  /** How the columns of a table are encoded in its segments; rows that lie in none do not count. */
+  List<ColumnCompression> compression(long tableId);
+
+  /**
+   * How much each live segment is read, as far as this machine remembers; empty when nothing is
+   * known. Answers never depend on it.
+   */
+  List<SegmentHeat> heat();
+
+  /** The last moves of rows since opening, the oldest first. */
+  List<TierMove> tierMoves();
+
+  /** Reads of a table's blocks since opening. */
+  EngineMetrics.CacheUse cacheUse(long tableId);
+
+  /** Counters since opening, for {@code sys.metrics} and Micrometer. */
+  EngineMetrics metrics();
+
+  /**
+   * State of a derived index (vector index or graph) by its catalog id, for {@code
+   * sys.vector_indexes}.
+   */
+  DerivedIndexInfo derivedIndex(long objectId);
+}
