@@ -5,7 +5,7 @@ import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.ColumnCompression;
+import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;

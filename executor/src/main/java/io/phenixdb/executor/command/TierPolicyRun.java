@@ -9,8 +9,8 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
-import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.explain;
 
-import io.phenixdb.storage.engine.ScanStatistics;
+import io.phenixdb.storage.read.ScanStatistics;
 
 /** What one operator did in a run. Confined to the statement's thread. */
 public final class OperatorProfile {

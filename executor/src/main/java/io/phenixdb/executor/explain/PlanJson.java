@@ -3,7 +3,7 @@ package io.phenixdb.executor.explain;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.SubqueryPlans;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.RemoteUse;
+import io.phenixdb.storage.read.RemoteUse;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

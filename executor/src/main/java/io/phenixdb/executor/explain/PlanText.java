@@ -5,7 +5,7 @@ import io.phenixdb.planner.physical.PlanNotes;
 import io.phenixdb.planner.physical.RepeatedParts;
 import io.phenixdb.planner.physical.SubqueryPlans;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.RemoteUse;
+import io.phenixdb.storage.read.RemoteUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

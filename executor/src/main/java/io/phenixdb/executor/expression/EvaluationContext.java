@@ -1,8 +1,8 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.engine.LearnedEdges;
 import io.phenixdb.storage.engine.SequencePlace;
-import io.phenixdb.storage.engine.TextReader;
+import io.phenixdb.storage.read.LearnedEdges;
+import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.text.QueryText;
 import java.time.Instant;
 import java.time.ZoneId;

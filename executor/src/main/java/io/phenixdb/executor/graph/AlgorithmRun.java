@@ -7,7 +7,6 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.SearchGuard;
 import io.phenixdb.storage.pgm.Seeds;
 import io.phenixdb.storage.pgm.SpreadActivation;
@@ -22,6 +21,7 @@ import io.phenixdb.storage.pgm.analytics.Node2Vec;
 import io.phenixdb.storage.pgm.analytics.PageRank;
 import io.phenixdb.storage.pgm.dense.DenseActivationSpread;
 import io.phenixdb.storage.pgm.dense.DenseGraph;
+import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 

@@ -11,8 +11,8 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.ScanStatistics;
 import io.phenixdb.storage.pgm.dense.DenseGraph;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 

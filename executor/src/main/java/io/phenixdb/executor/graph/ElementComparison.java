@@ -8,9 +8,9 @@ import io.phenixdb.planner.physical.PathAutomaton;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.path.EdgeTest;
 import io.phenixdb.storage.pgm.path.VisitedEdges;
+import io.phenixdb.storage.read.GraphReader;
 import java.util.List;
 import java.util.Objects;
 

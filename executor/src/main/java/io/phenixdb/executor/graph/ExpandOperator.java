@@ -11,11 +11,11 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.engine.GraphReader;
-import io.phenixdb.storage.engine.ScanStatistics;
-import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.pgm.EdgeFilter;
 import io.phenixdb.storage.pgm.Expansion;
+import io.phenixdb.storage.read.GraphReader;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.engine.GraphReader;
+import io.phenixdb.storage.read.GraphReader;
 import java.util.Arrays;
 import java.util.List;
 

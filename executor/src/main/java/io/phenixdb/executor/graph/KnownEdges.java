@@ -1,8 +1,8 @@
 package io.phenixdb.executor.graph;
 
-import io.phenixdb.storage.engine.RowIdSet;
 import io.phenixdb.storage.pgm.path.EdgeTest;
 import io.phenixdb.storage.pgm.path.VisitedEdges;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

@@ -7,8 +7,8 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.matching.PatternCount;
+import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 

@@ -6,8 +6,8 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.matching.PatternMatches;
+import io.phenixdb.storage.read.GraphReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

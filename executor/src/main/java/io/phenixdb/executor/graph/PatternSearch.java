@@ -1,12 +1,12 @@
 package io.phenixdb.executor.graph;
 
 import io.phenixdb.planner.physical.PathAutomaton;
-import io.phenixdb.storage.engine.GraphReader;
 import io.phenixdb.storage.pgm.EdgeFilter;
 import io.phenixdb.storage.pgm.path.EdgeTest;
 import io.phenixdb.storage.pgm.path.PathFinder;
 import io.phenixdb.storage.pgm.path.PathIterator;
 import io.phenixdb.storage.pgm.path.PatternTopology;
+import io.phenixdb.storage.read.GraphReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

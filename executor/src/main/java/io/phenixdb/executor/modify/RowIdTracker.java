@@ -2,7 +2,7 @@ package io.phenixdb.executor.modify;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.TableReader;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

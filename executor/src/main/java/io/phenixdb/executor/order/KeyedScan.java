@@ -5,7 +5,7 @@ import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.scan;
 
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.TableReader;
 import java.util.Set;
 
 /** Drops rows that live in a tier that the statement may not touch. */

@@ -10,10 +10,10 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.engine.ColumnRange;
-import io.phenixdb.storage.engine.RowIdSet;
-import io.phenixdb.storage.engine.ScanRequest;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.ColumnRange;
+import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.TableReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

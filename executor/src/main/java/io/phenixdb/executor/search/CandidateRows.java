@@ -1,8 +1,8 @@
 package io.phenixdb.executor.search;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.engine.ScanStatistics;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.vector.BatchFilter;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.phenixdb.executor.search;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.search.FilterIdentity.Asked;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.read.RowIdSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.Staleness;
+import io.phenixdb.storage.read.Staleness;
 import io.phenixdb.storage.type.TypeKind;
 
 /** Rows about continuous aggregates. */

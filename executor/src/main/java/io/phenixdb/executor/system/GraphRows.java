@@ -11,7 +11,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.GraphReader;
+import io.phenixdb.storage.read.GraphReader;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;

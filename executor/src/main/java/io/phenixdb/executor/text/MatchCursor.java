@@ -7,7 +7,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.text.index.TextMatches;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;

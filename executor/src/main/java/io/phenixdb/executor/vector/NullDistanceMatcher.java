@@ -7,7 +7,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import java.util.Arrays;
 import java.util.List;
 

@@ -7,8 +7,8 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.engine.ScanStatistics;
-import io.phenixdb.storage.engine.TableReader;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a vector search: input rows side by side with the rows found for each. */

@@ -19,7 +19,7 @@ import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.VectorElement;
 import io.phenixdb.storage.vector.Distance;

@@ -10,7 +10,7 @@ import static io.phenixdb.storage.type.DataType.array;
 
 /**
  * What the queries of continuous aggregates tell stale rows by. Spans of time are arrays: the
- * {@link io.phenixdb.storage.engine.TimeSpans#bounds}. Scans skip blocks by both conditions.
+ * {@link io.phenixdb.storage.read.TimeSpans#bounds}. Scans skip blocks by both conditions.
  */
 public enum SpanFunction implements ScalarFunction {
   /**

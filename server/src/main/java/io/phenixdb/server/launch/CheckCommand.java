@@ -4,9 +4,9 @@ import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.storage.database.KeylessCheck;
-import io.phenixdb.storage.engine.CheckReport;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.report.CheckReport;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.backup;
 
-import io.phenixdb.storage.engine.BackupProgress;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.Disk.DiskFile;
+import io.phenixdb.storage.report.BackupProgress;
 import io.phenixdb.storage.tier.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;

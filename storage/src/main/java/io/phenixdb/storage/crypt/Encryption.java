@@ -1,13 +1,13 @@
 package io.phenixdb.storage.crypt;
 
 import io.phenixdb.storage.crypt.Sealing.Piece;
-import io.phenixdb.storage.engine.EncryptionState;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.report.EncryptionState;
 import io.phenixdb.storage.tier.RemoteStore;
 import java.io.IOException;
 import java.nio.file.Path;

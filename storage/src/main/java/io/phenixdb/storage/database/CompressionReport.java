@@ -2,7 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.ColumnCompression;
+import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.segment.Segment;
 import java.util.ArrayList;
 import java.util.Comparator;

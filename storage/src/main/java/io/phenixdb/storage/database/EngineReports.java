@@ -2,11 +2,11 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.engine.EngineMetrics;
-import io.phenixdb.storage.engine.RemoteUsage;
-import io.phenixdb.storage.engine.SegmentInfo;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.remote.RemotePlaces;
+import io.phenixdb.storage.report.EngineMetrics;
+import io.phenixdb.storage.report.RemoteUsage;
+import io.phenixdb.storage.report.SegmentInfo;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.SegmentHeat;
 import io.phenixdb.storage.heat.CountMemory;
 import io.phenixdb.storage.heat.SegmentReads;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.report.SegmentHeat;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;

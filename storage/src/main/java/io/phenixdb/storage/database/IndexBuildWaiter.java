@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.DerivedIndex;
-import io.phenixdb.storage.engine.IndexBuildWait;
+import io.phenixdb.storage.indexing.DerivedIndex;
+import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.schedule.Scheduler;
 import io.phenixdb.storage.state.IndexFollowers;
 import io.phenixdb.storage.vector.VectorIndexStatus;

@@ -2,9 +2,9 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.engine.DerivedIndex;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.NewFile;
+import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.state.IndexFollowers;

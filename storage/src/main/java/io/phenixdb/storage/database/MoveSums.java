@@ -2,7 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.engine.TierMove;
+import io.phenixdb.storage.report.TierMove;
 import io.phenixdb.storage.segment.Segment;
 
 /** What one move to a tier has taken of each of the others. Confined to one thread. */

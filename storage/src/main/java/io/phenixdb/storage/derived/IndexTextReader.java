@@ -1,11 +1,11 @@
 package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.catalog.TextIndexDefinition;
-import io.phenixdb.storage.engine.RowIdSet;
-import io.phenixdb.storage.engine.RowSource;
-import io.phenixdb.storage.engine.TableReader;
-import io.phenixdb.storage.engine.TextReader;
-import io.phenixdb.storage.engine.UncommittedRows;
+import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.read.RowSource;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.read.TextReader;
+import io.phenixdb.storage.read.UncommittedRows;
 import io.phenixdb.storage.text.QueryReader;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;

@@ -2,13 +2,13 @@ package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.engine.RowIdSet;
-import io.phenixdb.storage.engine.RowSource;
-import io.phenixdb.storage.engine.TableReader;
-import io.phenixdb.storage.engine.UncommittedRows;
-import io.phenixdb.storage.engine.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.read.RowSource;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.read.UncommittedRows;
+import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.vector.BatchFilter;
 import io.phenixdb.storage.vector.Distances;
 import io.phenixdb.storage.vector.NearestRows;

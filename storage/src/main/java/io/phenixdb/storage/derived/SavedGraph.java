@@ -2,10 +2,10 @@ package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.derived.GraphMaintainer.EdgeSide;
 import io.phenixdb.storage.derived.GraphMaintainer.VertexSide;
-import io.phenixdb.storage.engine.RowFeed;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.indexing.RowFeed;
 import io.phenixdb.storage.pgm.VertexDirectory;
 import io.phenixdb.storage.pgm.VertexKey;
+import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.vector.StructureReader;
 import io.phenixdb.storage.vector.StructureWriter;
 import java.io.IOException;

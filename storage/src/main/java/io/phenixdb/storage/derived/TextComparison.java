@@ -1,8 +1,8 @@
 package io.phenixdb.storage.derived;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.engine.RowComparison;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.indexing.RowComparison;
+import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.text.index.TextIndex;
 import io.phenixdb.storage.text.index.WordDigest;
 import java.util.List;

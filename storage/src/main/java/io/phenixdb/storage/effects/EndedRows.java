@@ -1,6 +1,6 @@
 package io.phenixdb.storage.effects;
 
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

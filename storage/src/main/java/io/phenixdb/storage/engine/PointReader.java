@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.read.TableReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,12 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.read.GraphReader;
+import io.phenixdb.storage.read.PartitionedScan;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.read.TextReader;
+import io.phenixdb.storage.read.VectorReader;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.heat;
 
-import io.phenixdb.storage.engine.HeatClass;
+import io.phenixdb.storage.report.HeatClass;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.heat;
 
-import io.phenixdb.storage.engine.HeatClass;
+import io.phenixdb.storage.report.HeatClass;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.heat;
 
-import io.phenixdb.storage.engine.HeatClass;
+import io.phenixdb.storage.report.HeatClass;
 
 /**
  * A number of reads in a byte: exact up to 15, then with four significant bits, as a floating-point

@@ -2,7 +2,7 @@ package io.phenixdb.storage.heat;
 
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.engine.HeatClass;
+import io.phenixdb.storage.report.HeatClass;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.remote;
 
-import io.phenixdb.storage.engine.RemoteUse;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.tier.RemoteStore;

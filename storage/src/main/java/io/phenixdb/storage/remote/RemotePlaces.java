@@ -2,10 +2,10 @@ package io.phenixdb.storage.remote;
 
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.RemoteOptions;
-import io.phenixdb.storage.engine.RemoteUse;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.tier.RemoteStore;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.remote;
 
-import io.phenixdb.storage.engine.RemoteUse;
 import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.tier.ObjectStore.Span;
 import io.phenixdb.storage.tier.RemoteStore;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.phenixdb.storage.segment;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.codec.BlockCodec;
-import io.phenixdb.storage.engine.EngineMetrics;
+import io.phenixdb.storage.report.EngineMetrics;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

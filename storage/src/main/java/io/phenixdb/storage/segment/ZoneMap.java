@@ -8,8 +8,8 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.engine.ColumnRange;
-import io.phenixdb.storage.engine.TimeSpans;
+import io.phenixdb.storage.read.ColumnRange;
+import io.phenixdb.storage.read.TimeSpans;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.phenixdb.storage.state;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.StoredRows;
+import io.phenixdb.storage.indexing.StoredRows;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.TableEffects;
-import io.phenixdb.storage.engine.DerivedIndex;
+import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import java.util.HashMap;

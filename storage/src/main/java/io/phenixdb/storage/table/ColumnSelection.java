@@ -8,7 +8,7 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.RemoteUse;
 import io.phenixdb.storage.heat.BlockHeat;
+import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 

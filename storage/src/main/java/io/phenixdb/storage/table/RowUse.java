@@ -3,7 +3,7 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.effects.CommitTimestamp;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 
 /**

@@ -7,10 +7,10 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.engine.ScanRequest;
-import io.phenixdb.storage.engine.ScanStatistics;
-import io.phenixdb.storage.engine.TableReader;
-import io.phenixdb.storage.engine.TierUsage;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.ScanStatistics;
+import io.phenixdb.storage.read.ScanStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

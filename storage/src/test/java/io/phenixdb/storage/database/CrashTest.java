@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.engine.CheckReport;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.report.CheckReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

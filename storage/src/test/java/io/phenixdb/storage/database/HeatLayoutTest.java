@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.engine.EngineMetrics.CacheUse;
-import io.phenixdb.storage.engine.HeatClass;
 import io.phenixdb.storage.engine.OperationOptions;
-import io.phenixdb.storage.engine.SegmentHeat;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.engine.TierMove;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.report.EngineMetrics.CacheUse;
+import io.phenixdb.storage.report.HeatClass;
+import io.phenixdb.storage.report.SegmentHeat;
+import io.phenixdb.storage.report.TierMove;
 import io.phenixdb.storage.type.DataType;
 import java.nio.file.Path;
 import java.time.Duration;

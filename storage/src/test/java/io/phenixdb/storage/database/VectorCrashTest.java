@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition.Method;
-import io.phenixdb.storage.engine.CheckReport;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.engine.VectorReader;
+import io.phenixdb.storage.read.VectorReader;
+import io.phenixdb.storage.report.CheckReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

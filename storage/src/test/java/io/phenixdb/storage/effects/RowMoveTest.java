@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.engine.RowIdSet;
+import io.phenixdb.storage.read.RowIdSet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

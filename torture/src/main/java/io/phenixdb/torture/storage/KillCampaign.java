@@ -1,11 +1,11 @@
 package io.phenixdb.torture.storage;
 
-import io.phenixdb.storage.engine.CheckReport;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.engine.TableReader;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.report.CheckReport;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.ChildProcess;
 import io.phenixdb.torture.campaign.Tally;

@@ -7,7 +7,7 @@ import io.phenixdb.planner.builtin.SpanFunction;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
-import io.phenixdb.storage.engine.TimeSpans;
+import io.phenixdb.storage.read.TimeSpans;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

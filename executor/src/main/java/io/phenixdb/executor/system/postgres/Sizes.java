@@ -2,8 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.engine.TierUsage;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.report.TierUsage;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;

@@ -7,8 +7,8 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
-import io.phenixdb.storage.engine.Staleness;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.read.Staleness;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.engine.ScanRequest;
+import io.phenixdb.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
