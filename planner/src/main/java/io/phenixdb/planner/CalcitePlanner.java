@@ -77,6 +77,7 @@ public final class CalcitePlanner implements StatementPlanner {
       boolean rewrites,
       boolean postgresNames,
       boolean externalAccess,
+      boolean rowSecurity,
       GeneratedKeys generatedKeys) {}
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
@@ -106,6 +107,7 @@ public final class CalcitePlanner implements StatementPlanner {
             context.rewrites(),
             context.postgresNames(),
             context.externalAccess(),
+            context.rowSecurity(),
             context.generatedKeys());
     if (cacheable) {
       Cached cached = cache.getIfPresent(key);

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     does: it may drop and create it, too, which empties it
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
+ * @param rowSecurity whether policies filter rows; without it, a statement that they would filter
+ *     fails
  * @param generatedKeys what a Modification without RETURNING returns: see {@link GeneratedKeys}
  * @param definition the stored definition that is being planned, which takes the place of the
  *     search path; null for the statement's own text
@@ -46,6 +48,7 @@ public record PlanningContext(
     boolean rewrites,
     boolean postgresNames,
     boolean externalAccess,
+    boolean rowSecurity,
     GeneratedKeys generatedKeys,
     @Nullable DefinitionScope definition) {
 
@@ -73,6 +76,7 @@ public record PlanningContext(
         false,
         true,
         false,
+        true,
         true,
         generatedKeys,
         null);
@@ -147,6 +151,7 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
+        rowSecurity,
         generatedKeys,
         definition);
   }
@@ -164,6 +169,7 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
+        rowSecurity,
         generatedKeys,
         null);
   }
@@ -181,6 +187,7 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
+        rowSecurity,
         generatedKeys,
         definition);
   }
@@ -212,6 +219,7 @@ public record PlanningContext(
         rewrites,
         postgresNames,
         externalAccess,
+        rowSecurity,
         generatedKeys,
         other);
   }

@@ -284,6 +284,8 @@ final class SessionOptions {
             settings.set(setting, canonical);
             if (setting.name().equals(SettingDefinition.ENABLE_REWRITES)) {
               preparer.setRewrites(value.equals("on"));
+            } else if (setting.name().equals(SettingDefinition.ROW_SECURITY)) {
+              preparer.setRowSecurity(value.equals("on"));
             } else if (setting.name().equals(SettingDefinition.CATALOG_NAMES)) {
               preparer.setPostgresNames(value.equals(SettingDefinition.POSTGRESQL_NAMES));
             }

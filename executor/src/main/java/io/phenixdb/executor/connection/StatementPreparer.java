@@ -54,6 +54,7 @@ final class StatementPreparer {
   private boolean rewrites = true;
   private boolean postgresNames;
   private boolean externalAccess = true;
+  private boolean rowSecurity = true;
 
   private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {}
 
@@ -247,6 +248,7 @@ final class StatementPreparer {
         rewrites,
         postgresNames,
         externalAccess,
+        rowSecurity,
         generatedKeys,
         null);
   }
@@ -290,6 +292,15 @@ final class StatementPreparer {
     rewrites = wanted;
     templates = new TemplatePlans();
     clear();
+  }
+
+  /** Sets whether policies filter rows, or fail the statements that they would filter. */
+  void setRowSecurity(boolean on) {
+    if (rowSecurity != on) {
+      rowSecurity = on;
+      templates = new TemplatePlans();
+      clear();
+    }
   }
 
   /** Whether statements call the default schema as PostgreSQL does; forgets all plans. */

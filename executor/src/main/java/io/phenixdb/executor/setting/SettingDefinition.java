@@ -57,6 +57,7 @@ public record SettingDefinition(
   public static final String WORK_MEM = "work_mem";
   public static final String TEMP_FILE_LIMIT = "temp_file_limit";
   public static final String EMBED_LATER = "embed_later";
+  public static final String ROW_SECURITY = "row_security";
   public static final String ENABLE_REWRITES = "enable_rewrites";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
@@ -279,7 +280,11 @@ public record SettingDefinition(
         free("extra_float_digits", "3", "Floating-point numbers are always shown exactly."),
         free("bytea_output", "hex", "Binary values are always shown in hexadecimal."),
         free("client_min_messages", "notice", "Accepted; has no effect."),
-        free("row_security", "on", "Accepted; has no effect."),
+        new SettingDefinition(
+            ROW_SECURITY,
+            "on",
+            "Whether policies filter rows; off makes a statement that they would filter fail.",
+            bool(ROW_SECURITY)),
         free("check_function_bodies", "on", "Accepted; has no effect."),
         free("xmloption", "content", "Accepted; has no effect."),
         free("default_table_access_method", "heap", "Accepted; has no effect."),

@@ -391,6 +391,11 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
             types -> user.as(now, () -> rowType(query)), () -> user.as(now, () -> planned(query))));
   }
 
+  /** A name for a query that contains policies of a table, and so takes that table's scope. */
+  public SqlIdentifier plannedInside(TableDefinition table, SqlNode query) {
+    return user.inside(table, () -> plannedAsNow(query));
+  }
+
   /**
    * The versions of a table's rows that are no longer current, under an alias as a FROM clause.
    * Whoever may read the table may read them, as far as its policies let him.

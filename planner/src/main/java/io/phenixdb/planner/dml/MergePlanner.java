@@ -169,7 +169,7 @@ final class MergePlanner {
             new SqlNodeList(items, POSITION),
             StatementScope.source(target.definition(), name),
             null);
-    return ChangePlanner.named(select, target.alias());
+    return ChangePlanner.named(scope.plannedInside(target.definition(), select), target.alias());
   }
 
   private static SqlNode judgedColumn(String table, String column) {

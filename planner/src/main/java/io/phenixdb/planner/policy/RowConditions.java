@@ -8,6 +8,8 @@ import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +46,11 @@ public final class RowConditions {
         !security.enabled()
             || access.isSuperuser(user)
             || (access.owns(user, object) && !security.forced());
+    if (!passed && !context.rowSecurity()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "row_security is off, but the policies of table " + table.name() + " would filter rows");
+    }
     return passed
         ? null
         : new RowConditions(

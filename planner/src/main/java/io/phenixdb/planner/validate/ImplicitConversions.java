@@ -74,6 +74,28 @@ final class ImplicitConversions extends TypeCoercionImpl {
         : super.binaryComparisonCoercion(binding);
   }
 
+  /** A string is compared with a decimal in a type that has room for that decimal's digits. */
+  @Override
+  public @Nullable RelDataType commonTypeForBinaryComparison(
+      @Nullable RelDataType left, @Nullable RelDataType right) {
+    RelDataType common = super.commonTypeForBinaryComparison(left, right);
+    if (left == null
+        || right == null
+        || common == null
+        || SqlTypeUtil.isCharacter(left) == SqlTypeUtil.isCharacter(right)) {
+      return common;
+    }
+    RelDataType number = SqlTypeUtil.isCharacter(left) ? right : left;
+    if (!SqlTypeUtil.isDecimal(number) || !SqlTypeUtil.isDecimal(common)) {
+      return common;
+    }
+    int spare = common.getPrecision() - number.getPrecision();
+    int scale = Math.clamp(common.getScale(), number.getScale(), number.getScale() + spare);
+    return factory.createTypeWithNullability(
+        factory.createSqlType(SqlTypeName.DECIMAL, common.getPrecision(), scale),
+        common.isNullable());
+  }
+
   /** {@code REAL} values and exact numbers as {@code DOUBLE}, or literals as a {@code REAL}. */
   private boolean besideReal(SqlCallBinding binding) {
     SqlCall call = binding.getCall();

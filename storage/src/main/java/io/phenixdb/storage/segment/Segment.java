@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -413,7 +414,13 @@ public final class Segment {
       case DoubleColumn c -> new DoubleColumn(type, c.values(), c.nulls(), c.size());
       case BytesColumn c -> c.withType(type);
       case VectorColumn c -> new VectorColumn(type, c.values(), c.nulls(), c.size());
-      case ArrayColumn c -> new ArrayColumn(type, c.elements(), c.offsets(), c.nulls(), c.size());
+      case ArrayColumn c ->
+          new ArrayColumn(
+              type,
+              as(c.elements(), Objects.requireNonNull(type.component())),
+              c.offsets(),
+              c.nulls(),
+              c.size());
     };
   }
 

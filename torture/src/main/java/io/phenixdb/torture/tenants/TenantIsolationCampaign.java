@@ -47,7 +47,8 @@ public final class TenantIsolationCampaign implements Campaign {
   void run(TenantSchema schema, Random random, int steps, Tally tally) {
     try (Case one = new Case(schema, random, tally)) {
       one.load();
-      for (int step = 0; step < steps && tally.failed() == 0; step++) {
+      long earlier = tally.failed();
+      for (int step = 0; step < steps && tally.failed() == earlier; step++) {
         one.step();
       }
     }
