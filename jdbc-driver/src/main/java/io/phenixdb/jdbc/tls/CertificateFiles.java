@@ -77,10 +77,23 @@ public final class CertificateFiles {
   public static KeyStore identity(Path certificates, Path key, String password)
       throws IOException, GeneralSecurityException {
     Certificate[] chain = certificates(certificates).toArray(new Certificate[0]);
-    PrivateKey own = privateKey(key);
+    return identity(
+        chain,
+        privateKey(key),
+        password,
+        "the key in " + key + " is not that of the certificate in " + certificates);
+  }
+
+  /**
+   * A key store with a private key and its certificates.
+   *
+   * @param mismatch the message when the key does not belong to the first certificate
+   */
+  public static KeyStore identity(
+      Certificate[] chain, PrivateKey own, String password, String mismatch)
+      throws IOException, GeneralSecurityException {
     if (!belongTogether(own, chain[0])) {
-      throw new IOException(
-          "the key in " + key + " is not that of the certificate in " + certificates);
+      throw new IOException(mismatch);
     }
     KeyStore store = empty();
     store.setKeyEntry("identity", own, password.toCharArray(), chain);

@@ -101,11 +101,11 @@ public record ServerTls(SSLContext context, boolean clientCertificates, @Nullabl
       throw new IllegalArgumentException("TLS needs a certificate and a key");
     }
     PemIdentity identity = PemIdentity.read(certificate, key);
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setKeyEntry(
-        OWN, identity.key(), OWN.toCharArray(), identity.chain().toArray(Certificate[]::new));
-    return store;
+    return CertificateFiles.identity(
+        identity.chain().toArray(Certificate[]::new),
+        identity.key(),
+        OWN,
+        "the key in " + key + " is not that of the certificate in " + certificate);
   }
 
   private static DatabaseException unusable(String why, Exception cause) {
