@@ -93,6 +93,7 @@
     <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
     <phenix.test.included></phenix.test.included>
     <phenix.test.excluded></phenix.test.excluded>
+    <phenix.test.jit></phenix.test.jit>
   </properties>
 
   <dependencyManagement>
@@ -269,7 +270,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${phenix.test.jvmflags}</argLine>
+            <argLine>${phenix.test.jvmflags} ${phenix.test.jit}</argLine>
             <groups>${phenix.test.included}</groups>
             <excludedGroups>${phenix.test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -320,7 +321,12 @@
     <profile>
       <id>quick-tests</id>
       <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
-      <properties><phenix.test.excluded>long</phenix.test.excluded></properties>
+      <properties>
+        <phenix.test.excluded>long</phenix.test.excluded>
+        <!-- These JVMs end before the optimizing compiler pays off, so a second JVM takes its core. -->
+        <phenix.test.jit>-XX:TieredStopAtLevel=1</phenix.test.jit>
+        <forkCount>2</forkCount>
+      </properties>
     </profile>
     <!-- The long tests. Many of them wait for timers and other processes, so two JVMs share a module. -->
     <profile>

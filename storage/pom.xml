@@ -11,6 +11,8 @@
   <properties>
     <!-- Its tests keep one core busy and share no ports or folders: two JVMs run them. -->
     <forkCount>2</forkCount>
+    <!-- The Vector API needs the optimizing compiler. -->
+    <phenix.test.jit></phenix.test.jit>
   </properties>
   <dependencies>
     <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId></dependency>
