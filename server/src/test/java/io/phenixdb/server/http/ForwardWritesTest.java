@@ -337,7 +337,12 @@ class ForwardWritesTest {
         Thread.startVirtualThread(waiting);
         while (!waiting.isDone()) {
           LockSupport.parkNanos(100_000_000);
-          statement.cancel();
+          if (port == Port.POSTGRES) {
+            // This driver's Statement.cancel sends only one request, which may come too early.
+            waiter.unwrap(PGConnection.class).cancelQuery();
+          } else {
+            statement.cancel();
+          }
         }
         Throwable failure = assertThrows(ExecutionException.class, waiting::get).getCause();
         assertEquals("57014", ((SQLException) failure).getSQLState());
