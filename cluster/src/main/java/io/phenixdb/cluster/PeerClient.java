@@ -210,8 +210,9 @@ final class PeerClient implements AutoCloseable {
   }
 
   private static OutputStream create(Path folder, String name) throws IOException {
-    Path file = folder.resolve(name).normalize();
-    if (!file.startsWith(folder)) {
+    Path root = folder.toAbsolutePath().normalize();
+    Path file = root.resolve(name).normalize();
+    if (!file.startsWith(root)) {
       throw new IOException("a file outside of the database: " + name);
     }
     Files.createDirectories(file.getParent());

@@ -76,7 +76,8 @@ final class LocalNodes implements AutoCloseable {
   }
 
   Path data(int node) {
-    return folder.resolve("data" + node);
+    // Not normalized, like the ./data of the manual.
+    return folder.resolve("./data" + node);
   }
 
   Node address(int node) {
