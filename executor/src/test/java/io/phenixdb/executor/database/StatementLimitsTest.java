@@ -132,7 +132,8 @@ class StatementLimitsTest {
         List.of(
             "SELECT * FROM TABLE(NODE2VEC(GRAPH => 'g', DIMENSIONS => 65535, LENGTH => 1000000))",
             "SELECT * FROM TABLE(NODE2VEC(GRAPH => 'g', P => 1e300, Q => 1e-300))",
-            "SELECT REGEXP_REPLACE(REPEAT('a', 60), '(.*a){30}x', '')")) {
+            // Matching takes linear time, so only a long text outlasts the timeout.
+            "SELECT REGEXP_REPLACE(REPEAT('a', 2000000), '(.*a){500}x', '')")) {
       try (PreparedStatement statement = session.prepare(sql)) {
         assertState(SqlState.QUERY_CANCELED, () -> drain(statement.execute(List.of(), 0, 20)));
       }

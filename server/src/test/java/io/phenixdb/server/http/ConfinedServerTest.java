@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -150,7 +151,12 @@ class ConfinedServerTest {
                 key.toString(),
                 "--election-timeout-ms",
                 "3000"));
-    String leader = service + "?targetServerType=primary&connectTimeout=120000";
+    // The driver waits for a leader only if the URL has several servers.
+    String leader =
+        service
+            + ","
+            + URI.create(service.substring("jdbc:".length())).getAuthority()
+            + "?connectTimeout=120000";
     run(
         leader,
         "CREATE SCHEMA s",
