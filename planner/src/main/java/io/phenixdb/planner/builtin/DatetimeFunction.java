@@ -73,7 +73,11 @@ public enum DatetimeFunction implements ScalarFunction {
           .varying(Stability.STATEMENT)
           .hidden()),
   /** Arguments: interval, timestamp [, zone] [, origin]. */
-  TIME_BUCKET(standard()),
+  TIME_BUCKET(
+      standard()
+          .signatures(
+              Signature.of("bucket_width", "ts").optional("origin", null),
+              Signature.of("bucket_width", "ts", "timezone").optional("origin", null))),
   /**
    * Arguments: first moment, last moment, interval [, zone]; the starts of their buckets and of
    * those between.

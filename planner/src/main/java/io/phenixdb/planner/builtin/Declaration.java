@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     validates the calls
  * @param result null as the parameters are
  * @param strict whether it is NULL when an argument is, and never computed for one
+ * @param signatures the names of its parameters, one list for each overload; empty if calls cannot
+ *     name their arguments
  */
 public record Declaration(
     List<String> names,
@@ -28,7 +30,8 @@ public record Declaration(
     @Nullable ResultType result,
     Nulls nulls,
     boolean strict,
-    Stability stability) {
+    Stability stability,
+    List<Signature> signatures) {
 
   private static final String OWN_NAME = "";
 
@@ -46,17 +49,18 @@ public record Declaration(
   public Declaration {
     names = List.copyOf(names);
     written = List.copyOf(written);
+    signatures = List.copyOf(signatures);
   }
 
   static Declaration of(Parameters parameters, ResultType result) {
     List<String> name = List.of(OWN_NAME);
     return new Declaration(
-        name, name, parameters, result, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE);
+        name, name, parameters, result, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE, List.of());
   }
 
   private static Declaration of(List<String> names, List<String> written) {
     return new Declaration(
-        names, written, null, null, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE);
+        names, written, null, null, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE, List.of());
   }
 
   /**
@@ -99,27 +103,36 @@ public record Declaration(
   }
 
   private Declaration with(List<String> otherNames, List<String> otherWritten) {
-    return new Declaration(otherNames, otherWritten, parameters, result, nulls, strict, stability);
+    return new Declaration(
+        otherNames, otherWritten, parameters, result, nulls, strict, stability, signatures);
   }
 
   /** The same with a result that may be NULL whatever the arguments are. */
   Declaration nullable() {
-    return new Declaration(names, written, parameters, result, Nulls.POSSIBLE, strict, stability);
+    return new Declaration(
+        names, written, parameters, result, Nulls.POSSIBLE, strict, stability, signatures);
   }
 
   /** The same with a result that is never NULL. */
   Declaration neverNull() {
-    return new Declaration(names, written, parameters, result, Nulls.NONE, strict, stability);
+    return new Declaration(
+        names, written, parameters, result, Nulls.NONE, strict, stability, signatures);
   }
 
   /** The same computed for arguments that are NULL too. */
   Declaration seesNulls() {
-    return new Declaration(names, written, parameters, result, nulls, false, stability);
+    return new Declaration(names, written, parameters, result, nulls, false, stability, signatures);
   }
 
   /** The same with results that do not stay equal. */
   Declaration varying(Stability other) {
-    return new Declaration(names, written, parameters, result, nulls, strict, other);
+    return new Declaration(names, written, parameters, result, nulls, strict, other, signatures);
+  }
+
+  /** The same with named parameters; a call uses the first signature that fits it. */
+  Declaration signatures(Signature... overloads) {
+    return new Declaration(
+        names, written, parameters, result, nulls, strict, stability, List.of(overloads));
   }
 
   /** The same as that of a function with this name. */

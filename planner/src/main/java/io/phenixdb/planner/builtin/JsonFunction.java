@@ -67,9 +67,21 @@ public enum JsonFunction implements ScalarFunction {
   /** Arguments: two JSON values; {@code ||} of PostgreSQL. */
   JSON_MERGE(operator()),
   /** Arguments: JSON, path as ARRAY of text, the new value, whether it is made where missing. */
-  JSON_SET(takes(JSON, TEXTS, JSON, BOOLEAN).requiring(3).gives(JSON).named("JSONB_SET")),
+  JSON_SET(
+      takes(JSON, TEXTS, JSON, BOOLEAN)
+          .requiring(3)
+          .gives(JSON)
+          .named("JSONB_SET")
+          .signatures(
+              Signature.of("jsonb_in", "path", "replacement").optional("create_if_missing", true))),
   /** The same before or, as the last argument says, behind the place; nothing is replaced. */
-  JSON_INSERT(takes(JSON, TEXTS, JSON, BOOLEAN).requiring(3).gives(JSON).named("JSONB_INSERT")),
+  JSON_INSERT(
+      takes(JSON, TEXTS, JSON, BOOLEAN)
+          .requiring(3)
+          .gives(JSON)
+          .named("JSONB_INSERT")
+          .signatures(
+              Signature.of("jsonb_in", "path", "replacement").optional("insert_after", false))),
   /** Arguments: JSON, name, position or ARRAY of names that are taken out. */
   JSON_REMOVE(operator()),
   /** Arguments: JSON, path as ARRAY of text. */
@@ -93,27 +105,38 @@ public enum JsonFunction implements ScalarFunction {
           .requiring(2)
           .gives(array(JSON))
           .named("JSON_PATH_QUERY", "JSONB_PATH_ELEMENTS")
+          .signatures(pathQuery())
           .hidden()),
   /** The same as one JSON array. */
   JSON_PATH_QUERY_ARRAY(
-      takes(JSON, VARCHAR, JSON, BOOLEAN).requiring(2).gives(JSON).named("JSONB_PATH_QUERY_ARRAY")),
+      takes(JSON, VARCHAR, JSON, BOOLEAN)
+          .requiring(2)
+          .gives(JSON)
+          .named("JSONB_PATH_QUERY_ARRAY")
+          .signatures(pathQuery())),
   /** The same, the first value or NULL. */
   JSON_PATH_QUERY_FIRST(
       takes(JSON, VARCHAR, JSON, BOOLEAN)
           .requiring(2)
           .gives(JSON)
           .nullable()
-          .named("JSONB_PATH_QUERY_FIRST")),
+          .named("JSONB_PATH_QUERY_FIRST")
+          .signatures(pathQuery())),
   /** The same, whether there is any value. */
   JSON_PATH_EXISTS(
-      takes(JSON, VARCHAR, JSON, BOOLEAN).requiring(2).gives(BOOLEAN).named("JSONB_PATH_EXISTS")),
+      takes(JSON, VARCHAR, JSON, BOOLEAN)
+          .requiring(2)
+          .gives(BOOLEAN)
+          .named("JSONB_PATH_EXISTS")
+          .signatures(pathQuery())),
   /** The same, for a path that is a condition. */
   JSON_PATH_MATCH(
       takes(JSON, VARCHAR, JSON, BOOLEAN)
           .requiring(2)
           .gives(BOOLEAN)
           .nullable()
-          .named("JSONB_PATH_MATCH")),
+          .named("JSONB_PATH_MATCH")
+          .signatures(pathQuery())),
   /** The elements of an array as ARRAY of JSON. */
   JSON_ELEMENTS(takes(JSON).gives(array(JSON)).named("JSON_ELEMENTS", "JSONB_ELEMENTS").hidden()),
   /** The elements of an array as ARRAY of text. */
@@ -142,5 +165,9 @@ public enum JsonFunction implements ScalarFunction {
   @Override
   public Declaration declaration() {
     return declaration;
+  }
+
+  private static Signature pathQuery() {
+    return Signature.of("target", "path").optional("vars", "{}").optional("silent", false);
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.Concatenation;
 import io.phenixdb.planner.function.EmptyIsNull;
+import io.phenixdb.planner.function.NamedNotation;
 import io.phenixdb.planner.syntax.ColumnNames;
 import io.phenixdb.planner.syntax.CommonColumns;
 import io.phenixdb.storage.error.SqlState;
@@ -196,7 +197,8 @@ public final class PhenixValidator extends SqlValidatorImpl {
   protected @Nullable SqlNode performUnconditionalRewrites(
       @Nullable SqlNode node, boolean underFrom) {
     CancelPoint.check();
-    return super.performUnconditionalRewrites(node, underFrom);
+    return super.performUnconditionalRewrites(
+        node instanceof SqlCall call ? NamedNotation.positional(call) : node, underFrom);
   }
 
   @Override
