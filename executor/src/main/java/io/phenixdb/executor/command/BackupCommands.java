@@ -2,7 +2,7 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.executor.session.ShownText;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.storage.backup.BackupLocation;
 import io.phenixdb.storage.backup.BackupRestore;
@@ -38,7 +38,7 @@ final class BackupCommands {
         .audit(
             "BACKUP",
             context.session().user(),
-            ShownText.of("BACKUP DATABASE TO " + backup.folder()));
+            SecretMasking.of("BACKUP DATABASE TO " + backup.folder()));
     String told =
         "backed up "
             + size(report)

@@ -3,8 +3,8 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.error.DatabaseException;
@@ -61,7 +61,9 @@ final class SettingCommands {
         .engine()
         .journal()
         .audit(
-            "SETTING", context.session().user(), ShownText.ofSetting("SET", option.name(), value));
+            "SETTING",
+            context.session().user(),
+            SecretMasking.ofSetting("SET", option.name(), value));
   }
 
   /** A change until the transaction ends; outside of one it has no effect. */
@@ -99,7 +101,7 @@ final class SettingCommands {
             context.session().user(),
             value == null
                 ? "ALTER SYSTEM RESET " + (name == null ? "ALL" : name)
-                : ShownText.ofSetting("ALTER SYSTEM SET", name, value));
+                : SecretMasking.ofSetting("ALTER SYSTEM SET", name, value));
     return new Outcome(0, List.of(), notices);
   }
 

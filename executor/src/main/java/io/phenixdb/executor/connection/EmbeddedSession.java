@@ -10,12 +10,12 @@ import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
-import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFiles;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -415,7 +415,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
       services
           .engine()
           .journal()
-          .audit("SETTING", user, ShownText.ofSetting("SET", setting, value));
+          .audit("SETTING", user, SecretMasking.ofSetting("SET", setting, value));
       return options.valueOf(setting);
     });
   }

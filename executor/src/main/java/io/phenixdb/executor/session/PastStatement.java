@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.parser.text.SecretMasking;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public record PastStatement(
   private static final Set<String> ABOUT_NAMES = Set.of("42501", "42704", "42710", "42P01");
 
   public PastStatement {
-    String shown = ShownText.of(sql);
+    String shown = SecretMasking.of(sql);
     if (!shown.equals(sql)) {
       // Messages quote tokens and values, and plans show constants.
       boolean aboutNames = state != null && ABOUT_NAMES.contains(state);

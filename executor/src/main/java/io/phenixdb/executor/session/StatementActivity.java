@@ -2,6 +2,7 @@ package io.phenixdb.executor.session;
 
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementProgress;
+import io.phenixdb.parser.text.SecretMasking;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -26,7 +27,7 @@ public final class StatementActivity implements StatementProgress {
 
   /** The statement's text without passwords. */
   public String sql() {
-    return ShownText.of(sql);
+    return SecretMasking.of(sql);
   }
 
   /** When it began, in milliseconds since the epoch. */

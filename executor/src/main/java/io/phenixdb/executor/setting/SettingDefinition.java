@@ -1,6 +1,7 @@
 package io.phenixdb.executor.setting;
 
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;

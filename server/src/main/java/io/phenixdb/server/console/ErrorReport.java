@@ -1,7 +1,7 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.executor.session.ShownText;
 import io.phenixdb.jdbc.error.ErrorPosition;
+import io.phenixdb.parser.text.SecretMasking;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ErrorReport {
     err.println("ERROR " + state + ": " + failure.getMessage());
     // The output of scripts ends up in logs.
     position
-        .filter(_ -> ShownText.of(statement).equals(statement))
+        .filter(_ -> SecretMasking.of(statement).equals(statement))
         .ifPresent(known -> printCaret(err, statement, known));
     err.flush();
   }

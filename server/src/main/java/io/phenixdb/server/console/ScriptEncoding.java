@@ -1,6 +1,6 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.executor.setting.ClientEncodings;
+import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.storage.file.TextInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;

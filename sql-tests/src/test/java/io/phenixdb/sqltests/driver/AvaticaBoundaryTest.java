@@ -8,8 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.phenixdb.executor.session.ShownText;
-import io.phenixdb.executor.setting.ClientEncodings;
 import io.phenixdb.storage.file.TextInput;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,10 +68,7 @@ class AvaticaBoundaryTest {
             resideInAnyPackage(
                     "io.phenixdb.storage..", "io.phenixdb.planner..", "io.phenixdb.executor..")
                 // Scripts are text in the same encodings as all other files.
-                .and(not(type(TextInput.class)))
-                .and(not(type(ClientEncodings.class)))
-                // An error report masks secrets by the same rules as the server's log.
-                .and(not(type(ShownText.class))))
+                .and(not(type(TextInput.class))))
         .check(CLASSES);
   }
 }

@@ -1,8 +1,8 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.setting.ClientEncodings;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.phenixdb.executor.session;
+package io.phenixdb.parser.text;
 
 import java.util.Locale;
 import java.util.Set;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>So is the password in a URL.
  * </ul>
  */
-public final class ShownText {
+public final class SecretMasking {
   private static final String MASK = "'...'";
   private static final String NAMES =
       "passw(?:or)?d|passphrase|secret|credential|(?:api|access|private)_?key|(?<![a-z])token";
@@ -45,13 +45,13 @@ public final class ShownText {
   private boolean masking;
   private String previous = "";
 
-  private ShownText(String sql) {
+  private SecretMasking(String sql) {
     this.tokens = new SqlTokens(sql);
   }
 
   /** The text with {@code '...'} in the place of each secret. */
   public static String of(String sql) {
-    ShownText text = new ShownText(sql);
+    SecretMasking text = new SecretMasking(sql);
     while (text.tokens.next()) {
       text.add(text.tokens.kind(), text.tokens.text());
     }

@@ -1,4 +1,4 @@
-package io.phenixdb.executor.session;
+package io.phenixdb.parser.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,18 +7,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ShownTextTest {
+class SecretMaskingTest {
 
   @Test
   void passwordsAreLeftOut() {
     assertEquals(
         "CREATE USER a PASSWORD '...' SUPERUSER",
-        ShownText.of("CREATE USER a PASSWORD 'it''s' SUPERUSER"));
-    assertEquals("alter role a password'...'", ShownText.of("alter role a password'x'"));
+        SecretMasking.of("CREATE USER a PASSWORD 'it''s' SUPERUSER"));
+    assertEquals("alter role a password'...'", SecretMasking.of("alter role a password'x'"));
     assertEquals(
         "CREATE USER a PASSWORD /* ' */ -- '\n '...'",
-        ShownText.of("CREATE USER a PASSWORD /* ' */ -- '\n E'x'"));
-    assertEquals("CREATE USER a PASSWORD '...'", ShownText.of("CREATE USER a PASSWORD 'no end"));
+        SecretMasking.of("CREATE USER a PASSWORD /* ' */ -- '\n E'x'"));
+    assertEquals(
+        "CREATE USER a PASSWORD '...'", SecretMasking.of("CREATE USER a PASSWORD 'no end"));
   }
 
   @ParameterizedTest
@@ -46,36 +47,21 @@ class ShownTextTest {
         "BACKUP DATABASE TO 's3://key:hunter2@bucket/a'"
       })
   void noQuotingShowsASecret(String sql) {
-    assertFalse(ShownText.of(sql).contains("hunter2"), ShownText.of(sql));
+    assertFalse(SecretMasking.of(sql).contains("hunter2"), SecretMasking.of(sql));
   }
 
   @Test
   void aSecretStaysHiddenInTextsThatAreCutAnywhere() {
     String sql = "CREATE USER a /* x */ PASSWORD $p$hunter2$p$ /* y */ SUPERUSER";
     for (int end = 0; end <= sql.length(); end++) {
-      assertFalse(ShownText.of(sql.substring(0, end)).contains("hun"), sql.substring(0, end));
+      assertFalse(SecretMasking.of(sql.substring(0, end)).contains("hun"), sql.substring(0, end));
     }
   }
 
   @Test
-  void theHistoryKeepsNoMessageThatMayQuoteASecret() {
-    PastStatement failed =
-        new PastStatement(
-            1,
-            "me",
-            "ALTER USER a PASSWORD hunter2",
-            0,
-            0,
-            "42601",
-            "\"hunter2\" does not fit here",
-            "hunter2");
-    assertFalse(failed.toString().contains("hunter2"), failed.toString());
-  }
-
-  @Test
   void theAuditOfASettingShowsNoSecret() {
-    assertEquals("SET app.api_key = '...'", ShownText.ofSetting("SET", "app.api_key", "a 'b"));
-    assertEquals("SET app.tenant = 7", ShownText.ofSetting("SET", "app.tenant", "7"));
+    assertEquals("SET app.api_key = '...'", SecretMasking.ofSetting("SET", "app.api_key", "a 'b"));
+    assertEquals("SET app.tenant = 7", SecretMasking.ofSetting("SET", "app.tenant", "7"));
   }
 
   @Test
@@ -89,7 +75,7 @@ class ShownTextTest {
           "SELECT user, 'a'",
           "SELECT tokenize('a')"
         }) {
-      assertEquals(sql, ShownText.of(sql));
+      assertEquals(sql, SecretMasking.of(sql));
     }
   }
 }

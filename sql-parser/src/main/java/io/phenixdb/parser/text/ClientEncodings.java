@@ -1,4 +1,4 @@
-package io.phenixdb.executor.setting;
+package io.phenixdb.parser.text;
 
 import java.nio.charset.Charset;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.phenixdb.executor.session;
+package io.phenixdb.parser.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
