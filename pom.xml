@@ -334,6 +334,20 @@
       <activation><property><name>phenix.tests</name><value>long</value></property></activation>
       <properties><phenix.test.included>long</phenix.test.included><forkCount>2</forkCount></properties>
     </profile>
+    <!-- The launcher has just checked and compiled all sources. -->
+    <profile>
+      <id>compiled</id>
+      <activation><property><name>phenix.compiled</name></property></activation>
+      <properties><spotless.check.skip>true</spotless.check.skip></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- ./phenix test MODULE...: the modules that these need are built, but not tested. -->
     <profile>
       <id>some-modules</id>

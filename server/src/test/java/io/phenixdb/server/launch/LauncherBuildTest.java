@@ -188,13 +188,12 @@ class LauncherBuildTest {
     output(launcher("test", "storage/", "integrations", "-Dtest=X"));
     List<String> calls = notes("maven");
     assertTrue(calls.get(0).endsWith("-Dphenix.tests=quick test"), calls.get(0));
-    assertTrue(calls.get(1).endsWith("-Dphenix.tests=long verify"), calls.get(1));
-    assertTrue(
-        calls
-            .get(2)
-            .endsWith(
-                "=all verify -pl storage,integrations,integrations/s3 -am -Dphenix.test.modules=storage|integrations|integrations/s3 -Dtest=X"),
-        calls.get(2));
+    assertTrue(calls.get(1).endsWith(" test-compile"), calls.get(1));
+    assertTrue(calls.get(2).endsWith("-Dphenix.compiled -Dphenix.tests=long verify"), calls.get(2));
+    String modules =
+        " -pl storage,integrations,integrations/s3 -am -Dphenix.test.modules=storage|integrations|integrations/s3 -Dtest=X";
+    assertTrue(calls.get(3).endsWith(" test-compile" + modules), calls.get(3));
+    assertTrue(calls.get(4).endsWith("=all verify" + modules), calls.get(4));
     assertEquals(2, launcher("test", "nowhere").start().waitFor());
   }
 
