@@ -245,6 +245,35 @@ class JoinOrderTest {
   }
 
   @Test
+  void aDisjunctionAmongOtherConditionsJoinsTablesToo() {
+    String sql =
+        "SELECT COUNT(*) FROM sale, item, shop, region WHERE shop.region = region.id"
+            + " AND ((sale.item = item.id AND item.size = 1) OR (sale.item = item.id AND sale.price > 5))"
+            + " AND ((sale.shop = shop.id AND shop.id < 9) OR (sale.shop = shop.id AND sale.price < 7))";
+    assertEquals(List.of(), all(sql, PhysicalPlan.NestedLoopJoin.class));
+  }
+
+  @Test
+  void aCommaJoinAfterALeftJoinNeverMultipliesTables() {
+    for (String from : List.of("shop, item, region", "item, shop, region", "region, item, shop")) {
+      String sql =
+          "SELECT SUM(o.price) FROM sale LEFT JOIN sale AS o ON sale.price = o.id, "
+              + from
+              + " WHERE sale.shop = shop.id AND sale.item = item.id AND sale.price = region.id"
+              + " AND shop.region = 3 AND item.size < 50";
+      assertEquals(List.of(), all(sql, PhysicalPlan.NestedLoopJoin.class), from);
+    }
+  }
+
+  @Test
+  void aBoundThatIsComputedFromLiteralsSkipsBlocksAndIsEstimated() {
+    String sql = "SELECT id FROM item WHERE size BETWEEN 2 * 5 AND 10 + 9";
+    PhysicalPlan.SegmentScan scan = all(sql, PhysicalPlan.SegmentScan.class).getFirst();
+    assertEquals(1, scan.ranges().size());
+    assertEquals(4_500, scan.notes().estimatedRows(), 500);
+  }
+
+  @Test
   void manyTablesAreNeverMultiplied() {
     assertNoProducts(40);
     assertNoProducts(80);

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Gathers a tree of inner joins, with the filters and the column-picking projections between them,
@@ -28,6 +29,7 @@ final class JoinGraphReader {
   private final List<RelNode> written = new ArrayList<>();
   private final List<RexNode> conjuncts = new ArrayList<>();
   private int fieldCount;
+  private boolean hasLateCondition;
 
   /** The field of the graph behind each field of what was read last. */
   List<Integer> read(RelNode rel) {
@@ -45,6 +47,7 @@ final class JoinGraphReader {
         case Filter filter when isMovable(filter.getCondition()) -> {
           List<Integer> fields = read(filter.getInput());
           addConjuncts(filter.getCondition(), fields);
+          hasLateCondition = true;
           return fields;
         }
         case Project project when picksColumns(project) -> {
@@ -65,6 +68,12 @@ final class JoinGraphReader {
     List<Integer> fields = new ArrayList<>(read(join.getLeft()));
     fields.addAll(read(join.getRight()));
     addConjuncts(join.getCondition(), fields);
+    int leftWidth = join.getLeft().getRowType().getFieldCount();
+    for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+      ImmutableBitSet read = RelOptUtil.InputFinder.bits(conjunct);
+      hasLateCondition |=
+          !read.isEmpty() && (read.length() <= leftWidth || read.nth(0) >= leftWidth);
+    }
     return fields;
   }
 
@@ -201,6 +210,11 @@ final class JoinGraphReader {
   /** The inputs as they stand in the plan. */
   List<RelNode> written() {
     return written;
+  }
+
+  /** Whether a condition stands above the lowest join that has all its fields. */
+  boolean hasLateCondition() {
+    return hasLateCondition;
   }
 
   List<RexNode> conjuncts() {

@@ -54,7 +54,8 @@ public final class JoinReordering {
     JoinCost cost = new JoinCost(graph);
     JoinTree best = new JoinOrderSearch(graph, cost).search();
     double gain = best.cost() / Math.max(1, asWritten(rel, reader.written(), cost).cost());
-    if (gain >= CLEAR_GAIN && !inputsChanged && !filtered) {
+    // The cost of the written order assumes that each condition stands as low as it can.
+    if (gain >= CLEAR_GAIN && !inputsChanged && !filtered && !reader.hasLateCondition()) {
       return rel;
     }
     return projected(new JoinTreeBuilder(graph, fields).build(best), fields, rel.getRowType());

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimize;
 
+import java.util.List;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
@@ -46,6 +48,16 @@ final class CommonFactors extends RelHomogeneousShuttle {
   }
 
   private static RexNode factored(RexNode condition, RexBuilder builder) {
-    return condition.getKind() == SqlKind.OR ? RexUtil.pullFactors(builder, condition) : condition;
+    List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
+    List<RexNode> factored =
+        conjuncts.stream()
+            .map(each -> isFactorable(each) ? RexUtil.pullFactors(builder, each) : each)
+            .toList();
+    return factored.equals(conjuncts) ? condition : RexUtil.composeConjunction(builder, factored);
+  }
+
+  /** Two equal calls of a volatile function are two values, and have to stay two. */
+  private static boolean isFactorable(RexNode condition) {
+    return condition.getKind() == SqlKind.OR && RexUtil.isDeterministic(condition);
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The approximate value of a constant in the layout of a column, for looking it up in statistics.
  * Sums of a date or time and an interval are folded; a month counts 30.44 days.
  */
-final class ConstantValue {
+public final class ConstantValue {
   private static final double MILLIS_PER_MONTH = 30.44 * 86_400_000;
   private static final long MILLIS_PER_DAY = 86_400_000;
   private static final long MICROS_PER_MILLI = 1_000;
@@ -59,7 +59,19 @@ final class ConstantValue {
     };
   }
 
-  private static @Nullable BigDecimal number(RexNode node) {
+  /** The value of a numeric literal, or of sums, differences and products of them; else null. */
+  public static @Nullable BigDecimal number(RexNode node) {
+    if (node instanceof RexCall call
+        && call.getOperands().size() == 2
+        && number(call.getOperands().getFirst()) instanceof BigDecimal left
+        && number(call.getOperands().getLast()) instanceof BigDecimal right) {
+      return switch (call.getKind()) {
+        case PLUS -> left.add(right);
+        case MINUS -> left.subtract(right);
+        case TIMES -> left.multiply(right);
+        default -> null;
+      };
+    }
     if (node instanceof RexLiteral literal
         && !literal.isNull()
         && SqlTypeFamily.NUMERIC.contains(literal.getType())) {

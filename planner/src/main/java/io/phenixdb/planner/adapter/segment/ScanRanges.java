@@ -5,6 +5,7 @@ import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.selectivity.ConstantValue;
 import io.phenixdb.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,7 @@ final class ScanRanges {
   private static boolean isBound(RexNode node) {
     return node instanceof RexLiteral
         || node instanceof RexDynamicParam
+        || ConstantValue.number(node) != null
         || (SqlTypeUtil.isDatetime(node.getType()) && !RexUtil.containsInputRef(node));
   }
 
