@@ -223,6 +223,7 @@ public final class PlanCompiler implements PlanRunner {
               List.of(),
               List.of(),
               expressions.compileOptional(join.condition()),
+              new JoinSearchCompiler(expressions).compile(join.search()),
               types(join.left()),
               types(join.right()));
       case PhysicalPlan.Aggregate aggregate ->
@@ -454,6 +455,7 @@ public final class PlanCompiler implements PlanRunner {
         rightKeys,
         join.nullSafe(),
         expressions.compileOptional(join.condition()),
+        null,
         types(join.left()),
         types(join.right()));
   }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.explain;
 
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.AsofCondition;
+import io.phenixdb.planner.physical.JoinSearch;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PathSpecification;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -125,7 +126,14 @@ record OperatorText(String name, String subject, Map<String, String> details) {
           of("NestedLoopJoin", join.kind().name())
               .with(
                   "condition",
-                  condition(join.condition(), joined(names(join.left()), names(join.right()))));
+                  condition(join.condition(), joined(names(join.left()), names(join.right()))))
+              .with(
+                  "search",
+                  switch (join.search()) {
+                    case null -> null;
+                    case JoinSearch.Range range -> "range index";
+                    case JoinSearch.AnyKey any -> "hash table per key";
+                  });
       case PhysicalPlan.Aggregate aggregate -> aggregate(aggregate);
       case PhysicalPlan.Window window ->
           of("Window", WindowText.functions(window))

@@ -5,9 +5,12 @@ import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.Dictionaries;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The right side of a hash join in memory: its rows, and for each key its rows in their order.
@@ -19,14 +22,46 @@ import java.util.List;
  * @param ends for a key's number + 1, where its part of {@code byKey} ends and the next begins
  * @param unique whether every row has a key of its own, whose number is the row's: then the arrays
  *     are empty
+ * @param candidates of a join without keys; null if all pairs are compared
  */
-record BuildSide(Batch rows, KeyIndex index, int[] byKey, int[] ends, boolean unique) {
+record BuildSide(
+    Batch rows,
+    KeyIndex index,
+    int[] byKey,
+    int[] ends,
+    boolean unique,
+    @Nullable CandidateIndex candidates) {
 
   /** Makes the hash table over rows; the buffer then counts what it holds. */
   static BuildSide of(
       HashJoinOperator join, List<Batch> batches, ExecutionContext context, Buffer buffer) {
-    Batch rows = Columns.concat(batches, join.rightTypes());
-    return of(rows, join.rightKeys(), join.nullSafe(), context, buffer);
+    Batch rows = Dictionaries.concat(batches, join.rightTypes());
+    BuildSide side = of(rows, join.rightKeys(), join.nullSafe(), context, buffer);
+    CandidateIndex.Factory search = join.search();
+    return search == null || rows.size() < 2 ? side : side.searched(search, context, buffer);
+  }
+
+  /** This side with an index of candidates, if that can be built and fits in the buffer. */
+  private BuildSide searched(
+      CandidateIndex.Factory search, ExecutionContext context, Buffer buffer) {
+    CandidateIndex built;
+    try {
+      built = search.build(rows, context);
+    } catch (DatabaseException e) {
+      return this; // Another part of the condition may exclude the row that failed.
+    }
+    return buffer.tryResize(buffer.sizeBytes() + built.sizeBytes())
+        ? new BuildSide(rows, index, byKey, ends, unique, built)
+        : this;
+  }
+
+  /** The candidates for the rows of a left batch; null if all rows of their keys are. */
+  CandidateIndex.@Nullable Candidates search(Batch left, ExecutionContext context) {
+    try {
+      return candidates == null ? null : candidates.search(left, context);
+    } catch (DatabaseException e) {
+      return null; // Another part of the condition may exclude the row that failed.
+    }
   }
 
   /** The same for rows that lie in one batch. */
@@ -36,6 +71,14 @@ record BuildSide(Batch rows, KeyIndex index, int[] byKey, int[] ends, boolean un
       List<Boolean> nullSafe,
       ExecutionContext context,
       Buffer buffer) {
+    BuildSide side = hashed(rows, rightKeys, nullSafe, context);
+    buffer.resize(Columns.sizeBytes(rows) + side.tableBytes());
+    return side;
+  }
+
+  /** The hash table over rows; the caller counts its memory. */
+  static BuildSide hashed(
+      Batch rows, List<Evaluator> rightKeys, List<Boolean> nullSafe, ExecutionContext context) {
     ColumnVector[] keys = keys(rightKeys, rows, context);
     KeyIndex index =
         KeyIndex.forKeys(rightKeys.stream().map(Evaluator::type).toList(), nullSafe, keys);
@@ -43,8 +86,7 @@ record BuildSide(Batch rows, KeyIndex index, int[] byKey, int[] ends, boolean un
     int[] ids = new int[size];
     index.assign(keys, size, ids, true);
     if (index.size() == size) {
-      buffer.resize(Columns.sizeBytes(rows) + index.sizeBytes());
-      return new BuildSide(rows, index, new int[0], new int[0], true);
+      return new BuildSide(rows, index, new int[0], new int[0], true, null);
     }
     int[] ends = new int[index.size() + 2];
     for (int id : ids) {
@@ -59,8 +101,12 @@ record BuildSide(Batch rows, KeyIndex index, int[] byKey, int[] ends, boolean un
         byKey[ends[ids[row] + 1]++] = row;
       }
     }
-    buffer.resize(Columns.sizeBytes(rows) + index.sizeBytes() + 4L * (byKey.length + ends.length));
-    return new BuildSide(rows, index, byKey, ends, false);
+    return new BuildSide(rows, index, byKey, ends, false, null);
+  }
+
+  /** Bytes held beside the rows. */
+  long tableBytes() {
+    return index.sizeBytes() + 4L * (byKey.length + ends.length);
   }
 
   /** The place of the first row of a key's number, to be given to {@link #row}. */

@@ -61,6 +61,10 @@ final class HashJoinCursor implements BatchCursor {
   private int place = UNSTARTED;
 
   private int endPlace;
+
+  /** Of the left batch in a join without keys; null if the rows of a key are its candidates. */
+  private CandidateIndex.@Nullable Candidates candidates;
+
   private boolean leftDone;
   private int nextRight;
 
@@ -166,6 +170,7 @@ final class HashJoinCursor implements BatchCursor {
     place = UNSTARTED;
     ColumnVector[] keys = BuildSide.keys(join.leftKeys(), current, context);
     foundCount = build.index().find(keys, size, found, ids);
+    candidates = build.search(current, context);
   }
 
   /** SEMI and ANTI: the whole left batch at once. */
@@ -251,6 +256,9 @@ final class HashJoinCursor implements BatchCursor {
       someLefts = new int[room];
       someRights = new int[room];
     }
+    if (candidates != null) {
+      return fill(candidates, room);
+    }
     int count = 0;
     int steps = 0;
     while (row < foundCount && count < room) {
@@ -271,6 +279,31 @@ final class HashJoinCursor implements BatchCursor {
           someLefts[count] = found[row];
           someRights[count++] = right;
         }
+      }
+    }
+    return count;
+  }
+
+  /** The same with the candidates that an index finds. */
+  private int fill(CandidateIndex.Candidates search, int room) {
+    int count = 0;
+    int steps = 0;
+    while (row < foundCount && count < room) {
+      if ((++steps & CHECK_MASK) == 0) {
+        context.checkCancelled();
+      }
+      if (place == UNSTARTED) {
+        search.start(found[row]);
+        place = 0;
+      }
+      int right =
+          existence && leftMatched[found[row]] ? CandidateIndex.Candidates.END : search.next();
+      if (right == CandidateIndex.Candidates.END) {
+        row++;
+        place = UNSTARTED;
+      } else if (!rightExistence || rightMatched == null || !rightMatched[right]) {
+        someLefts[count] = found[row];
+        someRights[count++] = right;
       }
     }
     return count;

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A hash join: the right side is read into a hash table, the left side streams past it. Without
- * keys it compares all pairs. The order of left rows is kept by INNER, SEMI and ANTI joins, that of
- * right rows by RIGHT_SEMI and RIGHT_ANTI, as long as the right side fits the work memory; beyond
- * it see {@link JoinRun}.
+ * keys it compares the candidates that a search finds, or else all pairs. The order of left rows is
+ * kept by INNER, SEMI and ANTI joins, that of right rows by RIGHT_SEMI and RIGHT_ANTI, as long as
+ * the right side fits the work memory; beyond it see {@link JoinRun}.
  *
  * @param leftKeys over left rows; of the form of the right keys
  * @param nullSafe for each key, whether NULL equals NULL
  * @param condition over left then right columns, or null
+ * @param search of a join without keys, or null
  */
 public record HashJoinOperator(
     Operator left,
@@ -28,6 +29,7 @@ public record HashJoinOperator(
     List<Evaluator> rightKeys,
     List<Boolean> nullSafe,
     @Nullable Evaluator condition,
+    CandidateIndex.@Nullable Factory search,
     List<DataType> leftTypes,
     List<DataType> rightTypes)
     implements Operator {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.sort;
 
+import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -103,17 +104,12 @@ record SortPrefixes(long[] values, int bits, int exactKeys) {
     long prefix =
         switch (column) {
           case LongColumn longs -> longs.get(row);
-          case DoubleColumn doubles -> ordered(doubles.get(row));
+          case DoubleColumn doubles -> ValueOrder.sortKey(doubles.get(row));
           case BytesColumn bytes -> firstBytes(bytes, row);
           case VectorColumn c -> throw new IllegalStateException("no prefix of " + c.type());
           case ArrayColumn c -> throw new IllegalStateException("no prefix of " + c.type());
         };
     return descending ? ~prefix : prefix;
-  }
-
-  private static long ordered(double value) {
-    long bits = Double.doubleToLongBits(value == 0 ? 0.0 : value);
-    return bits >= 0 ? bits : bits ^ Long.MAX_VALUE;
   }
 
   private static long firstBytes(BytesColumn column, int row) {

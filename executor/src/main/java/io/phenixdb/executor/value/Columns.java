@@ -182,7 +182,7 @@ public final class Columns {
     return new ArrayColumn(type, concat(component, elements, limited(total)), out, nulls, size);
   }
 
-  private static long @Nullable [] concatNulls(ColumnVector[] parts, int size) {
+  static long @Nullable [] concatNulls(ColumnVector[] parts, int size) {
     long[] out = null;
     int at = 0;
     for (ColumnVector part : parts) {

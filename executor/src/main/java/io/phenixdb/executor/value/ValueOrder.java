@@ -58,6 +58,12 @@ public interface ValueOrder {
     return Boolean.compare(Double.isNaN(left), Double.isNaN(right));
   }
 
+  /** A long whose signed order is that of {@link #compareDoubles}. */
+  static long sortKey(double value) {
+    long bits = Double.doubleToLongBits(value == 0 ? 0.0 : value);
+    return bits >= 0 ? bits : bits ^ Long.MAX_VALUE;
+  }
+
   private static int compareBytes(BytesColumn a, int i, BytesColumn b, int j) {
     return Arrays.compareUnsigned(
         a.bytes(), a.start(i), a.offsets()[i + 1], b.bytes(), b.start(j), b.offsets()[j + 1]);

@@ -491,7 +491,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       PlanNotes notes)
       implements Binary {}
 
-  /** A join by comparing all pairs; the right side is kept in memory. */
+  /** A join without common equality keys; the right side is kept in memory. */
   record NestedLoopJoin(
       PhysicalPlan left,
       PhysicalPlan right,
@@ -499,7 +499,12 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       @Nullable Expression condition,
       List<PlanColumn> columns,
       PlanNotes notes)
-      implements Binary {}
+      implements Binary {
+    /** How the candidates for a left row are found; null if all pairs are compared. */
+    public @Nullable JoinSearch search() {
+      return condition == null ? null : new JoinSearchChoice(left.columns().size()).of(condition);
+    }
+  }
 
   /**
    * Hash aggregation. Output: the columns of {@code groupBy}, then the calls. No group columns:

@@ -116,7 +116,8 @@ public final class RepeatedParts {
         && plan.inputs().stream().allMatch(RepeatedParts::isRepeatable);
   }
 
-  private static boolean isRepeatable(@Nullable Expression expression) {
+  /** Whether an expression has the same value each time that it is computed for a row. */
+  static boolean isRepeatable(@Nullable Expression expression) {
     return switch (expression) {
       case null -> true;
       case Expression.NextValue next -> false;
