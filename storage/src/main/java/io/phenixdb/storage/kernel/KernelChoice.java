@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 final class KernelChoice {
   static final VectorKernels SCALAR = new ScalarKernels();
   private static final boolean HAS_VECTOR_API = VectorModule.load();
+  private static final boolean HAS_C2 = hasOptimizingCompiler();
   static final VectorKernels BEST = choose();
 
   private KernelChoice() {}
@@ -27,19 +28,30 @@ final class KernelChoice {
               + " fused multiply-add (FMA), or a virtual machine hides it");
       return SCALAR;
     }
-    VectorKernels kernels = load();
+    VectorKernels kernels = HAS_C2 ? load() : SCALAR;
     logger.info("Vector kernels: {}", kernels.description());
     return kernels;
   }
 
   /** Without the instruction the JDK computes it with BigDecimal, a thousand times slower. */
   private static boolean hasFusedMultiplyAdd() {
+    return Boolean.parseBoolean(option("UseFMA", "true"));
+  }
+
+  /** Only C2 turns the Vector API into instructions; without it, each operation allocates. */
+  private static boolean hasOptimizingCompiler() {
+    return option("TieredStopAtLevel", "4").equals("4")
+        || option("TieredCompilation", "true").equals("false");
+  }
+
+  /** The value of a HotSpot option, or the usual one if this JVM does not tell. */
+  private static String option(String name, String usual) {
     try {
       HotSpotDiagnosticMXBean jvm =
           ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      return jvm == null || Boolean.parseBoolean(jvm.getVMOption("UseFMA").getValue());
+      return jvm == null ? usual : jvm.getVMOption(name).getValue();
     } catch (IllegalArgumentException | LinkageError e) {
-      return true; // This JVM does not tell, and nearly all processors have it.
+      return usual;
     }
   }
 
@@ -50,7 +62,7 @@ final class KernelChoice {
 
   /** The fastest loops over longs. */
   static LongKernels longs() {
-    return HAS_VECTOR_API ? loadLongs() : ScalarLongKernels.INSTANCE;
+    return HAS_VECTOR_API && HAS_C2 ? loadLongs() : ScalarLongKernels.INSTANCE;
   }
 
   private static LongKernels loadLongs() {

@@ -44,6 +44,13 @@ class KernelChoiceTest {
   }
 
   @Test
+  void aJvmWithoutTheOptimizingCompilerGetsTheScalarKernels()
+      throws IOException, InterruptedException {
+    assertEquals(
+        "scalar 14.0", probe("--add-modules=jdk.incubator.vector", "-XX:TieredStopAtLevel=1"));
+  }
+
+  @Test
   void aJvmThatRecordsItsClassesIsToldFromOneThatUsesThem() {
     assertEquals(
         List.of(true, true, false),
