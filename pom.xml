@@ -93,7 +93,8 @@
     <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
     <phenix.test.included></phenix.test.included>
     <phenix.test.excluded></phenix.test.excluded>
-    <phenix.test.jit></phenix.test.jit>
+    <!-- Most test JVMs end before the optimizing compiler pays off, so a second JVM takes its core. -->
+    <phenix.test.jit>-XX:TieredStopAtLevel=1</phenix.test.jit>
   </properties>
 
   <dependencyManagement>
@@ -321,12 +322,7 @@
     <profile>
       <id>quick-tests</id>
       <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
-      <properties>
-        <phenix.test.excluded>long</phenix.test.excluded>
-        <!-- These JVMs end before the optimizing compiler pays off, so a second JVM takes its core. -->
-        <phenix.test.jit>-XX:TieredStopAtLevel=1</phenix.test.jit>
-        <forkCount>2</forkCount>
-      </properties>
+      <properties><phenix.test.excluded>long</phenix.test.excluded><forkCount>2</forkCount></properties>
     </profile>
     <!-- The long tests. Many of them wait for timers and other processes, so two JVMs share a module. -->
     <profile>

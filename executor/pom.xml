@@ -25,4 +25,12 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <!-- The long tests run the operators with the SIMD kernels, which need the optimizing compiler. -->
+    <profile>
+      <id>long-tests</id>
+      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
+      <properties><phenix.test.jit></phenix.test.jit></properties>
+    </profile>
+  </profiles>
 </project>

@@ -67,20 +67,6 @@
     </dependencies>
   </dependencyManagement>
 
-  <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-          <configuration>
-            <!-- Frameworks start in each JVM: the quick compiler alone halves the time. -->
-            <argLine>${phenix.test.jvmflags} -XX:TieredStopAtLevel=1</argLine>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
-  </build>
-
   <!-- Every test here starts a framework, a model or an object store, so all are long tests. -->
   <profiles>
     <profile>
@@ -91,7 +77,8 @@
     <profile>
       <id>long-tests</id>
       <activation><property><name>phenix.tests</name><value>long</value></property></activation>
-      <properties><phenix.test.included></phenix.test.included></properties>
+      <!-- These modules run side by side, and a second JVM would start the framework again. -->
+      <properties><phenix.test.included></phenix.test.included><forkCount>1</forkCount></properties>
     </profile>
   </profiles>
 </project>
