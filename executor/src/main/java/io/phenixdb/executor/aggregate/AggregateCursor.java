@@ -8,7 +8,6 @@ import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,39 +42,32 @@ final class AggregateCursor implements BatchCursor {
   }
 
   /** Takes groups that were made elsewhere, one set for each of the operator's. */
-  void take(List<GroupingSet> sets) {
-    finish(sets, operator.groupingSets(), 0);
+  void take(GroupingSets sets) {
+    finish(sets.all(), operator.groupingSets(), 0);
   }
 
   private void aggregate(BatchCursor rows, List<List<Integer>> groupingSets, int level) {
-    List<GroupingSet> sets = new ArrayList<>();
-    for (List<Integer> kept : groupingSets) {
-      sets.add(new GroupingSet(operator.groupBy(), kept, operator.calls(), operator.inputTypes()));
-    }
+    GroupingSets sets = new GroupingSets(operator, groupingSets);
     boolean frozen = false;
     for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
       context.checkCancelled();
-      long bytes = 0;
-      for (GroupingSet set : sets) {
-        set.add(batch);
-        bytes += set.sizeBytes();
-      }
-      if (!frozen && buffer.tryResize(bytes)) {
+      sets.add(batch);
+      if (!frozen && sets.tryReserve(buffer)) {
         continue;
       }
       if (!frozen) {
         frozen = true;
-        for (GroupingSet set : sets) {
+        for (GroupingSet set : sets.all()) {
           set.freeze(operator, level, context);
         }
       }
-      buffer.resize(bytes);
+      buffer.resize(sets.sizeBytes());
     }
-    finish(sets, groupingSets, level);
+    finish(sets.all(), groupingSets, level);
   }
 
   private void finish(List<GroupingSet> sets, List<List<Integer>> groupingSets, int level) {
-    long kept = buffer.sizeBytes();
+    long kept = Math.min(buffer.sizeBytes(), sets.stream().mapToLong(GroupingSet::sizeBytes).sum());
     for (int i = 0; i < sets.size(); i++) {
       GroupingSet set = sets.get(i);
       Batch result = set.finish(operator, context);

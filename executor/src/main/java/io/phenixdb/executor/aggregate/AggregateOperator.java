@@ -33,7 +33,7 @@ public record AggregateOperator(
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    List<GroupingSet> groups = new ParallelAggregation(this, context).run();
+    GroupingSets groups = new ParallelAggregation(this, context).run();
     AggregateCursor cursor = new AggregateCursor(this, context);
     boolean opened = false;
     try {
@@ -53,15 +53,8 @@ public record AggregateOperator(
     }
   }
 
-  /** Whether partial aggregates can be merged. */
-  boolean merges() {
-    return newSets().stream().allMatch(GroupingSet::merges);
-  }
-
   /** The grouping sets without groups. */
-  List<GroupingSet> newSets() {
-    return groupingSets.stream()
-        .map(kept -> new GroupingSet(groupBy, kept, calls, inputTypes))
-        .toList();
+  GroupingSets newSets() {
+    return new GroupingSets(this, groupingSets);
   }
 }

@@ -199,6 +199,16 @@ public final class AggregateRun {
     accumulator.merge(other.accumulator, groups, count);
   }
 
+  /** Whether partial results may be combined in any order; see {@link DecomposableAccumulator}. */
+  boolean isDecomposable() {
+    return distinct == null && accumulator instanceof DecomposableAccumulator;
+  }
+
+  /** Adds group {@code sources[i]} of a decomposable run to group {@code groups[i]}. */
+  void combine(AggregateRun other, int[] sources, int[] groups, int count) {
+    ((DecomposableAccumulator) accumulator).merge(other.accumulator, sources, groups, count);
+  }
+
   /** From now on what grows with each row goes to temporary files where it can. */
   void freeze(Object operator, ExecutionContext context) {
     if (distinct != null) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** COUNT(*) without arguments, COUNT of rows whose arguments are not NULL otherwise. */
-final class CountAccumulator implements Accumulator {
+final class CountAccumulator implements DecomposableAccumulator {
   private final List<Integer> arguments;
   private final DataType type;
   private long[] counts = new long[16];
@@ -68,15 +68,10 @@ final class CountAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     CountAccumulator from = (CountAccumulator) other;
     for (int i = 0; i < count; i++) {
-      counts[groups[i]] += from.counts[i];
+      counts[groups[i]] += from.counts[sources[i]];
     }
   }
 

@@ -8,7 +8,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 
 /** MIN and MAX of floating-point numbers; NaN is above every number. */
-final class DoubleExtremeAccumulator implements Accumulator {
+final class DoubleExtremeAccumulator implements DecomposableAccumulator {
   private final boolean max;
   private final int argument;
   private final DataType type;
@@ -71,16 +71,11 @@ final class DoubleExtremeAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     DoubleExtremeAccumulator from = (DoubleExtremeAccumulator) other;
     for (int i = 0; i < count; i++) {
-      if (from.seen[i] != 0) {
-        offer(groups[i], from.values[i]);
+      if (from.seen[sources[i]] != 0) {
+        offer(groups[i], from.values[sources[i]]);
       }
     }
   }

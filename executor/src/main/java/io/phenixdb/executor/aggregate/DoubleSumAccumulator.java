@@ -7,7 +7,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
 
 /** SUM and AVG of floating-point numbers; NULL for a group without a value. */
-final class DoubleSumAccumulator implements Accumulator {
+final class DoubleSumAccumulator implements DecomposableAccumulator {
   private final int argument;
   private final DataType type;
   private final boolean average;
@@ -51,17 +51,12 @@ final class DoubleSumAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     DoubleSumAccumulator from = (DoubleSumAccumulator) other;
     for (int i = 0; i < count; i++) {
-      if (from.counts[i] > 0) {
-        sums[groups[i]] += from.sums[i];
-        counts[groups[i]] += from.counts[i];
+      if (from.counts[sources[i]] > 0) {
+        sums[groups[i]] += from.sums[sources[i]];
+        counts[groups[i]] += from.counts[sources[i]];
       }
     }
   }

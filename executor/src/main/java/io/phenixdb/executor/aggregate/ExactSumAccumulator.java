@@ -25,7 +25,7 @@ import java.nio.ByteBuffer;
  * <p>Most sums never need so much. Values of few bits go into a small sum of 64 bits, which is
  * taken over into the large one before it could overflow; large sums exist only once one is needed.
  */
-final class ExactSumAccumulator implements Accumulator {
+final class ExactSumAccumulator implements DecomposableAccumulator {
   private static final int SMALL_BITS = 62;
   private static final long MAX_SMALL_SUM = 1L << SMALL_BITS;
 
@@ -37,7 +37,7 @@ final class ExactSumAccumulator implements Accumulator {
   /** For each group its small sum and its number of values, side by side for one access. */
   private long[] cells = new long[16];
 
-  /** No small sum is further from 0. */
+  /** Bounds the magnitude of each small sum, and of the sum of those of distinct rows. */
   private long smallBound;
 
   /** The halves of the large sums of the first groups. */
@@ -199,20 +199,17 @@ final class ExactSumAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     ExactSumAccumulator from = (ExactSumAccumulator) other;
     makeRoom(from.smallBound);
     for (int i = 0; i < count; i++) {
-      cells[2 * groups[i]] += from.cells[2 * i];
-      cells[2 * groups[i] + 1] += from.cells[2 * i + 1];
+      cells[2 * groups[i]] += from.cells[2 * sources[i]];
+      cells[2 * groups[i] + 1] += from.cells[2 * sources[i] + 1];
     }
-    for (int i = 0; i < Math.min(count, from.high.length); i++) {
-      addLarge(groups[i], from.high[i], from.low[i]);
+    for (int i = 0; i < count && from.high.length > 0; i++) {
+      if (from.isLarge(sources[i])) {
+        addLarge(groups[i], from.high[sources[i]], from.low[sources[i]]);
+      }
     }
   }
 

@@ -182,13 +182,26 @@ final class GroupingSet {
     return runs.stream().allMatch(run -> run == null || run.merges());
   }
 
+  /** Whether coarser sets can be computed from this one instead of from the rows. */
+  boolean isDecomposable() {
+    return runs.stream().allMatch(run -> run == null || run.isDecomposable());
+  }
+
   /** Adds the groups of a set over later rows, which is used up. */
   void merge(GroupingSet other) {
+    merge(other, other.keys.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new));
+  }
+
+  /** Adds the groups of a decomposable set that keeps at least the same columns. */
+  void rollUp(GroupingSet finer) {
+    merge(finer, kept.stream().map(finer::copyOfKeys).toArray(ColumnVector[]::new));
+  }
+
+  /** Adds groups; {@code columns} has their values in the columns that this set keeps. */
+  private void merge(GroupingSet other, ColumnVector[] columns) {
     int count = other.groupCount();
     int[] groups = new int[count];
     if (!kept.isEmpty()) {
-      ColumnVector[] columns =
-          other.keys.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new);
       int known = index.size();
       index.assign(columns, count, groups, true);
       if (index.size() > known) {
@@ -202,6 +215,14 @@ final class GroupingSet {
         run.merge(others, groups, count, groupCount());
       }
     }
+  }
+
+  /** The value of each group in a kept column. */
+  private ColumnVector copyOfKeys(int column) {
+    ColumnBuilder builder = keys.get(kept.indexOf(column));
+    ColumnVector values = builder.build();
+    builder.appendAll(values); // Building has emptied it.
+    return values;
   }
 
   private void keepNewKeys(ColumnVector[] columns, int[] groups, int size, int known) {

@@ -9,7 +9,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 
 /** MIN, MAX, EVERY, ANY_TRUE and the bit aggregates over LONG values. */
-final class LongAccumulator implements Accumulator {
+final class LongAccumulator implements DecomposableAccumulator {
   private final AggregateFunction function;
   private final int argument;
   private final DataType type;
@@ -54,17 +54,15 @@ final class LongAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     LongAccumulator from = (LongAccumulator) other;
     for (int i = 0; i < count; i++) {
-      if (from.seen[i] != 0) {
+      if (from.seen[sources[i]] != 0) {
         int group = groups[i];
-        values[group] = seen[group] == 0 ? from.values[i] : combine(values[group], from.values[i]);
+        values[group] =
+            seen[group] == 0
+                ? from.values[sources[i]]
+                : combine(values[group], from.values[sources[i]]);
         seen[group] = 1;
       }
     }

@@ -5,8 +5,6 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,7 @@ final class ParallelAggregation {
   /** The groups of one part, or null when they did not fit the memory. */
   private static final class Part {
     final ExecutionContext context;
-    @Nullable List<GroupingSet> sets;
+    @Nullable GroupingSets sets;
 
     Part(ExecutionContext context) {
       this.context = context;
@@ -44,8 +42,10 @@ final class ParallelAggregation {
    * Aggregates the whole input, or returns null: one thread must do it, from the beginning, because
    * it is not worth it, an aggregate cannot be merged, or the groups do not fit the memory.
    */
-  @Nullable List<GroupingSet> run() {
-    if (context.parallelism() == 1 || !operator.merges() || !operator.input().splits(context)) {
+  @Nullable GroupingSets run() {
+    if (context.parallelism() == 1
+        || !operator.newSets().merges()
+        || !operator.input().splits(context)) {
       return null;
     }
     int perThread = operator.expectedGroups() > MANY_GROUPS ? 1 : PARTS_PER_THREAD;
@@ -58,7 +58,7 @@ final class ParallelAggregation {
     }
   }
 
-  private @Nullable List<GroupingSet> run(Morsels morsels) {
+  private @Nullable GroupingSets run(Morsels morsels) {
     Part[] parts = new Part[morsels.count()];
     for (int i = 0; i < parts.length; i++) {
       parts[i] = new Part(context.fork());
@@ -67,9 +67,9 @@ final class ParallelAggregation {
     context.inParallel(
         parts.length,
         i -> parts[i].sets = read(morsels.open(i, parts[i].context), parts[i].context, limitBytes));
-    List<GroupingSet> merged = null;
+    GroupingSets merged = null;
     for (Part part : parts) {
-      List<GroupingSet> sets = part.sets;
+      GroupingSets sets = part.sets;
       if (sets == null) {
         return null;
       }
@@ -77,35 +77,26 @@ final class ParallelAggregation {
       if (merged == null) {
         merged = sets;
       } else {
-        for (int i = 0; i < sets.size(); i++) {
-          merged.get(i).merge(sets.get(i));
-        }
+        merged.merge(sets);
       }
       part.sets = null;
     }
-    List<GroupingSet> rest = read(morsels.rest(context), context, limitBytes);
+    GroupingSets rest = read(morsels.rest(context), context, limitBytes);
     if (merged == null || rest == null) {
       return rest;
     }
-    for (int i = 0; i < rest.size(); i++) {
-      merged.get(i).merge(rest.get(i));
-    }
+    merged.merge(rest);
     return merged;
   }
 
-  private @Nullable List<GroupingSet> read(
-      BatchCursor rows, ExecutionContext own, long limitBytes) {
-    List<GroupingSet> sets = new ArrayList<>(operator.newSets());
+  private @Nullable GroupingSets read(BatchCursor rows, ExecutionContext own, long limitBytes) {
+    GroupingSets sets = operator.newSets();
     try (rows;
         Buffer buffer = new Buffer(own.memory(), limitBytes)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         own.checkCancelled();
-        long bytes = 0;
-        for (GroupingSet set : sets) {
-          set.add(batch);
-          bytes += set.sizeBytes();
-        }
-        if (!buffer.tryResize(bytes)) {
+        sets.add(batch);
+        if (!sets.tryReserve(buffer)) {
           return null;
         }
       }

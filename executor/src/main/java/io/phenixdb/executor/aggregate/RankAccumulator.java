@@ -1,33 +1,26 @@
 package io.phenixdb.executor.aggregate;
 
-import io.phenixdb.executor.sort.RowComparator;
-import io.phenixdb.executor.sort.RowSorter;
-import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
-import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Aggregates that depend on the order of all values: MODE, MEDIAN, PERCENTILE_CONT and
- * PERCENTILE_DISC. The values are kept until the end and sorted by group and value.
+ * PERCENTILE_DISC. The values are kept until the end.
  */
 final class RankAccumulator implements Accumulator {
   private final AggregateCall call;
   private final int column;
   private final boolean descending;
   private final DataType valueType;
-  private final List<Batch> rows = new ArrayList<>();
+  private final GroupedValues values;
   private double fraction = 0.5;
-  private long bytes;
 
   RankAccumulator(AggregateCall call, List<DataType> inputTypes) {
     this.call = call;
@@ -40,6 +33,7 @@ final class RankAccumulator implements Accumulator {
     this.column = ordered ? call.ordering().getFirst().column() : call.arguments().getFirst();
     this.descending = ordered && call.ordering().getFirst().descending();
     this.valueType = inputTypes.get(column);
+    this.values = new GroupedValues(valueType);
   }
 
   @Override
@@ -47,7 +41,6 @@ final class RankAccumulator implements Accumulator {
 
   @Override
   public void add(Batch input, int[] groups) {
-    ColumnVector values = input.column(column);
     if (column != call.arguments().getFirst()) {
       fraction = Doubles.get(input.column(call.arguments().getFirst()), 0);
       if (!(fraction >= 0 && fraction <= 1)) {
@@ -55,74 +48,81 @@ final class RankAccumulator implements Accumulator {
             call.function() + "(" + fraction + "): the fraction must be between 0 and 1");
       }
     }
-    int[] positions = new int[input.size()];
-    long[] groupOf = new long[input.size()];
-    int count = 0;
-    for (int i = 0; i < input.size(); i++) {
-      if (!values.isNull(i)) {
-        groupOf[count] = groups[i];
-        positions[count++] = i;
-      }
+    values.add(input.column(column), groups, input.size());
+  }
+
+  @Override
+  public boolean merges() {
+    return true;
+  }
+
+  @Override
+  public void merge(Accumulator other, int[] groups, int count) {
+    RankAccumulator from = (RankAccumulator) other;
+    if (from.values.sizeBytes() > 0) {
+      fraction = from.fraction;
+      values.addAll(from.values, groups);
     }
-    Batch batch =
-        Batch.of(
-            count,
-            new LongColumn(DataType.BIGINT, groupOf, null, count),
-            values.gather(positions, count));
-    bytes += Columns.sizeBytes(batch);
-    rows.add(batch);
   }
 
   @Override
   public ColumnVector finish(int groups) {
-    List<DataType> types = List.of(DataType.BIGINT, valueType);
-    Batch all = Columns.concat(rows, types);
-    List<SortKey> keys = List.of(new SortKey(0, false, false), new SortKey(1, descending, false));
-    int[] order = RowSorter.sort(all, new RowComparator(keys, types));
-    LongColumn groupOf = (LongColumn) all.column(0);
-    ColumnVector values = all.column(1);
-    ColumnBuilder out = new ColumnBuilder(call.type());
-    int next = 0;
+    int[] starts = values.starts(groups);
+    return call.function() == AggregateFunction.MODE ? modes(starts) : percentiles(starts);
+  }
+
+  private ColumnVector percentiles(int[] starts) {
+    int groups = starts.length - 1;
+    boolean discrete = call.function() == AggregateFunction.PERCENTILE_DISC;
+    int[] neighbours = new int[2 * groups];
     for (int group = 0; group < groups; group++) {
-      int from = next;
-      while (next < order.length && groupOf.get(order[next]) == group) {
-        next++;
-      }
-      if (from == next) {
+      int count = starts[group + 1] - starts[group];
+      int rank =
+          discrete
+              ? Math.max(0, (int) Math.ceil(fraction * count) - 1)
+              : (int) (fraction * (count - 1));
+      neighbours[2 * group] = count == 0 ? -1 : starts[group] + rank;
+      neighbours[2 * group + 1] = count == 0 ? -1 : starts[group] + Math.min(count - 1, rank + 1);
+    }
+    ColumnVector selected = values.select(starts, neighbours, descending);
+    ColumnBuilder out = new ColumnBuilder(call.type());
+    for (int group = 0; group < groups; group++) {
+      int count = starts[group + 1] - starts[group];
+      if (count == 0) {
         out.appendNull();
+      } else if (discrete) {
+        out.appendFrom(selected, 2 * group);
       } else {
-        append(out, values, order, from, next);
+        double low = Doubles.get(selected, 2 * group);
+        double high = Doubles.get(selected, 2 * group + 1);
+        double rest = fraction * (count - 1) % 1;
+        Doubles.append(out, rest == 0 ? low : low + (high - low) * rest);
       }
     }
     return out.build();
   }
 
-  private void append(ColumnBuilder out, ColumnVector values, int[] order, int from, int to) {
-    switch (call.function()) {
-      case MODE -> out.appendFrom(values, order[mostFrequent(values, order, from, to)]);
-      case PERCENTILE_DISC -> {
-        int at = (int) Math.ceil(fraction * (to - from)) - 1;
-        out.appendFrom(values, order[from + Math.max(0, at)]);
-      }
-      default -> {
-        double at = fraction * (to - from - 1);
-        int below = (int) Math.floor(at);
-        double low = Doubles.get(values, order[from + below]);
-        double high = Doubles.get(values, order[Math.min(to - 1, from + below + 1)]);
-        double rest = at - below;
-        Doubles.append(out, rest == 0 ? low : low + (high - low) * rest);
+  private ColumnVector modes(int[] starts) {
+    ColumnVector sorted = values.sorted(descending);
+    ColumnBuilder out = new ColumnBuilder(call.type());
+    for (int group = 0; group < starts.length - 1; group++) {
+      if (starts[group] == starts[group + 1]) {
+        out.appendNull();
+      } else {
+        out.appendFrom(sorted, mostFrequent(sorted, starts[group], starts[group + 1]));
       }
     }
+    return out.build();
   }
 
   /** The first position of the longest run of equal values. */
-  private int mostFrequent(ColumnVector values, int[] order, int from, int to) {
+  private int mostFrequent(ColumnVector sorted, int from, int to) {
     ValueOrder compare = ValueOrder.of(valueType);
     int best = from;
     int bestLength = 0;
     int start = from;
     for (int i = from + 1; i <= to; i++) {
-      if (i == to || compare.compare(values, order[start], values, order[i]) != 0) {
+      if (i == to || compare.compare(sorted, start, sorted, i) != 0) {
         if (i - start > bestLength) {
           best = start;
           bestLength = i - start;
@@ -135,6 +135,6 @@ final class RankAccumulator implements Accumulator {
 
   @Override
   public long sizeBytes() {
-    return bytes;
+    return values.sizeBytes();
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * Variance, standard deviation, covariance and correlation by Welford's method (1962): running
  * means and sums of squared (or multiplied) deviations, numerically stable in one pass.
  */
-final class VarianceAccumulator implements Accumulator {
+final class VarianceAccumulator implements DecomposableAccumulator {
   private final AggregateFunction function;
   private final int first;
   private final int second;
@@ -64,16 +64,11 @@ final class VarianceAccumulator implements Accumulator {
   }
 
   @Override
-  public boolean merges() {
-    return true;
-  }
-
-  @Override
-  public void merge(Accumulator other, int[] groups, int count) {
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     VarianceAccumulator from = (VarianceAccumulator) other;
     for (int i = 0; i < count; i++) {
-      if (from.counts[i] > 0) {
-        merge(groups[i], from, i);
+      if (from.counts[sources[i]] > 0) {
+        merge(groups[i], from, sources[i]);
       }
     }
   }

@@ -1,25 +1,32 @@
 package io.phenixdb.executor.window;
 
 import io.phenixdb.executor.aggregate.AggregateRun;
+import io.phenixdb.executor.aggregate.SegmentTree;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.expression.AggregateCall;
+import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An aggregate over frames. Whole partitions are groups of one aggregation; frames that begin with
- * their partition grow by a group of peers at a time; other frames are aggregated one by one, many
- * in a pass: O(rows * frame rows).
+ * their partition grow by a group of peers at a time; wide frames use a {@link SegmentTree} where
+ * the aggregate allows it. Other frames are aggregated one by one, many in a pass: O(rows * frame
+ * rows).
  */
 final class FrameAggregate {
   /** Rows of frames that one pass looks at. */
   private static final int PASS_ROWS = 1 << 16;
+
+  /** Frames with fewer rows on average are quicker without a tree. */
+  private static final int MIN_TREE_WIDTH = 16;
 
   private final Partitions partitions;
   private final Frames frames;
@@ -47,7 +54,32 @@ final class FrameAggregate {
     if (frames.wholePartition()) {
       return wholePartitions();
     }
-    return frames.running() ? running() : oneByOne();
+    if (frames.running()) {
+      return running();
+    }
+    return isWorthATree() ? fromTree() : oneByOne();
+  }
+
+  private boolean isWorthATree() {
+    int size = partitions.rows().size();
+    return frames.exclusion() == WindowFrame.Exclusion.NONE
+        && SegmentTree.supports(call, types)
+        && IntStream.range(0, size).mapToLong(this::width).sum() > (long) MIN_TREE_WIDTH * size;
+  }
+
+  private ColumnVector fromTree() {
+    SegmentTree tree = new SegmentTree(call, types, partitions.rows());
+    int size = partitions.rows().size();
+    List<ColumnVector> parts = new ArrayList<>();
+    for (int from = 0; from < size; from += Batch.TARGET_ROWS) {
+      context.checkCancelled();
+      int to = Math.min(size, from + Batch.TARGET_ROWS);
+      parts.add(
+          tree.aggregate(
+              IntStream.range(from, to).map(frames::start).toArray(),
+              IntStream.range(from, to).map(frames::end).toArray()));
+    }
+    return Columns.concat(call.type(), parts.toArray(ColumnVector[]::new), size);
   }
 
   private ColumnVector wholePartitions() {

@@ -1,0 +1,107 @@
+package io.phenixdb.executor.aggregate;
+
+import io.phenixdb.planner.expression.AggregateCall;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Aggregates ranges of rows in O(log length) each. Level 0 is the rows, and each node of a higher
+ * level holds the partial result of four nodes below it. Confined to one thread.
+ *
+ * <p>Source: V. Leis et al., "Efficient Processing of Window Functions in Analytical SQL Queries"
+ * (VLDB 2015). Departure: many ranges climb the tree together, one level at a time.
+ */
+public final class SegmentTree {
+  private static final int FANOUT = 4;
+
+  private final AggregateCall call;
+  private final List<DataType> types;
+  private final Batch rows;
+
+  /** Level 1 and above. */
+  private final List<AggregateRun> levels = new ArrayList<>();
+
+  /** Builds the tree in O(rows) for a call that it {@link #supports}. */
+  public SegmentTree(AggregateCall call, List<DataType> types, Batch rows) {
+    this.call = call;
+    this.types = types;
+    this.rows = rows;
+    for (int below = rows.size(); below > 1; below = Math.ceilDiv(below, FANOUT)) {
+      int[] parents = IntStream.range(0, below).map(node -> node / FANOUT).toArray();
+      AggregateRun level = new AggregateRun(call, types);
+      if (levels.isEmpty()) {
+        level.add(rows, parents, Math.ceilDiv(below, FANOUT));
+      } else {
+        level.merge(levels.getLast(), parents, below, Math.ceilDiv(below, FANOUT));
+      }
+      levels.add(level);
+    }
+  }
+
+  /** Whether an aggregate can be computed from partial results. */
+  public static boolean supports(AggregateCall call, List<DataType> types) {
+    return new AggregateRun(call, types).isDecomposable();
+  }
+
+  /**
+   * The aggregate of the rows from {@code starts[i]} up to, but without, {@code ends[i]}, for each
+   * {@code i}. Both arrays are overwritten.
+   */
+  public ColumnVector aggregate(int[] starts, int[] ends) {
+    AggregateRun result = new AggregateRun(call, types);
+    Nodes nodes = new Nodes(starts.length);
+    boolean open = nodes.takeEdges(starts, ends);
+    result.add(rows.select(nodes.positions, nodes.count), nodes.ranges, starts.length);
+    for (int level = 0; open; level++) {
+      open = nodes.takeEdges(starts, ends);
+      result.combine(levels.get(level), nodes.positions, nodes.ranges, nodes.count);
+    }
+    return result.finish(starts.length);
+  }
+
+  /** The nodes of one level that ranges need, and the range that needs each. */
+  private static final class Nodes {
+    private final int[] positions;
+    private final int[] ranges;
+    private int count;
+
+    Nodes(int rangeCount) {
+      positions = new int[2 * (FANOUT - 1) * rangeCount];
+      ranges = new int[positions.length];
+    }
+
+    /**
+     * Takes the nodes at both ends of each range that do not fill a parent, and replaces the range
+     * by that of the remaining parents.
+     *
+     * @return whether any range has parents left
+     */
+    boolean takeEdges(int[] starts, int[] ends) {
+      count = 0;
+      boolean open = false;
+      for (int range = 0; range < starts.length; range++) {
+        int start = starts[range];
+        int end = ends[range];
+        while (start < end && start % FANOUT != 0) {
+          take(start++, range);
+        }
+        while (start < end && end % FANOUT != 0) {
+          take(--end, range);
+        }
+        starts[range] = start / FANOUT;
+        ends[range] = end / FANOUT;
+        open |= start < end;
+      }
+      return open;
+    }
+
+    private void take(int position, int range) {
+      positions[count] = position;
+      ranges[count++] = range;
+    }
+  }
+}
