@@ -77,7 +77,7 @@ class LongRunTest {
   @EnumSource
   void everyOneStopsWhenItIsAsked(Algorithm algorithm) {
     Watch counting = new Watch(Long.MAX_VALUE);
-    algorithm.run.apply(graph().sharedWith(counting));
+    var unused = algorithm.run.apply(graph().sharedWith(counting));
     long checks = counting.checks.get();
     assertTrue(checks >= 3, algorithm + " asks " + checks + " times");
     for (long most : new long[] {0, checks / 2, checks - 1}) {
