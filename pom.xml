@@ -95,6 +95,8 @@
     <phenix.test.excluded></phenix.test.excluded>
     <!-- Most test JVMs end before the optimizing compiler pays off, so a second JVM takes its core. -->
     <phenix.test.jit>-XX:TieredStopAtLevel=1</phenix.test.jit>
+    <!-- For modules whose long tests compute much, or have to run the SIMD kernels. -->
+    <phenix.test.jit.computing></phenix.test.jit.computing>
   </properties>
 
   <dependencyManagement>
@@ -322,7 +324,11 @@
     <profile>
       <id>quick-tests</id>
       <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
-      <properties><phenix.test.excluded>long</phenix.test.excluded><forkCount>2</forkCount></properties>
+      <properties>
+        <phenix.test.excluded>long</phenix.test.excluded>
+        <phenix.test.jit.computing>-XX:TieredStopAtLevel=1</phenix.test.jit.computing>
+        <forkCount>2</forkCount>
+      </properties>
     </profile>
     <!-- The long tests. Many of them wait for timers and other processes, so two JVMs share a module. -->
     <profile>

@@ -8,6 +8,9 @@
   </parent>
   <artifactId>phenix-executor</artifactId>
   <name>PhenixDB executor</name>
+  <properties>
+    <phenix.test.jit>${phenix.test.jit.computing}</phenix.test.jit>
+  </properties>
   <dependencies>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
@@ -25,12 +28,4 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <profiles>
-    <!-- The long tests run the operators with the SIMD kernels, which need the optimizing compiler. -->
-    <profile>
-      <id>long-tests</id>
-      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
-      <properties><phenix.test.jit></phenix.test.jit></properties>
-    </profile>
-  </profiles>
 </project>

@@ -8,6 +8,9 @@
   </parent>
   <artifactId>phenix-torture</artifactId>
   <name>PhenixDB fault laboratory</name>
+  <properties>
+    <phenix.test.jit>${phenix.test.jit.computing}</phenix.test.jit>
+  </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope></dependency>
