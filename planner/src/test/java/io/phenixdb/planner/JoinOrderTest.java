@@ -274,6 +274,16 @@ class JoinOrderTest {
   }
 
   @Test
+  void rowsWithoutAPartnerAreEstimatedFromTheJoin() {
+    fixture.define("CREATE TABLE refund (sale BIGINT PRIMARY KEY)");
+    fixture.rows("refund", 100_000);
+    fixture.column("refund", 0, new ColumnStatistics(100_000, 0, List.of(), List.of()));
+    String sql =
+        "SELECT price FROM sale LEFT JOIN refund ON refund.sale = id WHERE refund.sale IS NULL";
+    assertEquals(900_000, fixture.query(sql).plan().notes().estimatedRows(), 1_000);
+  }
+
+  @Test
   void manyTablesAreNeverMultiplied() {
     assertNoProducts(40);
     assertNoProducts(80);

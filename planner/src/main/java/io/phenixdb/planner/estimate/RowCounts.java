@@ -5,7 +5,9 @@ import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.adapter.segment.SegmentScan;
 import io.phenixdb.planner.selectivity.ConditionShare;
 import io.phenixdb.planner.selectivity.KnownColumn;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.plan.RelOptUtil;
@@ -16,6 +18,10 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -80,11 +86,46 @@ public final class RowCounts extends RelMetadataQuery {
     };
   }
 
-  private static double share(Filter filter) {
-    return new ConditionShare(
-            filter.getCluster().getRexBuilder(),
-            field -> ColumnOrigins.of(filter.getInput(), field))
-        .of(filter.getCondition());
+  private double share(Filter filter) {
+    double unmatched = 1;
+    List<RexNode> others = new ArrayList<>();
+    for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+      Join outer = null;
+      if (conjunct.isA(SqlKind.IS_NULL)
+          && ((RexCall) conjunct).getOperands().getFirst() instanceof RexInputRef field) {
+        outer = leftJoinAdding(filter.getInput(), field.getIndex());
+      }
+      if (outer == null) {
+        others.add(conjunct);
+      } else {
+        // The statistics of the column know nothing of the NULLs that the join adds.
+        double left = getRowCount(outer.getLeft());
+        double pairs = pairs(outer, left, getRowCount(outer.getRight()));
+        unmatched = Math.min(unmatched, unmatched(left, pairs) / getRowCount(outer));
+      }
+    }
+    return unmatched
+        * new ConditionShare(
+                filter.getCluster().getRexBuilder(),
+                field -> ColumnOrigins.of(filter.getInput(), field))
+            .of(others);
+  }
+
+  /** The left join whose right side a field comes from, or null. */
+  private static @Nullable Join leftJoinAdding(RelNode rel, int field) {
+    return switch (ColumnOrigins.current(rel)) {
+      case Project project when project.getProjects().get(field) instanceof RexInputRef below ->
+          leftJoinAdding(project.getInput(), below.getIndex());
+      case Join join when field < join.getLeft().getRowType().getFieldCount() ->
+          leftJoinAdding(join.getLeft(), field);
+      case Join join when join.getJoinType() == JoinRelType.LEFT -> join;
+      default -> null;
+    };
+  }
+
+  /** Left rows without a partner. */
+  private static double unmatched(double left, double pairs) {
+    return Math.max(left * UNKNOWN_GROUP_SHARE, left - pairs);
   }
 
   private double joined(Join join) {
@@ -97,7 +138,7 @@ public final class RowCounts extends RelMetadataQuery {
       case RIGHT -> Math.max(right, pairs);
       case FULL -> Math.max(left + right, pairs);
       case SEMI -> Math.min(left, pairs);
-      case ANTI -> Math.max(left * UNKNOWN_GROUP_SHARE, left - pairs);
+      case ANTI -> unmatched(left, pairs);
       default -> left;
     };
   }
