@@ -844,6 +844,19 @@
       <replacevalue><![CDATA[createUnknown("TIMESTAMP", MomentTexts.timestamp(p),]]></replacevalue>
     </change-template>
 
+    <change-template why="An interval with a qualifier may have other fields, as in PostgreSQL.">
+      <replacetoken><![CDATA[SqlParserUtil.parseIntervalLiteral(]]></replacetoken>
+      <replacevalue><![CDATA[IntervalLiterals.qualified(]]></replacevalue>
+    </change-template>
+
+    <change-template why="DATE_TRUNC takes a time zone as its third argument.">
+      <replacetoken><![CDATA[    <RPAREN> {
+        return SqlLibraryOperators.DATE_TRUNC.createCall(]]></replacetoken>
+      <replacevalue><![CDATA[    [ <COMMA> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY) ]
+    <RPAREN> {
+        return SqlLibraryOperators.DATE_TRUNC.createCall(]]></replacevalue>
+    </change-template>
+
     <change-template why="Names that stand for a type of ours.">
       <replacetoken><![CDATA[        typeName = CompoundIdentifier() {
             typeNameSpec = new SqlUserDefinedTypeNameSpec(typeName, s.end(this));

@@ -209,7 +209,10 @@ SqlNode TypedText() :
 {
     type = TypeName() { s = Span.of(type.getParserPos()); }
     text = StringLiteral()
-    { return TypeNames.typed(s.end(this), type, text); }
+    {
+        MomentTexts.check(s.end(this), type, text);
+        return TypeNames.typed(s.end(this), type, text);
+    }
 }
 
 /** A function that returns records, with its columns: [AS] [alias] (name type, ...). */

@@ -143,6 +143,9 @@ Statement ResetStatement() :
     (
         <ALL> { return new ResetAll(s.end(this)); }
     |
+        LOOKAHEAD(2)
+        <TIME> <ZONE> { return new SetParameter(s.end(this), new SqlIdentifier("timezone", getPos()), null, false); }
+    |
         name = CompoundIdentifier() { return new SetParameter(s.end(this), name, null, false); }
     )
 }

@@ -15,6 +15,7 @@ import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFiles;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.parameter.ParameterCasts;
@@ -97,7 +98,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.transactions =
         new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
     this.planning = new PlanningWatch(this, services.clock());
-    this.values = services.values().in(settings.zone());
+    this.values = services.values().in(datetimeInput());
     this.preparer = new StatementPreparer(services, planning, user, temporaryTables.schema());
     this.options = new SessionOptions(this, services, settings, transactions, preparer);
     this.view = newView();
@@ -105,6 +106,10 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.executor = new StatementExecutor(this, services, transactions, preparer);
     options.begin();
     services.registry().add(this);
+  }
+
+  private DatetimeInput datetimeInput() {
+    return new DatetimeInput(settings.zone(), settings.dateOrder(), services.clock());
   }
 
   private SessionView newView() {
@@ -115,6 +120,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
         services.databaseName(),
         services.version(),
         settings.zone(),
+        settings.dateOrder(),
         this::option,
         sequences,
         new OtherSessions(this, services.registry()));
@@ -535,7 +541,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     }
     applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
     view = newView();
-    values = values.in(settings.zone());
+    values = values.in(datetimeInput());
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
@@ -90,17 +92,28 @@ final class SessionOptions {
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
       case SettingDefinition.TIME_ZONE ->
           posixOffsets ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
+      case SettingDefinition.INTERVAL_STYLE ->
+          posixOffsets && settings.own(setting) == null
+              ? IntervalStyle.POSTGRES.settingValue()
+              : settings.get(setting);
       default -> settings.get(setting);
     };
   }
 
   void set(String name, String value) {
     SettingDefinition setting = own(name);
-    boolean posix = posixOffsets && setting.name().equals(SettingDefinition.TIME_ZONE);
-    apply(setting, setting.canonical().apply(posix ? TimeZones.fromPostgres(value) : value));
+    String complete =
+        switch (setting.name()) {
+          case SettingDefinition.TIME_ZONE -> posixOffsets ? TimeZones.fromPostgres(value) : value;
+          // A format alone keeps the field order, and an order alone keeps the format.
+          case SettingDefinition.DATE_STYLE ->
+              DateStyle.DEFAULT.with(settings.get(setting)).with(value).toString();
+          default -> value;
+        };
+    apply(setting, setting.canonical().apply(complete));
   }
 
-  /** Reads and shows offsets in the setting timezone as PostgreSQL does. */
+  /** Follows PostgreSQL in the offsets of the setting timezone and in the default intervalstyle. */
   void usePosixOffsets() {
     posixOffsets = true;
   }

@@ -4,6 +4,8 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.setting.ByteSizes;
 import io.phenixdb.executor.setting.SessionDefaults;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.parser.datetime.DateOrder;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ final class SessionSettings {
   private Map<String, String> followed = Map.of();
 
   private ZoneId zone = ZoneId.systemDefault();
+  private DateOrder dateOrder = DateStyle.DEFAULT.order();
   private long statementTimeoutMillis;
   private long lockTimeoutMillis;
   private long idleTransactionLimitMillis;
@@ -84,6 +87,7 @@ final class SessionSettings {
   private void read(SettingDefinition setting) {
     switch (setting.name()) {
       case SettingDefinition.TIME_ZONE -> zone = ZoneId.of(get(setting));
+      case SettingDefinition.DATE_STYLE -> dateOrder = DateStyle.DEFAULT.with(get(setting)).order();
       case SettingDefinition.STATEMENT_TIMEOUT ->
           statementTimeoutMillis = Long.parseLong(get(setting));
       case SettingDefinition.LOCK_TIMEOUT -> lockTimeoutMillis = Long.parseLong(get(setting));
@@ -96,6 +100,10 @@ final class SessionSettings {
           temporaryFileLimitBytes = ByteSizes.parse(get(setting));
       default -> {}
     }
+  }
+
+  DateOrder dateOrder() {
+    return dateOrder;
   }
 
   ZoneId zone() {

@@ -2,6 +2,7 @@ package io.phenixdb.executor.conversion;
 
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
@@ -38,10 +39,12 @@ import org.jspecify.annotations.Nullable;
 final class JavaParameters {
   private static final int MAX_DIGITS = 1_000;
 
+  private final DatetimeInput datetimes;
   private final ZoneId zone;
 
-  JavaParameters(ZoneId zone) {
-    this.zone = zone;
+  JavaParameters(DatetimeInput datetimes) {
+    this.datetimes = datetimes;
+    this.zone = datetimes.zone();
   }
 
   Object convert(Object value, DataType type) {
@@ -50,7 +53,7 @@ final class JavaParameters {
       return ofInteger(((Number) value).longValue(), type);
     }
     if (value instanceof String text) {
-      return CastText.parse(text, type, zone);
+      return CastText.parse(text, type, datetimes);
     }
     return switch (type.kind()) {
       case BOOLEAN -> bool(value, type);
@@ -59,7 +62,7 @@ final class JavaParameters {
       case DECIMAL -> Decimals.box(exact(value, type), type);
       case CHAR, VARCHAR, JSON, ENUM -> CastText.parse(text(value, type), type, zone);
       case VARBINARY -> binary(value, type);
-      case DATE -> dateTime(value, type).toLocalDate().toEpochDay();
+      case DATE -> DateTimes.days(dateTime(value, type).toLocalDate());
       case TIME -> time(value, type);
       case TIMESTAMP -> round(DateTimes.micros(dateTime(value, type)), type);
       case TIMESTAMP_TZ -> round(instant(value, type), type);
@@ -164,7 +167,10 @@ final class JavaParameters {
       case UUID uuid -> uuid.toString();
       case float[] vector -> CastText.vectorText(vector);
       case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
-      case LocalDate date -> date.toString();
+      case LocalDate date ->
+          DateTimes.isInfiniteDate(DateTimes.days(date))
+              ? CastText.text(DataType.DATE, DateTimes.days(date), zone)
+              : date.toString();
       case LocalTime time -> CastText.text(DataType.TIME, time.toNanoOfDay() / 1000, zone);
       case java.sql.Date date -> date.toString();
       case java.sql.Time time -> time.toString();
@@ -197,12 +203,19 @@ final class JavaParameters {
       case LocalDateTime dateTime -> dateTime;
       case java.sql.Timestamp timestamp -> timestamp.toLocalDateTime();
       case java.sql.Date date -> date.toLocalDate().atStartOfDay();
-      case OffsetDateTime dateTime -> dateTime.atZoneSameInstant(zone).toLocalDateTime();
-      case ZonedDateTime dateTime -> dateTime.withZoneSameInstant(zone).toLocalDateTime();
-      case Instant instant -> instant.atZone(zone).toLocalDateTime();
-      case java.util.Date date -> date.toInstant().atZone(zone).toLocalDateTime();
+      case OffsetDateTime dateTime -> local(dateTime.toInstant());
+      case ZonedDateTime dateTime -> local(dateTime.toInstant());
+      case Instant instant -> local(instant);
+      case java.util.Date date -> local(date.toInstant());
       default -> throw unfit(value, type);
     };
+  }
+
+  private LocalDateTime local(Instant instant) {
+    if (DateTimes.standsForInfinity(instant.getEpochSecond())) {
+      return instant.isAfter(Instant.EPOCH) ? LocalDateTime.MAX : LocalDateTime.MIN;
+    }
+    return instant.atZone(zone).toLocalDateTime();
   }
 
   private long instant(Object value, DataType type) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.ArrayText;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -17,7 +18,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The conversions of a database. Immutable and thread-safe. */
 public final class JavaValues implements ValueConversion {
-  private final ZoneId zone;
+  private final DatetimeInput datetimes;
   private final JavaParameters parameters;
   private final ParameterColumns parameterColumns;
 
@@ -39,8 +42,12 @@ public final class JavaValues implements ValueConversion {
    * @param zone the zone in which an instant given for a TIMESTAMP is read off
    */
   public JavaValues(ZoneId zone) {
-    this.zone = zone;
-    this.parameters = new JavaParameters(zone);
+    this(DatetimeInput.in(zone));
+  }
+
+  private JavaValues(DatetimeInput datetimes) {
+    this.datetimes = datetimes;
+    this.parameters = new JavaParameters(datetimes);
     this.parameterColumns = new ParameterColumns(parameters);
   }
 
@@ -84,10 +91,20 @@ public final class JavaValues implements ValueConversion {
       case INTEGER -> (int) value;
       case BIGINT -> value;
       case DECIMAL -> Decimals.of(value, type);
-      case DATE -> LocalDate.ofEpochDay(value);
-      case TIME -> LocalTime.ofNanoOfDay(value * 1000);
-      case TIMESTAMP -> DateTimes.local(value);
-      case TIMESTAMP_TZ -> DateTimes.instant(value).atOffset(ZoneOffset.UTC);
+      case DATE ->
+          DateTimes.isInfiniteDate(value)
+              ? (value > 0 ? LocalDate.MAX : LocalDate.MIN)
+              : LocalDate.ofEpochDay(value);
+      case TIME ->
+          value == DateTimes.MICROS_PER_DAY ? LocalTime.MAX : LocalTime.ofNanoOfDay(value * 1000);
+      case TIMESTAMP ->
+          DateTimes.isInfinite(value)
+              ? (value > 0 ? LocalDateTime.MAX : LocalDateTime.MIN)
+              : DateTimes.local(value);
+      case TIMESTAMP_TZ ->
+          DateTimes.isInfinite(value)
+              ? (value > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN)
+              : DateTimes.instant(value).atOffset(ZoneOffset.UTC);
       case INTERVAL_MONTH -> Period.of(Math.toIntExact(value / 12), (int) (value % 12), 0);
       case INTERVAL_MICROS -> Duration.of(value, ChronoUnit.MICROS);
       case ENUM -> Objects.requireNonNull(type.enumeration()).text(value);
@@ -134,7 +151,7 @@ public final class JavaValues implements ValueConversion {
     if (column.type().kind() == io.phenixdb.storage.type.TypeKind.NULL && !column.isNull(row)) {
       throw Errors.invalidArgument("a column of the NULL type holds a value");
     }
-    return CastText.text(column, row, zone);
+    return CastText.text(column, row, datetimes.zone());
   }
 
   @Override
@@ -147,11 +164,11 @@ public final class JavaValues implements ValueConversion {
     }
     return type.kind() == TypeKind.DECIMAL
         ? CastText.parseDecimal(text, type)
-        : ofBoxed(CastText.parse(text, type, zone), type);
+        : ofBoxed(CastText.parse(text, type, datetimes), type);
   }
 
   @Override
-  public ValueConversion in(ZoneId other) {
-    return other.equals(zone) ? this : new JavaValues(other);
+  public ValueConversion in(DatetimeInput other) {
+    return other.equals(datetimes) ? this : new JavaValues(other);
   }
 }

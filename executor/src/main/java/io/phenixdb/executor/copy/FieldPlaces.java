@@ -6,6 +6,7 @@ import io.phenixdb.executor.file.text.TextColumn;
 import io.phenixdb.executor.file.text.TextColumn.Nulls;
 import io.phenixdb.executor.file.text.TextRecord;
 import io.phenixdb.executor.file.text.ValueStyle;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
@@ -14,7 +15,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -138,7 +138,7 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
   }
 
   /** What turns the fields into values. */
-  List<FieldValues> values(List<DataType> types, ZoneId zone) {
+  List<FieldValues> values(List<DataType> types, DatetimeInput datetimes) {
     ValueStyle style = ValueStyle.of(copy.options());
     List<String> names = names();
     List<FieldValues> values = new ArrayList<>();
@@ -147,7 +147,7 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
           new FieldValues(
               new TextColumn(
                   names.get(i), i, types.get(i), style, nulls(names.get(i)), false, null),
-              zone));
+              datetimes));
     }
     return values;
   }

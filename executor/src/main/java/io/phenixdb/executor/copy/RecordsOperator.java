@@ -3,6 +3,7 @@ package io.phenixdb.executor.copy;
 import io.phenixdb.executor.file.RecordText;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.planner.file.FileColumn;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -11,7 +12,6 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +33,11 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
   /** Rows whose values are texts already where PostgreSQL's clients expect other ones than ours. */
   private static final class PostgresTexts implements BatchCursor {
     private final BatchCursor rows;
-    private final ZoneId zone;
+    private final DatetimeOutput datetimes;
 
     PostgresTexts(Operator input, ExecutionContext context) {
       this.rows = input.open(context);
-      this.zone = context.zone();
+      this.datetimes = context.datetimeOutput();
     }
 
     @Override
@@ -50,15 +50,17 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
       for (int i = 0; i < batch.width(); i++) {
         ColumnVector column = batch.column(i);
         columns.add(
-            PostgresValues.isOwn(column.type()) ? texts(column, batch.size(), zone) : column);
+            PostgresValues.isOwn(column.type(), datetimes)
+                ? texts(column, batch.size(), datetimes)
+                : column);
       }
       return Batch.of(batch.size(), columns);
     }
 
-    private static ColumnVector texts(ColumnVector column, int size, ZoneId zone) {
+    private static ColumnVector texts(ColumnVector column, int size, DatetimeOutput datetimes) {
       ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, size);
       for (int row = 0; row < size; row++) {
-        String text = PostgresValues.text(column, row, zone);
+        String text = PostgresValues.text(column, row, datetimes);
         if (text == null) {
           texts.appendNull();
         } else {

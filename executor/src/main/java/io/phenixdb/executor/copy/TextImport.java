@@ -112,7 +112,7 @@ final class TextImport {
     FieldPlaces places = FieldPlaces.of(records, copy, tabbed, name);
     BatchInserter inserter = new BatchInserter(runner, copy, places.columns(), context);
     ExecutionContext execution = context.execution(new @Nullable Object[0], null);
-    List<FieldValues> fields = places.values(inserter.types(), execution.zone());
+    List<FieldValues> fields = places.values(inserter.types(), execution.datetimeInput());
     RecordRules rules =
         new RecordRules(name, places.width(), options.flag(FileOption.NULL_PADDING, false), false);
     RecordBatchSource batches =

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.read.LearnedEdges;
 import io.phenixdb.storage.read.TextReader;
@@ -19,6 +20,9 @@ public interface EvaluationContext {
 
   /** The session's time zone. */
   ZoneId zone();
+
+  /** How the session reads dates and times. Any thread may ask. */
+  DatetimeInput datetimeInput();
 
   String user();
 

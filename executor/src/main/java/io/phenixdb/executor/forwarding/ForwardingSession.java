@@ -12,9 +12,12 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -80,7 +83,11 @@ final class ForwardingSession implements Session {
   }
 
   ValueConversion values() {
-    return values.in(zone());
+    return values.in(
+        new DatetimeInput(
+            zone(),
+            DateStyle.DEFAULT.with(option(SettingDefinition.DATE_STYLE)).order(),
+            InstantSource.system()));
   }
 
   /** A number for a statement or a result on the leader. */

@@ -9,6 +9,10 @@ import io.phenixdb.executor.expression.VectorIndexProbe;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFile;
 import io.phenixdb.executor.text.TextQueries;
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -271,6 +275,21 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public Instant statementStart() {
     return statementStart;
+  }
+
+  @Override
+  public DatetimeInput datetimeInput() {
+    return new DatetimeInput(session.zone(), session.dateOrder(), this::statementStart);
+  }
+
+  /** How results are written in PostgreSQL's forms. Only its clients choose the styles. */
+  public DatetimeOutput datetimeOutput() {
+    return hasPostgresNames()
+        ? new DatetimeOutput(
+            zone(),
+            DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
+            IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)))
+        : DatetimeOutput.in(zone());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.SessionControl;
+import io.phenixdb.parser.datetime.DateOrder;
 import java.time.ZoneId;
 import java.util.function.UnaryOperator;
 
@@ -24,12 +25,22 @@ public record SessionView(
     String catalogName,
     String version,
     ZoneId zone,
+    DateOrder dateOrder,
     UnaryOperator<String> settings,
     SequenceValues sequences,
     SessionControl sessions) {
   /** The same with another CURRENT_USER. */
   SessionView withUser(String other) {
     return new SessionView(
-        other, sessionUser, schema, catalogName, version, zone, settings, sequences, sessions);
+        other,
+        sessionUser,
+        schema,
+        catalogName,
+        version,
+        zone,
+        dateOrder,
+        settings,
+        sequences,
+        sessions);
   }
 }

@@ -110,7 +110,9 @@ final class FilterIdentity {
                 && Immutability.isSteadyInStatement(call)
                 && inputs.add(call);
         case Expression.Cast cast ->
-            !addsToday(cast.operand().type(), cast.type()) && areConstant(cast.operand());
+            !addsToday(cast.operand().type(), cast.type())
+                && !Immutability.readsSessionText(cast)
+                && areConstant(cast.operand());
         case Expression.Case branches ->
             areConstant(branches.conditions())
                 && areConstant(branches.results())

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
-import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +48,8 @@ public interface ValueConversion {
    */
   Object fromText(String text, DataType type);
 
-  /** The conversions of a session in a time zone. */
-  ValueConversion in(ZoneId zone);
+  /** The conversions of a session with its time zone and date order. */
+  ValueConversion in(DatetimeInput datetimes);
 
   /** The text of a value as a cast to VARCHAR gives it, or null. */
   @Nullable String toText(ColumnVector column, int row);

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.setting;
 
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.storage.error.DatabaseException;
@@ -32,6 +34,8 @@ public record SettingDefinition(
   public static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout";
   public static final String SYNCHRONOUS_COMMIT = "synchronous_commit";
   public static final String TIME_ZONE = "timezone";
+  public static final String DATE_STYLE = "datestyle";
+  public static final String INTERVAL_STYLE = "intervalstyle";
   public static final String CLIENT_ENCODING = "client_encoding";
   public static final String SEARCH_PATH = "search_path";
   public static final String CATALOG_NAMES = "catalog_names";
@@ -276,8 +280,16 @@ public record SettingDefinition(
         free("server_version", "15.0", "The release of PostgreSQL whose habits are followed."),
         free("server_version_num", "150000", "The same as a number."),
         free("max_index_keys", "32", "Columns that clients expect an index to have at most."),
-        free("datestyle", "ISO, YMD", "Dates are always shown as ISO 8601 has them."),
-        free("intervalstyle", "sql_standard", "Intervals are always shown as SQL has them."),
+        new SettingDefinition(
+            DATE_STYLE,
+            DateStyle.DEFAULT.toString(),
+            "The format of dates on PostgreSQL's port, and the field order of ambiguous input.",
+            value -> DateStyle.DEFAULT.with(value).toString()),
+        new SettingDefinition(
+            INTERVAL_STYLE,
+            IntervalStyle.SQL_STANDARD.settingValue(),
+            "The format of intervals on PostgreSQL's port, where the default is postgres.",
+            value -> IntervalStyle.of(value).settingValue()),
         free("extra_float_digits", "3", "Floating-point numbers are always shown exactly."),
         free("bytea_output", "hex", "Binary values are always shown in hexadecimal."),
         free("client_min_messages", "notice", "Accepted; has no effect."),

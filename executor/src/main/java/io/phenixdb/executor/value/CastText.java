@@ -29,10 +29,7 @@ import org.jspecify.annotations.Nullable;
  * with strings in double quotes where they need it; intervals {@code 1-2} and {@code 1 02:03:04}.
  */
 public final class CastText {
-  /**
-   * The longest text of a decimal or a time. Reading one takes time that is quadratic in its
-   * length.
-   */
+  /** The longest text of a decimal. Reading one takes time that is quadratic in its length. */
   private static final int MAX_NUMBER_CHARACTERS = 1_000;
 
   private CastText() {}
@@ -115,9 +112,11 @@ public final class CastText {
    *     22001 for text too long
    */
   public static Object parse(String text, DataType type, ZoneId zone) {
-    if (text.length() > MAX_NUMBER_CHARACTERS && isTemporal(type)) {
-      throw Errors.badDatetime(text, type);
-    }
+    return parse(text, type, DatetimeInput.in(zone));
+  }
+
+  /** The same with the settings of a session. */
+  public static Object parse(String text, DataType type, DatetimeInput datetimes) {
     return switch (type.kind()) {
       case NULL -> throw Errors.badText(text, type);
       case BOOLEAN -> parseBoolean(text);
@@ -132,27 +131,12 @@ public final class CastText {
         yield kept.getBytes(StandardCharsets.UTF_8);
       }
       case VARBINARY -> fitBinary(parseBinary(text), type);
-      case DATE -> DatetimeText.parseDate(text);
-      case TIME -> DateTimes.roundToPrecision(DatetimeText.parseTime(text), type.precision());
-      case TIMESTAMP ->
-          DateTimes.roundToPrecision(
-              DatetimeText.parseTimestamp(text, zone, type, false), type.precision());
-      case TIMESTAMP_TZ ->
-          DateTimes.roundToPrecision(
-              DatetimeText.parseTimestamp(text, zone, type, true), type.precision());
-      case INTERVAL_MONTH -> DatetimeText.parseMonths(text);
-      case INTERVAL_MICROS -> DatetimeText.parseDayTime(text);
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
+          datetimes.parse(text, type);
       case UUID -> parseUuid(text);
-      case ARRAY -> parseArray(text, type, zone);
+      case ARRAY -> parseArray(text, type, datetimes);
       case VECTOR -> parseVector(text, type);
       case ENUM -> Objects.requireNonNull(type.enumeration()).code(text);
-    };
-  }
-
-  private static boolean isTemporal(DataType type) {
-    return switch (type.kind()) {
-      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS -> true;
-      default -> false;
     };
   }
 
@@ -312,11 +296,12 @@ public final class CastText {
     }
   }
 
-  private static @Nullable Object[] parseArray(String text, DataType type, ZoneId zone) {
+  private static @Nullable Object[] parseArray(
+      String text, DataType type, DatetimeInput datetimes) {
     DataType component = Objects.requireNonNull(type.component());
     List<@Nullable Object> values = new ArrayList<>();
     for (String element : ArrayText.split(text, type)) {
-      values.add(element == null ? null : parse(element, component, zone));
+      values.add(element == null ? null : parse(element, component, datetimes));
     }
     return values.toArray();
   }

@@ -3,7 +3,6 @@ package io.phenixdb.executor.value;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 
 /** The data exceptions that many evaluators raise, each worded in one place. */
 public final class Errors {
@@ -34,15 +33,10 @@ public final class Errors {
         SqlState.INVALID_TEXT_REPRESENTATION, "'" + shorten(text) + "' is no value of " + type);
   }
 
-  /** 22007: text is no date or time. */
-  public static DatabaseException badDatetime(String text, DataType type) {
+  /** A text is no date, time or interval, for a reason. */
+  static DatabaseException badDatetime(SqlState state, String text, DataType type, String reason) {
     return new DatabaseException(
-        SqlState.INVALID_DATETIME_FORMAT,
-        "'"
-            + shorten(text)
-            + "' is no value of "
-            + type
-            + (type.kind() == TypeKind.DATE ? "; write year, month and day as in 2026-01-31" : ""));
+        state, "'" + shorten(text) + "' is no value of " + type + ": " + reason);
   }
 
   /** 22008: a date or time leaves the range that can be held. */

@@ -2,6 +2,8 @@ package io.phenixdb.executor.value;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Values from text in the form in which programs write them, without objects on the way: {@code
@@ -14,6 +16,8 @@ final class PlainText {
 
   private static final int MOST_DIGITS = 18;
   private static final int FIRST_YEAR = 1000;
+  private static final int DATE_LENGTH = "2026-01-31".length();
+  private static final int CLOCK_LENGTH = "10:30:00".length();
 
   private PlainText() {}
 
@@ -55,7 +59,76 @@ final class PlainText {
 
   /** The day of a date of ten characters, counted from 1970. */
   static long day(CharSequence text) {
-    if (text.length() != 10 || text.charAt(4) != '-' || text.charAt(7) != '-') {
+    return text.length() == DATE_LENGTH ? leadingDay(text) : OTHER;
+  }
+
+  /**
+   * The microseconds of {@code 2026-01-31 10:30:00.5}, which Z, +02 or +02:00 may follow.
+   *
+   * @param zone of a text without an offset; null for a type that ignores zones
+   */
+  static long timestamp(CharSequence text, @Nullable ZoneId zone) {
+    int length = text.length();
+    int start = DATE_LENGTH + 1;
+    if (length < start + CLOCK_LENGTH
+        || (text.charAt(DATE_LENGTH) != ' ' && text.charAt(DATE_LENGTH) != 'T')) {
+      return OTHER;
+    }
+    int end = start + CLOCK_LENGTH;
+    while (end < length && (text.charAt(end) == '.' || digits(text, end, end + 1) >= 0)) {
+      end++;
+    }
+    long day = leadingDay(text);
+    long time = time(text, start, end);
+    long offset = end == length ? 0 : offsetMicros(text, end);
+    if (day == OTHER || time == OTHER || offset == OTHER) {
+      return OTHER;
+    }
+    long local = day * DateTimes.MICROS_PER_DAY + time;
+    return zone == null ? local : end == length ? DateTimes.toUtc(local, zone) : local - offset;
+  }
+
+  /** The microseconds of {@code 10:30:00} with up to six fractional digits. */
+  static long time(CharSequence text, int from, int to) {
+    int point = from + CLOCK_LENGTH;
+    int fractionDigits = Math.max(0, to - point - 1);
+    if (to < point
+        || text.charAt(from + 2) != ':'
+        || text.charAt(from + 5) != ':'
+        || (to > point && (text.charAt(point) != '.' || fractionDigits > 6))) {
+      return OTHER;
+    }
+    int hour = digits(text, from, from + 2);
+    int minute = digits(text, from + 3, from + 5);
+    int second = digits(text, from + 6, point);
+    int fraction = digits(text, point + 1, to);
+    if ((hour | minute | second | fraction) < 0 || hour > 23 || minute > 59 || second > 59) {
+      return OTHER;
+    }
+    return ((hour * 60L + minute) * 60 + second) * DateTimes.MICROS_PER_SECOND
+        + fraction * Decimals.power(6 - fractionDigits);
+  }
+
+  private static long offsetMicros(CharSequence text, int from) {
+    int length = text.length() - from;
+    char sign = text.charAt(from);
+    if (length == 1 && sign == 'Z') {
+      return 0;
+    }
+    boolean withMinutes = length == 6 && text.charAt(from + 3) == ':';
+    if ((sign != '+' && sign != '-') || (length != 3 && !withMinutes)) {
+      return OTHER;
+    }
+    int hours = digits(text, from + 1, from + 3);
+    int minutes = withMinutes ? digits(text, from + 4, from + 6) : 0;
+    if ((hours | minutes) < 0 || hours > 15 || minutes > 59) {
+      return OTHER;
+    }
+    return (sign == '-' ? -1 : 1) * (hours * 60L + minutes) * DateTimes.MICROS_PER_MINUTE;
+  }
+
+  private static long leadingDay(CharSequence text) {
+    if (text.charAt(4) != '-' || text.charAt(7) != '-') {
       return OTHER;
     }
     int year = digits(text, 0, 4);

@@ -3,7 +3,6 @@ package io.phenixdb.executor.value;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.VectorElement;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,37 +16,39 @@ public final class PostgresValues {
   private PostgresValues() {}
 
   /** Whether its text there differs from the one of {@link CastText}. */
-  public static boolean isOwn(DataType type) {
+  public static boolean isOwn(DataType type, DatetimeOutput datetimes) {
     return switch (type.kind()) {
       case BOOLEAN, REAL, DOUBLE, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY, VECTOR -> true;
+      case DATE, TIMESTAMP, TIMESTAMP_TZ -> datetimes.dateStyle().format() != DateStyle.Format.ISO;
       default -> false;
     };
   }
 
   /** The text of a row, or null. */
-  public static @Nullable String text(ColumnVector column, int row, ZoneId zone) {
+  public static @Nullable String text(ColumnVector column, int row, DatetimeOutput datetimes) {
     return column.isNull(row)
         ? null
-        : text(column.type(), Objects.requireNonNull(BoxedValues.get(column, row)), zone);
+        : text(column.type(), Objects.requireNonNull(BoxedValues.get(column, row)), datetimes);
   }
 
-  private static String text(DataType type, Object value, ZoneId zone) {
+  private static String text(DataType type, Object value, DatetimeOutput datetimes) {
     return switch (type.kind()) {
       case BOOLEAN -> (Long) value != 0 ? "t" : "f";
       case REAL -> PostgresNumbers.of(((Double) value).floatValue());
       case DOUBLE -> PostgresNumbers.of((Double) value);
-      case INTERVAL_MONTH -> PostgresIntervals.ofMonths((Long) value);
-      case INTERVAL_MICROS -> PostgresIntervals.ofMicros((Long) value);
-      case ARRAY -> array(Objects.requireNonNull(type.component()), (Object[]) value, zone);
+      case DATE, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
+          datetimes.text(type, (Long) value);
+      case ARRAY -> array(Objects.requireNonNull(type.component()), (Object[]) value, datetimes);
       case VECTOR -> vector((float[]) value, type.element() == VectorElement.BINARY);
-      default -> CastText.text(type, value, zone);
+      default -> CastText.text(type, value, datetimes.zone());
     };
   }
 
-  private static String array(DataType component, @Nullable Object[] values, ZoneId zone) {
+  private static String array(
+      DataType component, @Nullable Object[] values, DatetimeOutput datetimes) {
     List<String> texts = new ArrayList<>();
     for (Object value : values) {
-      String text = value == null ? "NULL" : text(component, value, zone);
+      String text = value == null ? "NULL" : text(component, value, datetimes);
       texts.add(value == null || component.component() != null ? text : quoted(text));
     }
     return "{" + String.join(",", texts) + "}";

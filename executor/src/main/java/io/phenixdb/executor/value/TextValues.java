@@ -4,7 +4,6 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
-import java.time.ZoneId;
 
 /**
  * Values of one type from many texts: the same as {@link CastText#parse}, without an object for
@@ -12,19 +11,15 @@ import java.time.ZoneId;
  */
 public final class TextValues {
   private final DataType type;
-  private final ZoneId zone;
+  private final DatetimeInput datetimes;
   private final boolean plainNumbers;
   private final int scale;
   private final long limit;
 
-  /**
-   * Values of a type.
-   *
-   * @param zone the zone of a TIMESTAMP WITH TIME ZONE whose text names none
-   */
-  public TextValues(DataType type, ZoneId zone) {
+  /** Values of a type. */
+  public TextValues(DataType type, DatetimeInput datetimes) {
     this.type = type;
-    this.zone = zone;
+    this.datetimes = datetimes;
     this.plainNumbers =
         switch (type.kind()) {
           case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
@@ -49,7 +44,7 @@ public final class TextValues {
 
   /** Appends the value of a text to a column of the type; errors are those of a cast. */
   public void append(String text, ColumnBuilder column) {
-    BoxedValues.append(column, CastText.parse(text, type, zone));
+    BoxedValues.append(column, CastText.parse(text, type, datetimes));
   }
 
   /**
@@ -63,6 +58,10 @@ public final class TextValues {
       value = PlainText.decimal(text, scale);
     } else if (type.kind() == TypeKind.DATE) {
       value = PlainText.day(text);
+    } else if (type.equals(DataType.TIMESTAMP)) {
+      value = PlainText.timestamp(text, null);
+    } else if (type.equals(DataType.TIMESTAMP_TZ)) {
+      value = PlainText.timestamp(text, datetimes.zone());
     }
     if (value == PlainText.OTHER || Math.abs(value) >= limit) {
       return false;

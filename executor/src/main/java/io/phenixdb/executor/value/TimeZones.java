@@ -3,6 +3,8 @@ package io.phenixdb.executor.value;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,30 +29,35 @@ public final class TimeZones {
   private static final Pattern HOURS_EAST = Pattern.compile("[+-]?\\d{1,2}(?:\\.\\d{1,6})?");
   private static final Set<String> PREFIXES = Set.of("UTC", "GMT");
 
-  /** Abbreviations that mean an offset, summer or winter, as in PostgreSQL. */
-  private static final Map<String, Integer> HOURS =
-      Map.ofEntries(
-          Map.entry("wet", 0),
-          Map.entry("west", 1),
-          Map.entry("bst", 1),
-          Map.entry("cet", 1),
-          Map.entry("cest", 2),
-          Map.entry("met", 1),
-          Map.entry("mest", 2),
-          Map.entry("eet", 2),
-          Map.entry("eest", 3),
-          Map.entry("msk", 3),
-          Map.entry("jst", 9),
-          Map.entry("kst", 9),
-          Map.entry("est", -5),
-          Map.entry("edt", -4),
-          Map.entry("cst", -6),
-          Map.entry("cdt", -5),
-          Map.entry("mst", -7),
-          Map.entry("mdt", -6),
-          Map.entry("pst", -8),
-          Map.entry("pdt", -7),
-          Map.entry("hst", -10));
+  /** Abbreviations that mean one offset, summer or winter, as in PostgreSQL. */
+  private static final Map<String, ZoneOffset> ABBREVIATIONS =
+      abbreviations(
+          """
+          -10:00 hst
+          -09:00 akst
+          -08:00 pst akdt
+          -07:00 mst pdt
+          -06:00 cst mdt
+          -05:00 est cdt
+          -04:00 edt
+          -03:00 adt brt
+          -02:30 ndt
+          -02:00 brst
+          +00:00 wet zulu
+          +01:00 west bst cet met mez wat
+          +02:00 cest mest mesz eet sast
+          +03:00 eest msk idt
+          +05:00 pkt
+          +07:00 ict
+          +08:00 awst hkt sgt
+          +09:00 jst kst
+          +09:30 acst
+          +10:00 aest
+          +10:30 acdt
+          +11:00 aedt
+          +12:00 nzst
+          +13:00 nzdt
+          """);
 
   private static final Map<String, String> REGIONS =
       ZoneId.getAvailableZoneIds().stream()
@@ -58,6 +65,15 @@ public final class TimeZones {
               Collectors.toUnmodifiableMap(TimeZones::folded, Function.identity(), (a, b) -> a));
 
   private TimeZones() {}
+
+  private static Map<String, ZoneOffset> abbreviations(String table) {
+    Map<String, ZoneOffset> offsets = new HashMap<>();
+    for (String line : table.lines().toList()) {
+      List<String> words = List.of(line.split(" "));
+      words.stream().skip(1).forEach(name -> offsets.put(name, ZoneOffset.of(words.getFirst())));
+    }
+    return Map.copyOf(offsets);
+  }
 
   private static String folded(String name) {
     return name.toLowerCase(Locale.ROOT);
@@ -68,9 +84,9 @@ public final class TimeZones {
    * 8601, and one behind a name is one of POSIX.
    */
   public static @Nullable ZoneId ofMoment(String name) {
-    Integer hours = HOURS.get(folded(name.strip()));
-    if (hours != null) {
-      return ZoneOffset.ofHours(hours);
+    ZoneOffset abbreviated = ABBREVIATIONS.get(folded(name.strip()));
+    if (abbreviated != null) {
+      return abbreviated;
     }
     Matcher posix = POSIX.matcher(name.strip());
     return posix.matches() && posix.group(1) != null ? west(posix) : ofSession(name);
@@ -144,10 +160,10 @@ public final class TimeZones {
       if (region != null) {
         return ZoneId.of(region);
       }
-      Integer hours = HOURS.get(folded);
-      return hours == null
+      ZoneOffset abbreviated = ABBREVIATIONS.get(folded);
+      return abbreviated == null
           ? ZoneId.of(name.strip().toUpperCase(Locale.ROOT), ZoneId.SHORT_IDS)
-          : ZoneOffset.ofHours(hours);
+          : abbreviated;
     } catch (DateTimeException e) {
       return null;
     }

@@ -74,7 +74,7 @@ class CastTest {
         SqlState.NUMERIC_VALUE_OUT_OF_RANGE, cast(text("1e999999999"), DataType.decimal(5, 0)));
     assertFails(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, cast(text("1000"), DataType.decimal(5, 2)));
     assertFails(SqlState.INVALID_TEXT_REPRESENTATION, cast(text("maybe"), DataType.BOOLEAN));
-    assertFails(SqlState.INVALID_DATETIME_FORMAT, cast(text("yesterday"), DataType.DATE));
+    assertFails(SqlState.INVALID_DATETIME_FORMAT, cast(text("someday"), DataType.DATE));
     assertFails(SqlState.DATETIME_FIELD_OVERFLOW, cast(text("2026-02-30"), DataType.DATE));
     assertFails(SqlState.DATETIME_FIELD_OVERFLOW, cast(text("25:00"), DataType.TIME));
     assertFails(SqlState.INVALID_TEXT_REPRESENTATION, cast(text("[1,x]"), VECTOR));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.compile.ExpressionCompiler;
 import io.phenixdb.executor.fixture.Values;
+import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -36,6 +38,11 @@ final class ExpressionTester {
       @Override
       public @Nullable Object parameter(int index) {
         return parameters[index];
+      }
+
+      @Override
+      public DatetimeInput datetimeInput() {
+        return new DatetimeInput(zone(), DateOrder.YMD, this::statementStart);
       }
 
       @Override

@@ -259,7 +259,7 @@ abstract class ColumnAccessor implements Cursor.Accessor {
       return null;
     }
     return type.kind() == ValueKind.TIMESTAMP_TZ
-        ? Timestamp.from(readOffsetDateTime().toInstant())
+        ? SqlTimes.toTimestamp(readOffsetDateTime())
         : SqlTimes.toTimestamp(readDateTime(), calendar);
   }
 

@@ -75,7 +75,7 @@ public final class MemoryCursor extends RowCursor {
         return bool ? 1 : 0;
       }
       if (value instanceof java.sql.Date date) {
-        return date.toLocalDate().toEpochDay();
+        return days(SqlTimes.toLocalDate(date, null));
       }
       if (value instanceof java.sql.Time time) {
         return LocalTime.ofInstant(
@@ -83,18 +83,30 @@ public final class MemoryCursor extends RowCursor {
             .getLong(java.time.temporal.ChronoField.MICRO_OF_DAY);
       }
       if (value instanceof java.sql.Timestamp timestamp) {
-        return micros(timestamp.toLocalDateTime());
+        return micros(SqlTimes.toLocalDateTime(timestamp, null));
       }
       if (value instanceof LocalDate date) {
-        return date.toEpochDay();
+        return days(date);
       }
       if (value instanceof OffsetDateTime dateTime) {
-        return micros(dateTime.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime());
+        boolean infinite = SqlTimes.isInfinite(dateTime.toLocalDate());
+        return micros(
+            (infinite ? dateTime : dateTime.withOffsetSameInstant(ZoneOffset.UTC))
+                .toLocalDateTime());
       }
       throw new IllegalStateException("no long in " + value.getClass());
     }
 
+    private static long days(LocalDate date) {
+      return SqlTimes.isInfinite(date)
+          ? Long.signum(date.getYear()) * TemporalAccessor.INFINITE_DATE
+          : date.toEpochDay();
+    }
+
     private static long micros(LocalDateTime dateTime) {
+      if (SqlTimes.isInfinite(dateTime.toLocalDate())) {
+        return Long.signum(dateTime.getYear()) * TemporalAccessor.INFINITE_TIMESTAMP;
+      }
       return ChronoUnit.MICROS.between(LocalDateTime.of(1970, 1, 1, 0, 0), dateTime);
     }
 

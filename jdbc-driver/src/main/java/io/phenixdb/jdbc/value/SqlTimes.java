@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.Objects;
@@ -17,10 +18,37 @@ import org.jspecify.annotations.Nullable;
  * time zone: that of the calendar, or the JVM's.
  */
 public final class SqlTimes {
+  /** The instants that stand for infinity and -infinity, as in PostgreSQL's driver. */
+  private static final long INFINITY_MILLIS = 9_223_372_036_825_200_000L;
+
+  private static final long NEGATIVE_INFINITY_MILLIS = -9_223_372_036_832_400_000L;
+
   private SqlTimes() {}
+
+  static boolean isInfinite(LocalDate date) {
+    return date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN);
+  }
+
+  private static boolean isInfinite(long millis) {
+    return millis >= INFINITY_MILLIS || millis <= NEGATIVE_INFINITY_MILLIS;
+  }
+
+  private static long infiniteMillis(int year) {
+    return year > 0 ? INFINITY_MILLIS : NEGATIVE_INFINITY_MILLIS;
+  }
+
+  /** The instant of a timestamp with a time zone. */
+  static Timestamp toTimestamp(OffsetDateTime moment) {
+    return isInfinite(moment.toLocalDate())
+        ? new Timestamp(infiniteMillis(moment.getYear()))
+        : Timestamp.from(moment.toInstant());
+  }
 
   /** Midnight of the day in the calendar's zone. */
   public static Date toDate(LocalDate date, @Nullable Calendar calendar) {
+    if (isInfinite(date)) {
+      return new Date(infiniteMillis(date.getYear()));
+    }
     ZoneId zone = foreignZone(calendar);
     return zone == null
         ? Date.valueOf(date)
@@ -36,6 +64,9 @@ public final class SqlTimes {
 
   /** The instant at which the calendar's zone shows this date and time. */
   public static Timestamp toTimestamp(LocalDateTime dateTime, @Nullable Calendar calendar) {
+    if (isInfinite(dateTime.toLocalDate())) {
+      return new Timestamp(infiniteMillis(dateTime.getYear()));
+    }
     ZoneId zone = foreignZone(calendar);
     return zone == null
         ? Timestamp.valueOf(dateTime)
@@ -44,6 +75,9 @@ public final class SqlTimes {
 
   /** The day that the calendar's zone shows at the date's instant. */
   public static LocalDate toLocalDate(Date date, @Nullable Calendar calendar) {
+    if (isInfinite(date.getTime())) {
+      return date.getTime() > 0 ? LocalDate.MAX : LocalDate.MIN;
+    }
     ZoneId zone = foreignZone(calendar);
     return zone == null
         ? date.toLocalDate()
@@ -59,6 +93,9 @@ public final class SqlTimes {
 
   /** The date and time that the calendar's zone shows at the timestamp's instant. */
   public static LocalDateTime toLocalDateTime(Timestamp timestamp, @Nullable Calendar calendar) {
+    if (isInfinite(timestamp.getTime())) {
+      return timestamp.getTime() > 0 ? LocalDateTime.MAX : LocalDateTime.MIN;
+    }
     ZoneId zone = foreignZone(calendar);
     return zone == null
         ? timestamp.toLocalDateTime()

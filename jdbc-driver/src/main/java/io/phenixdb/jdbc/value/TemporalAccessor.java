@@ -16,10 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE; the last is shown in UTC. Text of a year
- * before Christ has {@code BC} at its end.
+ * before Christ has {@code BC} at its end. Infinite values are the MAX and MIN of the java.time
+ * classes, as in PostgreSQL's driver.
  */
 final class TemporalAccessor extends ColumnAccessor {
   private static final long MICROS_A_SECOND = 1_000_000L;
+  private static final long MICROS_A_DAY = 86_400 * MICROS_A_SECOND;
+
+  /** The numbers that the database sends for infinity; their negatives are -infinity. */
+  static final long INFINITE_DATE = Integer.MAX_VALUE;
+
+  static final long INFINITE_TIMESTAMP = 9_223_000_000_000_000_000L;
+
   private static final DateTimeFormatter DATE =
       new DateTimeFormatterBuilder()
           .appendValue(ChronoField.YEAR_OF_ERA, 4, 10, SignStyle.NORMAL)
@@ -58,12 +66,22 @@ final class TemporalAccessor extends ColumnAccessor {
 
   @Override
   String readText() throws SQLException {
+    if (infinity() != 0) {
+      return infinity() > 0 ? "infinity" : "-infinity";
+    }
     return switch (type.kind()) {
       case DATE -> DATE.format(readDate()) + era(readDate());
-      case TIME -> text(readTime());
+      case TIME -> source.longValue() == MICROS_A_DAY ? "24:00:00" : text(readTime());
       case TIMESTAMP -> text(dateTime()) + era(dateTime().toLocalDate());
       default -> text(dateTime()) + "+00" + era(dateTime().toLocalDate());
     };
+  }
+
+  /** 1 for infinity, -1 for -infinity and 0 for any other value. */
+  private int infinity() {
+    long value = source.longValue();
+    long infinite = type.kind() == ValueKind.DATE ? INFINITE_DATE : INFINITE_TIMESTAMP;
+    return Math.abs(value) == infinite ? Long.signum(value) : 0;
   }
 
   private static String era(LocalDate date) {
@@ -79,6 +97,12 @@ final class TemporalAccessor extends ColumnAccessor {
   }
 
   private LocalDateTime dateTime() {
+    if (infinity() != 0) {
+      return infinity() > 0 ? LocalDateTime.MAX : LocalDateTime.MIN;
+    }
+    if (type.kind() == ValueKind.DATE) {
+      return LocalDate.ofEpochDay(source.longValue()).atStartOfDay();
+    }
     long micros = source.longValue();
     return LocalDateTime.ofEpochSecond(
         Math.floorDiv(micros, MICROS_A_SECOND),
@@ -89,8 +113,7 @@ final class TemporalAccessor extends ColumnAccessor {
   @Override
   LocalDate readDate() throws SQLException {
     return switch (type.kind()) {
-      case DATE -> LocalDate.ofEpochDay(source.longValue());
-      case TIMESTAMP, TIMESTAMP_TZ -> dateTime().toLocalDate();
+      case DATE, TIMESTAMP, TIMESTAMP_TZ -> dateTime().toLocalDate();
       default -> super.readDate();
     };
   }
@@ -98,7 +121,10 @@ final class TemporalAccessor extends ColumnAccessor {
   @Override
   LocalTime readTime() throws SQLException {
     return switch (type.kind()) {
-      case TIME -> LocalTime.ofNanoOfDay(source.longValue() * 1000);
+      case TIME ->
+          source.longValue() == MICROS_A_DAY
+              ? LocalTime.MAX
+              : LocalTime.ofNanoOfDay(source.longValue() * 1000);
       case TIMESTAMP, TIMESTAMP_TZ -> dateTime().toLocalTime();
       default -> super.readTime();
     };
@@ -107,14 +133,16 @@ final class TemporalAccessor extends ColumnAccessor {
   @Override
   LocalDateTime readDateTime() throws SQLException {
     return switch (type.kind()) {
-      case DATE -> readDate().atStartOfDay();
-      case TIMESTAMP, TIMESTAMP_TZ -> dateTime();
+      case DATE, TIMESTAMP, TIMESTAMP_TZ -> dateTime();
       default -> super.readDateTime();
     };
   }
 
   @Override
   OffsetDateTime readOffsetDateTime() throws SQLException {
+    if (infinity() != 0) {
+      return infinity() > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN;
+    }
     return switch (type.kind()) {
       case TIMESTAMP_TZ -> dateTime().atOffset(ZoneOffset.UTC);
       case TIMESTAMP -> dateTime().atZone(java.time.ZoneId.systemDefault()).toOffsetDateTime();

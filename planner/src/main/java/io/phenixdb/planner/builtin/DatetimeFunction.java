@@ -7,6 +7,7 @@ import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.planner.builtin.ResultType.Derived.OTHER_TIMESTAMP;
 import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.DATE;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
 import static io.phenixdb.storage.type.DataType.INTEGER;
@@ -19,13 +20,14 @@ import static io.phenixdb.storage.type.DataType.decimal;
 
 /** Functions of dates, times and intervals. */
 public enum DatetimeFunction implements ScalarFunction {
-  /**
-   * Arguments: field name constant (VARCHAR: YEAR, QUARTER, MONTH, WEEK, DAY, DOW, ISODOW, DOY,
-   * HOUR, MINUTE, SECOND, MILLISECOND, MICROSECOND, EPOCH, CENTURY, DECADE), value.
-   */
+  /** Arguments: the name of a {@link io.phenixdb.planner.type.DatetimeField}, value. */
   EXTRACT(lowered()),
   /** DATE_TRUNC; arguments: field name, DATE or TIMESTAMP. */
   DATE_TRUNC(lowered()),
+  /** Arguments: field name, TIMESTAMP_TZ, the zone in which it is truncated. */
+  DATE_TRUNC_IN_ZONE(takes(VARCHAR, TIMESTAMP_TZ, VARCHAR).gives(TIMESTAMP_TZ).hidden()),
+  /** Argument: a date, timestamp or interval; whether it is neither infinity nor -infinity. */
+  ISFINITE(takes(ANY).gives(BOOLEAN)),
   /**
    * Arguments: DATE, TIME, TIMESTAMP or TIMESTAMP_TZ; interval of months or microseconds. Result
    * type as the first.
@@ -57,7 +59,7 @@ public enum DatetimeFunction implements ScalarFunction {
   /** Arguments: zone, TIMESTAMP or TIMESTAMP_TZ; the other of the two. */
   TIMEZONE(takes(ANY, ANY).gives(OTHER_TIMESTAMP)),
   /** Arguments: interval, timestamp, origin. */
-  DATE_BIN(takes(INTERVAL_MICROS, TIMESTAMP, TIMESTAMP).gives(TIMESTAMP)),
+  DATE_BIN(takes(INTERVAL_MICROS, TIMESTAMP, TIMESTAMP).gives(ResultType.Derived.COMMON_TIMESTAMP)),
   /** Arguments: timestamp [, earlier timestamp]; years, months and days in words. */
   AGE(takes(TIMESTAMP, TIMESTAMP).requiring(1).gives(VARCHAR).varying(Stability.STATEMENT)),
   /** Arguments: those of AGE; microseconds, a month being 30 days. */
@@ -72,12 +74,14 @@ public enum DatetimeFunction implements ScalarFunction {
           .gives(decimal(18, 6))
           .varying(Stability.STATEMENT)
           .hidden()),
-  /** Arguments: interval, timestamp [, zone] [, origin]. */
+  /** Arguments: interval, timestamp [, zone] [, origin] [, offset]; or two or three integers. */
   TIME_BUCKET(
       standard()
           .signatures(
-              Signature.of("bucket_width", "ts").optional("origin", null),
-              Signature.of("bucket_width", "ts", "timezone").optional("origin", null))),
+              Signature.of("bucket_width", "ts").optional("origin", null).optional("offset", null),
+              Signature.of("bucket_width", "ts", "timezone")
+                  .optional("origin", null)
+                  .optional("offset", null))),
   /**
    * Arguments: first moment, last moment, interval [, zone]; the starts of their buckets and of
    * those between.

@@ -19,6 +19,9 @@ public sealed interface ResultType {
     QUOTIENT,
     /** TIMESTAMP for a TIMESTAMP_TZ as second argument, and the other way round. */
     OTHER_TIMESTAMP,
+
+    /** TIMESTAMP_TZ if an argument is one, else TIMESTAMP. */
+    COMMON_TIMESTAMP,
     /** The array that the first argument is, with elements that may be NULL. */
     WITH_NULLS,
     /** An array of what the first two arguments have in common. */

@@ -1,11 +1,15 @@
 package io.phenixdb.planner.expression;
 
+import io.phenixdb.parser.datetime.DatetimeParser;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Tells expressions whose value follows from the row alone from those that depend on the moment,
@@ -55,9 +59,26 @@ public final class Immutability {
     return expressions.stream().allMatch(Immutability::isImmutable);
   }
 
-  /** A moment as anything else depends on the session's time zone. */
+  /** A moment as anything else depends on the session's time zone, and "today" on the clock. */
   private static boolean isImmutable(Expression.Cast cast) {
-    return isMoment(cast.operand()) == isMoment(cast) || isNull(cast.operand());
+    return (isMoment(cast.operand()) == isMoment(cast)
+            || isNull(cast.operand())
+            || readsText(cast, DatetimeParser::isFixedInstant))
+        && !readsText(cast, DatetimeParser::isRelative);
+  }
+
+  /** Whether a cast reads a constant date or time whose value differs between sessions. */
+  public static boolean readsSessionText(Expression.Cast cast) {
+    return readsText(cast, DatetimeParser::dependsOnSession);
+  }
+
+  private static boolean readsText(Expression.Cast cast, Predicate<String> test) {
+    return switch (cast.type().kind()) {
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ ->
+          cast.operand() instanceof Expression.Constant(byte[] text, DataType _)
+              && test.test(new String(text, StandardCharsets.UTF_8));
+      default -> false;
+    };
   }
 
   private static boolean isMoment(Expression expression) {
@@ -75,7 +96,9 @@ public final class Immutability {
       case LogicOperator operator -> true;
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
       // Its zone is an argument, or UTC.
-      case DatetimeFunction.TIME_BUCKET -> true;
+      case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
+      // These use no zone.
+      case DatetimeFunction.DATE_BIN, DatetimeFunction.ISFINITE -> true;
       // Without a second moment it is the age of today.
       case DatetimeFunction.AGE, DatetimeFunction.AGE_LENGTH ->
           call.arguments().size() > 1 && !zoned;

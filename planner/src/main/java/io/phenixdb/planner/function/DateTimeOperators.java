@@ -1,10 +1,10 @@
 package io.phenixdb.planner.function;
 
+import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.planner.type.JsonSqlType;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.type.DataType;
-import java.util.Locale;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBinaryOperator;
@@ -15,6 +15,7 @@ import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperandCountRange;
 import org.apache.calcite.sql.SqlOperator;
@@ -40,6 +41,9 @@ public final class DateTimeOperators {
   /** {@code DATE_TRUNC('unit', moment)}. */
   public static final SqlFunction TRUNCATION = new Truncation();
 
+  /** {@code EXTRACT} with the name of its field as the first operand. */
+  public static final SqlFunction EXTRACTION = new Extraction();
+
   private DateTimeOperators() {}
 
   private static RelDataType differenceType(SqlOperatorBinding binding) {
@@ -57,6 +61,16 @@ public final class DateTimeOperators {
     RelDataType moment = momentOfDay(binding, left, right);
     if (moment != null) {
       return moment;
+    }
+    if (right.getSqlTypeName() == SqlTypeName.TIME
+        && isDateTime(left)
+        && left.getSqlTypeName() != SqlTypeName.TIME) {
+      // The time of day counts as an interval.
+      boolean nullable = left.isNullable() || right.isNullable();
+      PhenixTypeFactory types = (PhenixTypeFactory) binding.getTypeFactory();
+      return left.getSqlTypeName() == SqlTypeName.DATE
+          ? types.of(DataType.TIMESTAMP, nullable)
+          : types.createTypeWithNullability(left, nullable);
     }
     if (!isDateTime(left) || !isDateTime(right)) {
       return java.util.Objects.requireNonNull(ReturnTypes.NULLABLE_SUM.inferReturnType(binding));
@@ -133,51 +147,32 @@ public final class DateTimeOperators {
     }
   }
 
-  /**
-   * {@code EXTRACT(field FROM moment)} of a field that Calcite does not know or gives without its
-   * fraction: seconds and what is counted in them.
-   */
-  public static final class Extraction extends SqlFunction {
-    private static final int FRACTION_DIGITS = 6;
+  /** {@code EXTRACT(field FROM moment)} as a call of {@link #EXTRACTION}; 22023 for no field. */
+  public static SqlCall extraction(SqlParserPos position, String field, SqlNode moment) {
+    SqlNode name = SqlLiteral.createCharString(DatetimeField.of(field).name(), position);
+    return EXTRACTION.createCall(position, name, moment);
+  }
 
-    private final String field;
-
-    private Extraction(String field) {
+  /** Its result is a DECIMAL, so that it can be divided, and NULL for the month of infinity. */
+  private static final class Extraction extends SqlFunction {
+    Extraction() {
       super(
           "EXTRACT",
           SqlKind.OTHER_FUNCTION,
-          binding ->
-              binding
-                  .getTypeFactory()
-                  .createTypeWithNullability(
-                      binding
-                          .getTypeFactory()
-                          .createSqlType(
-                              SqlTypeName.DECIMAL,
-                              DataType.MAX_LONG_DECIMAL_PRECISION,
-                              FRACTION_DIGITS),
-                      binding.getOperandType(0).isNullable()),
+          Extraction::resultType,
           null,
           OperandTypes.or(
-              OperandTypes.family(SqlTypeFamily.DATETIME),
-              OperandTypes.family(SqlTypeFamily.DATETIME_INTERVAL)),
+              OperandTypes.family(SqlTypeFamily.CHARACTER, SqlTypeFamily.DATETIME),
+              OperandTypes.family(SqlTypeFamily.CHARACTER, SqlTypeFamily.DATETIME_INTERVAL)),
           SqlFunctionCategory.TIMEDATE);
-      this.field = field;
     }
 
-    /** The function for a field, or null when Calcite's own serves. */
-    public static @Nullable Extraction of(String field) {
-      return switch (field.toUpperCase(Locale.ROOT)) {
-        case "SECOND", "SECONDS", "EPOCH", "MILLISECOND", "MILLISECONDS" -> new Extraction(field);
-        case "MICROSECOND", "MICROSECONDS", "ISOYEAR", "MILLENNIUM", "JULIAN" ->
-            new Extraction(field);
-        default -> null;
-      };
-    }
-
-    /** The field's name. */
-    public String field() {
-      return field;
+    private static RelDataType resultType(SqlOperatorBinding binding) {
+      String field =
+          java.util.Objects.requireNonNull(binding.getOperandLiteralValue(0, String.class));
+      DataType type =
+          DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, DatetimeField.of(field).scale());
+      return ((PhenixTypeFactory) binding.getTypeFactory()).of(type, true);
     }
 
     @Override

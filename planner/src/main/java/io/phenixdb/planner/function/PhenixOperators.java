@@ -6,7 +6,6 @@ import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.NumberFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.storage.vector.Distance;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicFunction;
@@ -21,7 +20,6 @@ import org.apache.calcite.sql.SqlSyntax;
 import org.apache.calcite.sql.fun.SqlAbstractTimeFunction;
 import org.apache.calcite.sql.fun.SqlLibrary;
 import org.apache.calcite.sql.fun.SqlLibraryOperatorTableFactory;
-import org.apache.calcite.sql.type.FamilyOperandTypeChecker;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlTypeFamily;
@@ -109,15 +107,7 @@ public final class PhenixOperators {
           new PresentMoment("CURRENT_TIMESTAMP", SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE),
           new PresentMoment("LOCALTIMESTAMP", SqlTypeName.TIMESTAMP),
           function("NOW", ReturnTypes.explicit(SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE, 6)),
-          SqlBasicFunction.create(
-              "TIME_BUCKET",
-              ReturnTypes.ARG1_NULLABLE,
-              OperandTypes.or(
-                  buckets(),
-                  buckets(SqlTypeFamily.CHARACTER),
-                  buckets(SqlTypeFamily.DATETIME),
-                  buckets(SqlTypeFamily.CHARACTER, SqlTypeFamily.DATETIME)),
-              SqlFunctionCategory.USER_DEFINED_FUNCTION),
+          TimeBucketFunction.INSTANCE,
           new SeriesFunction());
 
   private static final SqlOperatorTable ALL =
@@ -140,14 +130,6 @@ public final class PhenixOperators {
 
   private static SqlOperator named(String name, Distance distance) {
     return new NamedDistance(name, distance);
-  }
-
-  /** The width of a bucket, a moment in it, and what else there may be. */
-  private static FamilyOperandTypeChecker buckets(SqlTypeFamily... more) {
-    List<SqlTypeFamily> families =
-        new ArrayList<>(List.of(SqlTypeFamily.DATETIME_INTERVAL, SqlTypeFamily.DATETIME));
-    families.addAll(List.of(more));
-    return OperandTypes.family(families);
   }
 
   private static SqlFunction function(

@@ -54,9 +54,19 @@ final class ResultTypes {
           strict(
               binding,
               switch (binding.getOperandType(1).getSqlTypeName()) {
-                case TIMESTAMP_WITH_LOCAL_TIME_ZONE, TIMESTAMP_TZ -> DataType.TIMESTAMP;
+                case TIMESTAMP_WITH_LOCAL_TIME_ZONE, TIMESTAMP_TZ, CHAR, VARCHAR ->
+                    DataType.TIMESTAMP;
                 default -> DataType.TIMESTAMP_TZ;
               });
+      case COMMON_TIMESTAMP ->
+          strict(
+              binding,
+              binding.collectOperandTypes().stream()
+                      .anyMatch(type ->
+                          type.getSqlTypeName() == SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE
+                              || type.getSqlTypeName() == SqlTypeName.TIMESTAMP_TZ)
+                  ? DataType.TIMESTAMP_TZ
+                  : DataType.TIMESTAMP);
       case WITH_NULLS ->
           types.createArrayType(
               types.createTypeWithNullability(

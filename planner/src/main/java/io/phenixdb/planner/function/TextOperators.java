@@ -23,7 +23,8 @@ final class TextOperators {
     return List.of(
         function(
             "TO_CHAR",
-            ReturnTypes.VARCHAR.andThen(SqlTypeTransforms.TO_NULLABLE),
+            // An infinite date or timestamp gives NULL.
+            ReturnTypes.VARCHAR.andThen(SqlTypeTransforms.FORCE_NULLABLE),
             OperandTypes.or(
                 OperandTypes.family(SqlTypeFamily.DATETIME, SqlTypeFamily.CHARACTER),
                 OperandTypes.family(SqlTypeFamily.DATETIME_INTERVAL, SqlTypeFamily.CHARACTER),

@@ -104,11 +104,18 @@ public final class VectorArithmetic extends SqlBinaryOperator {
         DateTimeOperators.isDays(left, right)
             ? left
             : DateTimeOperators.isDays(right, left) ? right : null;
-    return date == null
-        ? java.util.Objects.requireNonNull(ReturnTypes.NULLABLE_SUM.inferReturnType(binding))
-        : binding
-            .getTypeFactory()
-            .createTypeWithNullability(date, left.isNullable() || right.isNullable());
+    if (date != null) {
+      return binding
+          .getTypeFactory()
+          .createTypeWithNullability(date, left.isNullable() || right.isNullable());
+    }
+    RelDataType sum = ReturnTypes.NULLABLE_SUM.inferReturnType(binding);
+    if (sum == null) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "the sum of " + left + " and " + right + " is not supported");
+    }
+    return sum;
   }
 
   @Override

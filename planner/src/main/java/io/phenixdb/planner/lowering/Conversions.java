@@ -1,6 +1,7 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.builtin.ArrayFunction;
+import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.TextFunction;
@@ -56,6 +57,21 @@ final class Conversions {
           new Expression.Call(function.function(), likeElements(arguments, 1), type);
       case ArrayFunction.CONTAINS_ALL, ArrayFunction.ARRAYS_OVERLAP, ArrayFunction.ARRAY_CONCAT ->
           ofSameType(function.function(), arguments, type);
+      case DatetimeFunction.DATE_BIN ->
+          new Expression.Call(
+              function.function(),
+              List.of(
+                  arguments.getFirst(),
+                  RexLowering.cast(operands.get(1), type, false),
+                  RexLowering.cast(operands.get(2), type, false)),
+              type);
+      case DatetimeFunction.TIMEZONE, DatetimeFunction.ISFINITE -> {
+        // A text is read as a timestamp with a time zone, as in PostgreSQL.
+        if (arguments.getLast().type().isCharacter()) {
+          arguments.add(RexLowering.cast(arguments.removeLast(), DataType.TIMESTAMP_TZ, false));
+        }
+        yield new Expression.Call(function.function(), arguments, type);
+      }
       case ArrayFunction.ENUM_RANGE -> {
         DataType component = java.util.Objects.requireNonNull(type.component());
         yield new Expression.Call(

@@ -26,7 +26,8 @@ final class DatetimeLowering {
 
   /** Whether a call subtracts one date or time from another. */
   boolean isDifference(RexCall call) {
-    return call.getOperands().stream().allMatch(operand -> isDateTime(operand.getType()));
+    return !isDateTime(call.getType())
+        && call.getOperands().stream().allMatch(operand -> isDateTime(operand.getType()));
   }
 
   /** The days between two dates, or the interval between two times. */

@@ -41,6 +41,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.fun.SqlTrimFunction;
@@ -106,11 +107,8 @@ final class RexLowering {
       case PhenixOperators.NamedDistance operator ->
           vectors.distance(operator.distance(), call, type);
       case ConversionCall operator -> converted(operator, call.getOperands().get(0), call);
-      case DateTimeOperators.Extraction operator ->
-          new Expression.Call(
-              DatetimeFunction.EXTRACT,
-              List.of(text(operator.field()), lower(call.getOperands().get(0))),
-              type);
+      case SqlFunction operator when operator == DateTimeOperators.EXTRACTION ->
+          function(DatetimeFunction.EXTRACT, call, type);
       case NativeFunction operator ->
           Conversions.call(operator, arguments(operator, call.getOperands()), type);
       case DateTimeOperators.Difference operator ->

@@ -1,18 +1,23 @@
 package io.phenixdb.planner.rewrite;
 
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MomentTexts;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.rewrite.call.FunctionSpellings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * query.
  */
 final class BucketRange {
+  private static final String USAGE =
+      "write TIME_BUCKET_GAPFILL(width, time [, zone] [, start, finish])";
+
   private final SqlCall bucket;
   private final @Nullable SqlNode zone;
   private @Nullable SqlNode start;
@@ -34,23 +42,35 @@ final class BucketRange {
    * @param call {@code TIME_BUCKET_GAPFILL(width, time [, zone] [, start, finish])}
    */
   BucketRange(SqlCall call, @Nullable SqlNode where) {
-    List<SqlNode> operands = call.getOperandList();
-    int count = operands.size();
-    boolean zoned = count == 3 || count == 5;
-    if (count < 2 || count > 5) {
+    NamedArguments given =
+        new NamedArguments(
+            call, Set.of("BUCKET_WIDTH", "TS", "TIMEZONE", "START", "FINISH"), USAGE);
+    SqlNode width = given.get(0, "BUCKET_WIDTH");
+    SqlNode time = given.get(1, "TS");
+    int count = given.placed().size();
+    if (width == null || time == null || count > 5) {
       throw StatementErrors.unsupported(
-          call,
-          "TIME_BUCKET_GAPFILL with " + count + " arguments",
-          "write TIME_BUCKET_GAPFILL(width, time [, zone] [, start, finish])");
+          call, "TIME_BUCKET_GAPFILL with " + call.operandCount() + " arguments", USAGE);
     }
-    this.zone = zoned ? operands.get(2) : null;
-    this.bucket = bucket(operands.get(1), call.getParserPosition(), operands.get(0));
-    find(where, operands.get(1));
-    if (count > 3) {
-      start = operands.get(count - 2);
-      finish = operands.get(count - 1);
+    boolean zoned = count == 3 || count == 5;
+    this.zone = zoned ? given.get(2, "TIMEZONE") : given.get("TIMEZONE");
+    this.bucket = bucket(time, call.getParserPosition(), width);
+    find(where, time);
+    // NULL leaves a bound to the conditions.
+    SqlNode first = given.get(zoned ? 3 : 2, "START");
+    SqlNode last = given.get(zoned ? 4 : 3, "FINISH");
+    if (first != null && !SqlUtil.isNullLiteral(first, true)) {
+      start = first;
+    }
+    if (last != null && !SqlUtil.isNullLiteral(last, true)) {
+      finish = last;
       withFinish = false;
     }
+  }
+
+  /** Whether the buckets are ranges of integers. */
+  boolean isOfIntegers() {
+    return bucket.operand(0) instanceof SqlNumericLiteral;
   }
 
   /** {@code TIME_BUCKET(width, time [, zone])}. */
@@ -59,8 +79,7 @@ final class BucketRange {
     if (zone != null) {
       operands.add(zone);
     }
-    SqlCall call = (SqlCall) PhenixParser.parseExpression("TIME_BUCKET(1, 1)");
-    return call.getOperator().createCall(position, operands);
+    return FunctionOperator.call("TIME_BUCKET", position, operands);
   }
 
   /** What the groups that there are have in place of the call. */
@@ -144,10 +163,10 @@ final class BucketRange {
     }
   }
 
-  /** A text that stands for a moment is one. With a zone it gets the type of the buckets later. */
+  /** A plain text is a timestamp. Any other gets the type of the buckets later. */
   private static SqlNode moment(SqlNode bound) {
     if (!(bound instanceof SqlCharStringLiteral text)
-        || MomentTexts.isForCast(text.getValueAs(String.class))) {
+        || !MomentTexts.isPlain(text.getValueAs(String.class), SqlTypeName.TIMESTAMP)) {
       return bound;
     }
     SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(x AS TIMESTAMP)");

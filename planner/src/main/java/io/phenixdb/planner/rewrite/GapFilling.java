@@ -3,22 +3,26 @@ package io.phenixdb.planner.rewrite;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.rewrite.call.FunctionSpellings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -43,7 +47,10 @@ import org.jspecify.annotations.Nullable;
 final class GapFilling {
   private static final String NAME = "TIME_BUCKET_GAPFILL";
   private static final String CARRIED = "LOCF";
+  private static final String LOCF_USAGE =
+      "write LOCF(value [, prev] [, treat_null_as_missing => TRUE])";
   private static final String BETWEEN = "INTERPOLATE";
+  private static final String NULL_AS_MISSING = "TREAT_NULL_AS_MISSING";
 
   private final SqlSelect select;
   private final BucketRange range;
@@ -256,15 +263,15 @@ final class GapFilling {
       if (isBucket(call)) {
         return new SqlIdentifier("$b", call.getParserPosition());
       }
-      if (isCall(call, CARRIED) || isCall(call, BETWEEN)) {
+      if (isCall(call, CARRIED)) {
+        return carried(call);
+      }
+      if (isCall(call, BETWEEN)) {
         if (call.operandCount() != 1) {
           throw StatementErrors.unsupported(
-              call, call.getOperator().getName() + " with more than a value", "write COALESCE");
+              call, BETWEEN + " with more than a value", "write COALESCE");
         }
-        String value = "\"$v" + value(call.operand(0)) + '"';
-        String filled = isCall(call, CARRIED) ? last(value) : interpolated(value);
-        filledValues.add(", " + filled + " AS \"$f" + values.size() + '"');
-        return column("$f", values.size(), call.getParserPosition());
+        return filled(interpolated(valueName(call.operand(0))), call);
       }
       if (call.getKind() == SqlKind.OVER || call.isA(SqlKind.QUERY)) {
         throw StatementErrors.unsupported(
@@ -274,6 +281,63 @@ final class GapFilling {
       return whole || Groupings.isAggregate(call.getOperator())
           ? column("$v", value(call), call.getParserPosition())
           : super.visit(call);
+    }
+
+    /** {@code LOCF(value [, prev] [, treat_null_as_missing])}. */
+    private SqlNode carried(SqlCall call) {
+      NamedArguments given =
+          new NamedArguments(call, Set.of("VALUE", "PREV", NULL_AS_MISSING), LOCF_USAGE);
+      SqlNode argument = given.get(0, "VALUE");
+      SqlNode previous = given.get(1, "PREV");
+      SqlNode option = given.get(2, NULL_AS_MISSING);
+      Boolean skipsNulls =
+          option == null
+              ? Boolean.TRUE
+              : option instanceof SqlLiteral literal && literal.getValue() instanceof Boolean truth
+                  ? truth
+                  : null;
+      if (argument == null || skipsNulls == null || call.operandCount() > 3) {
+        throw StatementErrors.unsupported(call, CARRIED + " with these arguments", LOCF_USAGE);
+      }
+      SqlParserPos position = call.getParserPosition();
+      String value = valueName(argument);
+      // The bucket whose value is carried: the last with a value, or the last with rows.
+      String source =
+          lastBucketWith(
+              skipsNulls
+                  ? value
+                  : valueName(
+                      SqlStdOperatorTable.COUNT.createCall(
+                          position, SqlIdentifier.star(position))));
+      SqlNode result =
+          filled(
+              skipsNulls
+                  ? last(value)
+                  : "CASE WHEN %s = %s THEN %s END"
+                      .formatted(source, lastBucketWith(value), last(value)),
+              call);
+      if (previous == null) {
+        return result;
+      }
+      return new SqlCase(
+          position,
+          null,
+          SqlNodeList.of(SqlStdOperatorTable.IS_NULL.createCall(position, filled(source, call))),
+          SqlNodeList.of(
+              previous.isA(SqlKind.QUERY)
+                  ? FunctionSpellings.scalar(previous)
+                  : Objects.requireNonNull(previous.accept(this))),
+          result);
+    }
+
+    private String valueName(SqlNode expression) {
+      return "\"$v" + value(expression) + '"';
+    }
+
+    /** The column of an expression over the filled rows. */
+    private SqlNode filled(String expression, SqlCall call) {
+      filledValues.add(", " + expression + " AS \"$f" + (filledValues.size() + 1) + '"');
+      return column("$f", filledValues.size(), call.getParserPosition());
     }
 
     private @Nullable SqlNode key(SqlNode node) {
@@ -301,13 +365,18 @@ final class GapFilling {
     return "LAST_VALUE(" + value + ")" + window("UNBOUNDED PRECEDING AND CURRENT ROW");
   }
 
+  private String lastBucketWith(String value) {
+    return last("CASE WHEN " + value + " IS NOT NULL THEN \"$b\" END");
+  }
+
   private String next(String value) {
     return "FIRST_VALUE(" + value + ")" + window("CURRENT ROW AND UNBOUNDED FOLLOWING");
   }
 
   /** On the line between the values before and behind. */
   private String interpolated(String value) {
-    String seconds = "EXTRACT(EPOCH FROM \"$b\")";
+    String seconds =
+        range.isOfIntegers() ? "CAST(\"$b\" AS DECIMAL(19, 0))" : "EXTRACT(EPOCH FROM \"$b\")";
     String known = "CASE WHEN " + value + " IS NOT NULL THEN " + seconds + " END";
     String before = last(known);
     return "COALESCE(%s, %s + (%s - %s) * (%s - %s) / (%s - %s))"

@@ -61,6 +61,18 @@ final class NamedArguments {
     return named.get(name);
   }
 
+  /** That at a place, counted from 0, else that of a name, else null; 42883 for both. */
+  @Nullable SqlNode get(int place, String name) {
+    SqlNode byName = named.get(name);
+    if (place >= placed.size()) {
+      return byName;
+    }
+    if (byName != null) {
+      throw wrong(byName, "takes " + name + " once");
+    }
+    return placed.get(place);
+  }
+
   /** The text that is written for a name; null where it is left out. */
   @Nullable String text(String name) {
     SqlNode node = named.get(name);

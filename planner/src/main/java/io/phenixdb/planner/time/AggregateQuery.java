@@ -179,6 +179,9 @@ public final class AggregateQuery {
     }
     List<? extends @Nullable SqlNode> children =
         switch (root) {
+          // The name of an argument is no column.
+          case SqlCall call when call.getKind() == SqlKind.ARGUMENT_ASSIGNMENT ->
+              call.getOperandList().subList(0, 1);
           case SqlCall call -> call.getOperandList();
           case SqlNodeList list -> list;
           default -> List.of();

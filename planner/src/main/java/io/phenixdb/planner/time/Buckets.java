@@ -1,10 +1,10 @@
 package io.phenixdb.planner.time;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.IntervalLiterals;
-import io.phenixdb.parser.expression.IntervalText;
-import io.phenixdb.planner.rewrite.call.FunctionSpellings;
+import io.phenixdb.planner.function.TimeBucketFunction;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -41,10 +41,12 @@ record Buckets(
         || !(call.operand(1) instanceof SqlIdentifier time)) {
       return null;
     }
-    List<SqlNode> more = call.getOperandList().subList(2, call.operandCount());
+    String function = call.getOperator().getName().toUpperCase(Locale.ROOT);
+    SqlCall arranged = function.equals("TIME_BUCKET") ? TimeBucketFunction.arranged(call) : call;
+    List<SqlNode> more = arranged.getOperandList().subList(2, arranged.operandCount());
     SqlNode width =
-        switch (call.getOperator().getName().toUpperCase(Locale.ROOT)) {
-          case "TIME_BUCKET" -> FunctionSpellings.interval(call.operand(0));
+        switch (function) {
+          case "TIME_BUCKET" -> arranged.operand(0);
           case "DATE_TRUNC" -> unit(call.operand(0));
           default -> null;
         };
@@ -53,7 +55,7 @@ record Buckets(
       return null;
     }
     var length = literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
-    boolean zoned = !more.isEmpty() && more.getFirst() instanceof SqlCharStringLiteral;
+    boolean zoned = TimeBucketFunction.hasZone(arranged);
     if (length.getIntervalQualifier().isYearMonth()) {
       long months = SqlParserUtil.intervalToMonths(length);
       return new Buckets(call, time, months * 28 * DAY, months * 31 * DAY, zoned);
@@ -70,9 +72,11 @@ record Buckets(
     }
     String unit = text.getValueAs(String.class);
     String length = unit.equalsIgnoreCase("quarter") ? "3 months" : "1 " + unit;
-    return IntervalText.parse(length) == null
-        ? null
-        : IntervalLiterals.of(name.getParserPosition(), length);
+    try {
+      return IntervalLiterals.of(name.getParserPosition(), length);
+    } catch (ParseError noUnit) {
+      return null;
+    }
   }
 
   /** The bucket of another time, as SQL. */

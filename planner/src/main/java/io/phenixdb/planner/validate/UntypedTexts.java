@@ -1,15 +1,14 @@
 package io.phenixdb.planner.validate;
 
+import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.parser.datetime.DatetimeFields;
+import io.phenixdb.parser.datetime.DatetimeParser;
+import io.phenixdb.parser.datetime.DatetimeSyntaxException;
 import io.phenixdb.planner.function.ConversionCall;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
@@ -34,10 +33,6 @@ final class UntypedTexts {
   private static final Set<String> TRUTHS = Set.of("true", "false", "t", "f");
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,9}");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,9}(?:\\.\\d{1,6})?");
-  private static final Pattern MOMENT =
-      Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?)"
-              + "(?: ?(?:Z|UTC|[+-]\\d\\d(?::?\\d\\d)?))?)?");
 
   private UntypedTexts() {}
 
@@ -150,16 +145,15 @@ final class UntypedTexts {
   }
 
   private static boolean isMoment(String text, boolean withTime) {
-    Matcher parts = MOMENT.matcher(text);
-    if (!parts.matches() || (parts.group(2) != null && !withTime)) {
-      return false;
+    for (DateOrder order : DateOrder.values()) {
+      try {
+        DatetimeFields fields = DatetimeParser.timestamp(text, order);
+        // Without a time of day, a further word is more likely a remark than a zone.
+        return fields.timeMicros() == null ? fields.zoneName() == null : withTime;
+      } catch (DatetimeSyntaxException e) {
+        // The session may have another field order.
+      }
     }
-    try {
-      LocalDate.parse(parts.group(1));
-      LocalTime.parse(Objects.requireNonNullElse(parts.group(2), "00:00"));
-      return true;
-    } catch (DateTimeException e) {
-      return false;
-    }
+    return false;
   }
 }

@@ -7,13 +7,13 @@ import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.type.DataType;
 import java.lang.reflect.Proxy;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -106,7 +106,7 @@ public final class ScriptedDatabase implements Database {
       }
 
       @Override
-      public ValueConversion in(ZoneId zone) {
+      public ValueConversion in(DatetimeInput datetimes) {
         return this;
       }
 

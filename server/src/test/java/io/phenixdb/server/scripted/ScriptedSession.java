@@ -159,7 +159,13 @@ final class ScriptedSession implements Session {
 
   @Override
   public String option(String name) {
-    return options.getOrDefault(name, "");
+    return options.getOrDefault(
+        name,
+        switch (name) {
+          case "datestyle" -> "ISO, YMD";
+          case "intervalstyle" -> "postgres";
+          default -> "";
+        });
   }
 
   @Override

@@ -1,13 +1,18 @@
 package io.phenixdb.parser.expression;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.datetime.DatetimeSyntaxException;
+import io.phenixdb.parser.datetime.IntervalField;
+import io.phenixdb.parser.datetime.IntervalText;
+import java.util.EnumSet;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.parser.SqlParserUtil;
 
-/** Makes the standard's interval literals of intervals in words. */
+/** Makes the standard's interval literals of intervals in any form that PostgreSQL accepts. */
 public final class IntervalLiterals {
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
@@ -22,19 +27,102 @@ public final class IntervalLiterals {
    * @throws ParseError 22007 when the text is no interval
    */
   public static SqlNode of(SqlParserPos position, String text) {
-    IntervalText interval = IntervalText.parse(text);
-    if (interval == null) {
-      throw ParseError.of(
-          "22007",
-          ParseError.Place.of(position),
-          "'" + text + "' is no interval",
-          "write it as '1 day 2 hours', '3 months' or '04:05:06'");
+    return of(position, text, IntervalField.DAY, IntervalField.SECOND);
+  }
+
+  /** The same for the text of a cast, whose type gives numbers without a unit their meaning. */
+  public static SqlNode of(SqlParserPos position, String text, SqlIntervalQualifier type) {
+    return of(position, text, field(type.getStartUnit()), lastField(type));
+  }
+
+  private static SqlNode of(
+      SqlParserPos position, String text, IntervalField first, IntervalField last) {
+    try {
+      IntervalText interval = IntervalText.parse(text, first, last);
+      if (interval.months() != 0 && interval.dayTimeMicros() != 0) {
+        boolean plain = last == IntervalField.SECOND && first == IntervalField.DAY;
+        SqlNode months = months(position, interval.months());
+        return plain
+            ? IntervalSum.literal(position, text, months, micros(position, interval))
+            : IntervalSum.of(position, months, micros(position, interval));
+      }
+      return single(position, interval, last);
+    } catch (DatetimeSyntaxException e) {
+      throw MomentTexts.invalid(position, text, "interval", e);
     }
-    if (interval.months() != 0 && interval.micros() != 0) {
-      return IntervalSum.literal(
-          position, text, months(position, interval.months()), micros(position, interval));
+  }
+
+  /**
+   * Returns {@code INTERVAL 'text' qualifier}. A text with other fields than the standard wants for
+   * the qualifier is read as in PostgreSQL: fields below the qualifier's last one are dropped.
+   *
+   * @param sign -1 for a minus before the text, else 1
+   */
+  public static SqlLiteral qualified(
+      SqlParserPos position, int sign, String text, SqlIntervalQualifier qualifier) {
+    if (isStandard(text, qualifier)) {
+      return SqlParserUtil.parseIntervalLiteral(position, sign, text, qualifier);
     }
-    return interval.months() != 0
+    try {
+      IntervalField last = lastField(qualifier);
+      int digits = qualifier.getFractionalSecondPrecisionPreservingDefault();
+      IntervalText interval =
+          IntervalText.parse(text, field(qualifier.getStartUnit()), last)
+              .truncatedTo(last)
+              .roundedTo(digits < 0 ? FRACTION_DIGITS : Math.min(digits, FRACTION_DIGITS));
+      if (interval.months() != 0 && interval.dayTimeMicros() != 0) {
+        throw ParseError.unsupported(
+            position,
+            "an interval of months and days together cannot have a qualifier",
+            "leave out " + qualifier);
+      }
+      return single(position, sign < 0 ? interval.negated() : interval, last);
+    } catch (DatetimeSyntaxException e) {
+      throw MomentTexts.invalid(position, text, "interval", e);
+    }
+  }
+
+  /** Whether a text has exactly the fields of its qualifier. */
+  private static boolean isStandard(String text, SqlIntervalQualifier qualifier) {
+    TimeUnit start = qualifier.getStartUnit();
+    if (start == TimeUnit.WEEK || start == TimeUnit.QUARTER) {
+      return true;
+    }
+    IntervalField last = lastField(qualifier);
+    StringBuilder shape = new StringBuilder("\\s*[+-]?\\d+");
+    for (IntervalField field : EnumSet.range(field(start), last)) {
+      if (field != field(start)) {
+        shape
+            .append(field == IntervalField.MONTH ? "-" : field == IntervalField.HOUR ? " " : ":")
+            .append("\\d+");
+      }
+    }
+    return text.matches(shape + (last == IntervalField.SECOND ? "(\\.\\d+)?\\s*" : "\\s*"));
+  }
+
+  private static IntervalField lastField(SqlIntervalQualifier qualifier) {
+    return field(
+        qualifier.getEndUnit() == null ? qualifier.getStartUnit() : qualifier.getEndUnit());
+  }
+
+  private static IntervalField field(TimeUnit unit) {
+    return switch (unit) {
+      case YEAR -> IntervalField.YEAR;
+      case QUARTER, MONTH -> IntervalField.MONTH;
+      case WEEK, DAY -> IntervalField.DAY;
+      case HOUR -> IntervalField.HOUR;
+      case MINUTE -> IntervalField.MINUTE;
+      default -> IntervalField.SECOND;
+    };
+  }
+
+  /**
+   * The literal of an interval that has months or days and time; the last field decides for zero.
+   */
+  private static SqlLiteral single(
+      SqlParserPos position, IntervalText interval, IntervalField last) {
+    boolean yearMonth = last == IntervalField.YEAR || last == IntervalField.MONTH;
+    return interval.months() != 0 || (yearMonth && interval.dayTimeMicros() == 0)
         ? months(position, interval.months())
         : micros(position, interval);
   }
@@ -51,10 +139,10 @@ public final class IntervalLiterals {
   }
 
   private static SqlLiteral micros(SqlParserPos position, IntervalText interval) {
-    long micros = interval.micros();
+    long micros = interval.dayTimeMicros();
     long size = Math.absExact(micros);
     long seconds = size / MICROS_PER_SECOND;
-    if (!interval.inDays() && size != 0) {
+    if (interval.days() == 0 && size != 0 && seconds / 3_600 <= Integer.MAX_VALUE) {
       return hours(position, micros);
     }
     String days = Long.toString(seconds / 86_400);

@@ -3,6 +3,7 @@ package io.phenixdb.parser.grammar;
 import io.phenixdb.parser.expression.MomentTexts;
 import java.util.Locale;
 import org.apache.calcite.sql.parser.SqlParserUtil;
+import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
  * Finds texts with the name of a type before them, such as {@code varchar(3) '...'} and {@code
@@ -24,10 +25,14 @@ final class TypedTexts implements GeneratedParserConstants {
   private boolean follow() {
     switch (kind()) {
       case DATE, TIME, TIMESTAMP -> {
+        SqlTypeName type =
+            kind() == DATE
+                ? SqlTypeName.DATE
+                : kind() == TIME ? SqlTypeName.TIME : SqlTypeName.TIMESTAMP;
         next++;
         if (kind() == QUOTED_STRING) {
-          // Calcite's own literals; they have neither an era nor a zone.
-          return MomentTexts.isForCast(SqlParserUtil.parseString(parser.getToken(next).image));
+          // A plain text is a literal of Calcite's own.
+          return !MomentTexts.isPlain(SqlParserUtil.parseString(parser.getToken(next).image), type);
         }
         skipDigits();
         skipZone();

@@ -19,6 +19,11 @@ public final class IntervalTypeNameSpec extends SqlTypeNameSpec {
     this.qualifier = qualifier;
   }
 
+  /** Returns the fields of the type. */
+  public SqlIntervalQualifier qualifier() {
+    return qualifier;
+  }
+
   @Override
   public RelDataType deriveType(SqlValidator validator) {
     return validator.getTypeFactory().createSqlIntervalType(qualifier);

@@ -56,9 +56,10 @@ public final class VectorLiterals {
       SqlFunction function, SqlParserPos position, SqlNode operand, SqlNode type) {
     if (operand instanceof SqlCharStringLiteral literal
         && type instanceof SqlDataTypeSpec spec
-        && spec.getTypeNameSpec() instanceof IntervalTypeNameSpec) {
+        && spec.getTypeNameSpec() instanceof IntervalTypeNameSpec name) {
       SqlNode interval =
-          IntervalLiterals.of(literal.getParserPosition(), literal.getValueAs(String.class));
+          IntervalLiterals.of(
+              literal.getParserPosition(), literal.getValueAs(String.class), name.qualifier());
       return function.createCall(position, interval, type);
     }
     return function.createCall(position, operand, completed(operand, type));

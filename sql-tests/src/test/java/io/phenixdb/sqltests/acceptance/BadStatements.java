@@ -147,7 +147,7 @@ final class BadStatements {
           new Bad("22P02", "SELECT CAST('abc' AS UUID)"),
           new Bad("22P02", "SELECT id FROM item WHERE id = 'abc'"),
           new Bad("22008", "SELECT CAST('2026-13-01' AS DATE)"),
-          new Bad("22007", "SELECT DATE '2026-02-30'"),
+          new Bad("22008", "SELECT DATE '2026-02-30'"),
           new Bad("42846", "SELECT CAST(DATE '2026-01-01' AS INT)"),
           new Bad("42702", "SELECT id FROM item, part"),
           new Bad("42702", "SELECT id FROM item JOIN part ON item.id = part.item"),

@@ -6,6 +6,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -57,6 +58,9 @@ final class KeyText {
   }
 
   private static String of(DataType type, long value) {
+    if (Infinity.is(type.kind(), value)) {
+      return Infinity.text(value);
+    }
     try {
       return switch (type.kind()) {
         case BOOLEAN -> Boolean.toString(value != 0);

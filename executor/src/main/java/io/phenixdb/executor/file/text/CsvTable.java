@@ -3,6 +3,7 @@ package io.phenixdb.executor.file.text;
 import io.phenixdb.executor.file.FileCursor;
 import io.phenixdb.executor.file.ReadableFile;
 import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.planner.file.FileColumn;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
@@ -73,7 +74,7 @@ record CsvTable(
     for (int field : fields) {
       TextColumn column = textColumns.get(field);
       int place = names.get(part).indexOf(column.name());
-      values.add(new FieldValues(column.at(place), zone));
+      values.add(new FieldValues(column.at(place), DatetimeInput.in(zone)));
     }
     return values;
   }

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.file.text;
 
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.TextValues;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
-import java.time.ZoneId;
 
 /** Turns the fields of one column into values. Immutable. */
 public final class FieldValues {
@@ -16,14 +16,10 @@ public final class FieldValues {
   /** A field of up to so many characters is a value as it stands; -1 where none is. */
   private final int longestText;
 
-  /**
-   * Values of a column.
-   *
-   * @param zone of moments whose text names none
-   */
-  public FieldValues(TextColumn column, ZoneId zone) {
+  /** Values of a column. */
+  public FieldValues(TextColumn column, DatetimeInput datetimes) {
     this.column = column;
-    this.values = new TextValues(column.type(), zone);
+    this.values = new TextValues(column.type(), datetimes);
     this.plain = column.style().isPlain(column.type());
     DataType type = column.type();
     boolean limited = type.kind() == TypeKind.VARCHAR && plain && !column.found();

@@ -65,11 +65,14 @@ public final class FoundTypes {
     switch (type.kind()) {
       case BIGINT, DECIMAL, DOUBLE -> requireNumber(text, type);
       case DATE -> {
+        requireShape(text, type);
         if (text.indexOf(':') > 0 && micros(text) % DateTimes.MICROS_PER_DAY != 0) {
           throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its time", type);
         }
       }
+      case TIMESTAMP_TZ -> requireShape(text, type);
       case TIMESTAMP -> {
+        requireShape(text, type);
         if (TypeGuess.hasZone(text)) {
           throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its zone", type);
         }
@@ -80,6 +83,15 @@ public final class FoundTypes {
         }
       }
       default -> {}
+    }
+  }
+
+  /** A word or a code is not read as a date merely because the rows before it were dates. */
+  private static void requireShape(String text, DataType type) {
+    if (!DateShapes.matches(text)) {
+      throw new DatabaseException(
+          SqlState.INVALID_DATETIME_FORMAT,
+          "'" + text + "' is no value of " + type + "; write year, month and day as in 2026-01-31");
     }
   }
 

@@ -320,7 +320,7 @@ public final class TypeGuess {
     if (TIME.matcher(text).matches()) {
       return Kind.TIME;
     }
-    if (!text.chars().anyMatch(Character::isDigit) || digits(text, 0, text.length()) < 5) {
+    if (!DateShapes.matches(text)) {
       return Kind.TEXT;
     }
     boolean zoned = hasZone(text);

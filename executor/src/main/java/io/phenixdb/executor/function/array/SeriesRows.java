@@ -7,6 +7,7 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
 import java.util.List;
@@ -55,6 +56,9 @@ public final class SeriesRows implements RowsOfFunction {
     first = arguments[0].get(row);
     last = arguments[1].get(row);
     step = arguments.length > 2 ? arguments[2].get(row) : 1;
+    if (!done && Infinity.is(kind, first)) {
+      throw Errors.invalidArgument("the start of GENERATE_SERIES is infinite");
+    }
     if (!done && step == 0) {
       throw Errors.invalidArgument("the step of GENERATE_SERIES is zero");
     }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.cast;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -106,8 +107,8 @@ interface Conversion {
     }
     if (from.isCharacter()) {
       BytesColumn text = (BytesColumn) column;
-      return (row, out) ->
-          BoxedValues.append(out, CastText.parse(text.string(row), to, context.zone()));
+      DatetimeInput datetimes = context.datetimeInput();
+      return (row, out) -> BoxedValues.append(out, CastText.parse(text.string(row), to, datetimes));
     }
     return switch (to.kind()) {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL ->

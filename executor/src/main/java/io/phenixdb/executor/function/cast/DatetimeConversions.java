@@ -2,9 +2,10 @@ package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
@@ -21,11 +22,11 @@ final class DatetimeConversions {
       long local = local(values.get(row), from, context, zone, to);
       out.appendLong(
           switch (to.kind()) {
-            case DATE -> Math.floorDiv(local, DateTimes.MICROS_PER_DAY);
+            case DATE -> DateTimes.day(local);
             case TIME ->
-                DateTimes.roundToPrecision(
-                        Math.floorMod(local, DateTimes.MICROS_PER_DAY), to.precision())
-                    % DateTimes.MICROS_PER_DAY;
+                from == TypeKind.TIME
+                    ? DateTimes.roundToPrecision(local, to.precision())
+                    : timeOfDay(local, to);
             case TIMESTAMP -> DateTimes.roundToPrecision(local, to.precision());
             default ->
                 DateTimes.roundToPrecision(
@@ -35,17 +36,20 @@ final class DatetimeConversions {
     };
   }
 
+  private static long timeOfDay(long local, DataType to) {
+    if (DateTimes.isInfinite(local)) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "an infinite timestamp has no time of day");
+    }
+    long micros = Math.floorMod(local, DateTimes.MICROS_PER_DAY);
+    return DateTimes.roundToPrecision(micros, to.precision()) % DateTimes.MICROS_PER_DAY;
+  }
+
   /** The value as microseconds on a clock in the session's zone. */
   private static long local(
       long value, TypeKind from, EvaluationContext context, ZoneId zone, DataType to) {
     return switch (from) {
-      case DATE -> {
-        try {
-          yield Math.multiplyExact(value, DateTimes.MICROS_PER_DAY);
-        } catch (ArithmeticException e) {
-          throw Errors.datetimeOverflow(to);
-        }
-      }
+      case DATE -> DateTimes.midnight(value);
       case TIME -> {
         if (to.kind() == TypeKind.TIME) {
           yield value;

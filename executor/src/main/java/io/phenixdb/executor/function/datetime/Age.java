@@ -4,6 +4,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -28,13 +29,14 @@ record Age(long months, long days, long micros, boolean negative) {
     boolean both = args.count() > first + 1;
     LocalDateTime to =
         both
-            ? DateTimes.local(args.longAt(first, row))
+            ? DateTimes.local(DatetimeFunctions.finiteMicros(args, first, row))
             : DateTimes.local(
                     DateTimes.toLocal(
                         DateTimes.micros(args.context().statementStart()), args.context().zone()))
                 .toLocalDate()
                 .atStartOfDay();
-    LocalDateTime from = DateTimes.local(args.longAt(both ? first + 1 : first, row));
+    LocalDateTime from =
+        DateTimes.local(DatetimeFunctions.finiteMicros(args, both ? first + 1 : first, row));
     return to.isBefore(from) ? between(to, from, true) : between(from, to, false);
   }
 

@@ -9,11 +9,13 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.builtin.DatetimeFunction;
+import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -31,7 +33,8 @@ public final class DatetimeFunctions {
   public static RowFunction.Factory of(DatetimeFunction function) {
     return switch (function) {
       case EXTRACT -> FieldExtraction::extract;
-      case DATE_TRUNC -> FieldExtraction::truncate;
+      case DATE_TRUNC, DATE_TRUNC_IN_ZONE -> Truncation::truncate;
+      case ISFINITE -> DatetimeFunctions::isFinite;
       case DATETIME_PLUS -> args -> shift(args, 1);
       case DAYS_PLUS -> args -> shiftDays(args, 1);
       case DATETIME_MINUS -> args -> shift(args, -1);
@@ -92,6 +95,18 @@ public final class DatetimeFunctions {
     };
   }
 
+  private static RowFunction isFinite(Arguments args) {
+    TypeKind kind = args.type(0).kind();
+    return switch (kind) {
+      case NULL, DATE, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
+          (row, out) -> out.appendLong(Infinity.is(kind, args.longAt(0, row)) ? 0 : 1);
+      default ->
+          throw new DatabaseException(
+              SqlState.UNDEFINED_FUNCTION,
+              "ISFINITE takes a date, timestamp or interval, not a value of " + args.type(0));
+    };
+  }
+
   private static long localNow(Arguments args) {
     return DateTimes.toLocal(
         DateTimes.micros(args.context().statementStart()), args.context().zone());
@@ -107,7 +122,8 @@ public final class DatetimeFunctions {
 
   private static long date(long year, long month, long day) {
     try {
-      return LocalDate.of(year(year), Math.toIntExact(month), Math.toIntExact(day)).toEpochDay();
+      return DateTimes.finiteDate(
+          LocalDate.of(year(year), Math.toIntExact(month), Math.toIntExact(day)).toEpochDay());
     } catch (DateTimeException | ArithmeticException e) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW,
@@ -139,13 +155,13 @@ public final class DatetimeFunctions {
               };
         } else if (kind == TypeKind.DATE && type.kind() == TypeKind.DATE) {
           shifted =
-              Math.floorDiv(
-                  Math.addExact(Math.multiplyExact(value, DateTimes.MICROS_PER_DAY), amount),
-                  DateTimes.MICROS_PER_DAY);
+              DateTimes.isInfiniteDate(value)
+                  ? value
+                  : DateTimes.finiteDate(value + Math.floorDiv(amount, DateTimes.MICROS_PER_DAY));
         } else if (kind == TypeKind.TIME) {
           shifted = Math.floorMod(Math.addExact(value, amount), DateTimes.MICROS_PER_DAY);
         } else {
-          shifted = Math.addExact(value, amount);
+          shifted = DateTimes.plus(value, amount);
         }
         out.appendLong(shifted);
       } catch (ArithmeticException e) {
@@ -166,22 +182,21 @@ public final class DatetimeFunctions {
     };
   }
 
-  /** A date or timestamp as microseconds. */
-  private static long micros(Arguments args, int argument, int row) {
+  /** A date or timestamp as microseconds, for a difference; 22008 for an infinite one. */
+  static long finiteMicros(Arguments args, int argument, int row) {
     long value = args.longAt(argument, row);
-    try {
-      return args.type(argument).kind() == TypeKind.DATE
-          ? Math.multiplyExact(value, DateTimes.MICROS_PER_DAY)
-          : value;
-    } catch (ArithmeticException e) {
-      throw Errors.datetimeOverflow(DataType.TIMESTAMP);
+    TypeKind kind = args.type(argument).kind();
+    if (Infinity.is(kind, value)) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "cannot subtract infinite dates or timestamps");
     }
+    return kind == TypeKind.DATE ? DateTimes.midnight(value) : value;
   }
 
   private static RowFunction difference(Arguments args) {
     return (row, out) -> {
-      long left = micros(args, 0, row);
-      long right = micros(args, 1, row);
+      long left = finiteMicros(args, 0, row);
+      long right = finiteMicros(args, 1, row);
       try {
         out.appendLong(
             out.type().kind() == TypeKind.INTERVAL_MONTH
@@ -201,8 +216,8 @@ public final class DatetimeFunctions {
   private static RowFunction fullUnits(Arguments args) {
     return (row, out) -> {
       DatetimeField field = DatetimeField.of(args.string(0, row));
-      long from = micros(args, 1, row);
-      long to = micros(args, 2, row);
+      long from = finiteMicros(args, 1, row);
+      long to = finiteMicros(args, 2, row);
       try {
         out.appendLong(
             switch (field) {
@@ -234,9 +249,13 @@ public final class DatetimeFunctions {
 
   private static RowFunction lastDay(Arguments args) {
     return (row, out) -> {
-      long day = Math.floorDiv(micros(args, 0, row), DateTimes.MICROS_PER_DAY);
+      long value = args.longAt(0, row);
+      long day = args.type(0).kind() == TypeKind.DATE ? value : DateTimes.day(value);
       LocalDate date = LocalDate.ofEpochDay(day);
-      out.appendLong(date.withDayOfMonth(date.lengthOfMonth()).toEpochDay());
+      out.appendLong(
+          DateTimes.isInfiniteDate(day)
+              ? day
+              : date.withDayOfMonth(date.lengthOfMonth()).toEpochDay());
     };
   }
 

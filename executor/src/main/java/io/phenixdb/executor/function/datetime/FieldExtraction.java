@@ -5,32 +5,60 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.type.Infinity;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
+import java.time.temporal.JulianFields;
 import java.util.function.IntFunction;
 
-/** EXTRACT and DATE_TRUNC. */
+/** EXTRACT. */
 final class FieldExtraction {
+  /** In the EPOCH of an interval a year has 365.25 days, and a month has 30. */
+  private static final BigDecimal SECONDS_PER_YEAR = BigDecimal.valueOf(31_557_600);
+
+  private static final long SECONDS_PER_MONTH = 30 * 86_400;
+
   private FieldExtraction() {}
 
   static RowFunction extract(Arguments args) {
     IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
     return (row, out) -> {
       DatetimeField field = fields.apply(row);
-      append(out, micros(field, args.longAt(1, row), args));
+      if (!(args.column(1) instanceof LongColumn)) {
+        throw Errors.invalidArgument("EXTRACT from a value of " + args.type(1));
+      }
+      long value = args.longAt(1, row);
+      if (Infinity.is(args.type(1).kind(), value)) {
+        requirePeriodic(field);
+        out.appendNull();
+      } else {
+        append(out, valueOf(field, value, args));
+      }
     };
   }
 
-  /** The field's value in millionths, so that seconds keep their fraction. */
-  private static BigDecimal micros(DatetimeField field, long value, Arguments args) {
+  /** A field that grows without bound would be infinite, which a DECIMAL cannot be. */
+  private static void requirePeriodic(DatetimeField field) {
+    switch (field) {
+      case YEAR, DECADE, CENTURY, MILLENNIUM, ISOYEAR, JULIAN, EPOCH ->
+          throw Errors.notSupported(
+              "the "
+                  + field
+                  + " of an infinite value is not supported; test the value with ISFINITE");
+      default -> {}
+    }
+  }
+
+  private static BigDecimal valueOf(DatetimeField field, long value, Arguments args) {
     DataType type = args.type(1);
     return switch (type.kind()) {
-      case INTERVAL_MONTH -> BigDecimal.valueOf(ofMonths(field, value, type));
-      case INTERVAL_MICROS -> ofInterval(field, value, type);
+      case INTERVAL_MONTH -> ofInterval(field, value, 0, type);
+      case INTERVAL_MICROS -> ofInterval(field, 0, value, type);
       case TIME -> timePart(field, value, type);
       case DATE ->
           field == DatetimeField.EPOCH
@@ -41,11 +69,18 @@ final class FieldExtraction {
           yield BigDecimal.valueOf(value, 6);
         }
         long local = DateTimes.toLocal(value, args.context().zone());
-        yield part(
-            field,
-            Math.floorDiv(local, DateTimes.MICROS_PER_DAY),
-            Math.floorMod(local, DateTimes.MICROS_PER_DAY),
-            type);
+        long offsetSeconds = (local - value) / DateTimes.MICROS_PER_SECOND;
+        yield switch (field) {
+          case TIMEZONE -> BigDecimal.valueOf(offsetSeconds);
+          case TIMEZONE_HOUR -> BigDecimal.valueOf(offsetSeconds / 3600);
+          case TIMEZONE_MINUTE -> BigDecimal.valueOf(offsetSeconds / 60 % 60);
+          default ->
+              part(
+                  field,
+                  DateTimes.day(local),
+                  Math.floorMod(local, DateTimes.MICROS_PER_DAY),
+                  type);
+        };
       }
       case TIMESTAMP ->
           field == DatetimeField.EPOCH
@@ -80,7 +115,9 @@ final class FieldExtraction {
         yield BigDecimal.valueOf(year > 0 ? (year + 999) / 1000 : year / 1000 - 1);
       }
       case ISOYEAR -> BigDecimal.valueOf(withoutZero(date.get(IsoFields.WEEK_BASED_YEAR)));
-      case JULIAN -> BigDecimal.valueOf(date.getLong(java.time.temporal.JulianFields.JULIAN_DAY));
+      case JULIAN ->
+          BigDecimal.valueOf(date.getLong(JulianFields.JULIAN_DAY))
+              .add(BigDecimal.valueOf(Math.round(micros / 86_400.0), 6));
       default -> timePart(field, micros, type);
     };
   }
@@ -103,22 +140,22 @@ final class FieldExtraction {
     };
   }
 
-  private static long ofMonths(DatetimeField field, long months, DataType type) {
+  private static BigDecimal ofInterval(
+      DatetimeField field, long months, long micros, DataType type) {
     return switch (field) {
-      case YEAR -> months / 12;
-      case QUARTER -> months % 12 / 3 + 1;
-      case MONTH -> months % 12;
-      default -> throw Errors.invalidArgument("a value of " + type + " has no " + field);
-    };
-  }
-
-  private static BigDecimal ofInterval(DatetimeField field, long micros, DataType type) {
-    long inDay = micros % DateTimes.MICROS_PER_DAY;
-    return switch (field) {
+      case MILLENNIUM -> BigDecimal.valueOf(months / 12_000);
+      case CENTURY -> BigDecimal.valueOf(months / 1_200);
+      case DECADE -> BigDecimal.valueOf(months / 120);
+      case YEAR -> BigDecimal.valueOf(months / 12);
+      case QUARTER -> BigDecimal.valueOf(months % 12 / 3 + 1);
+      case MONTH -> BigDecimal.valueOf(months % 12);
       case DAY -> BigDecimal.valueOf(micros / DateTimes.MICROS_PER_DAY);
-      case HOUR -> BigDecimal.valueOf(inDay / DateTimes.MICROS_PER_HOUR);
-      case EPOCH -> BigDecimal.valueOf(micros, 6);
-      default -> timePart(field, inDay, type);
+      case EPOCH ->
+          BigDecimal.valueOf(months / 12)
+              .multiply(SECONDS_PER_YEAR)
+              .add(BigDecimal.valueOf(months % 12 * SECONDS_PER_MONTH))
+              .add(BigDecimal.valueOf(micros, 6));
+      default -> timePart(field, micros % DateTimes.MICROS_PER_DAY, type);
     };
   }
 
@@ -128,102 +165,5 @@ final class FieldExtraction {
       case REAL, DOUBLE -> out.appendDouble(value.doubleValue());
       default -> out.appendLong(value.setScale(0, java.math.RoundingMode.FLOOR).longValue());
     }
-  }
-
-  static RowFunction truncate(Arguments args) {
-    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
-    TypeKind kind = args.type(1).kind();
-    if (kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS) {
-      return (row, out) -> out.appendLong(wholeUnits(fields.apply(row), args.longAt(1, row), kind));
-    }
-    return (row, out) -> {
-      DatetimeField field = fields.apply(row);
-      long value = args.longAt(1, row);
-      boolean date = kind == TypeKind.DATE;
-      if (kind == TypeKind.TIMESTAMP_TZ && out.type().kind() == kind && unit(field) > 0) {
-        // An hour that clocks show twice is two hours.
-        out.appendLong(DateTimes.floorInZone(value, unit(field), args.context().zone()));
-        return;
-      }
-      long local =
-          date
-              ? Math.multiplyExact(value, DateTimes.MICROS_PER_DAY)
-              : kind == TypeKind.TIMESTAMP_TZ
-                  ? DateTimes.toLocal(value, args.context().zone())
-                  : value;
-      long truncated = kind == TypeKind.TIME ? floorTime(field, local) : floor(field, local);
-      TypeKind result = out.type().kind();
-      out.appendLong(
-          switch (result) {
-            case DATE -> Math.floorDiv(truncated, DateTimes.MICROS_PER_DAY);
-            case TIMESTAMP_TZ -> DateTimes.toUtc(truncated, args.context().zone());
-            default -> truncated;
-          });
-    };
-  }
-
-  /** An interval without what is less than a unit. */
-  private static long wholeUnits(DatetimeField field, long interval, TypeKind kind) {
-    long months =
-        switch (field) {
-          case MONTH -> 1;
-          case QUARTER -> 3;
-          case YEAR -> 12;
-          case DECADE -> 120;
-          case CENTURY -> 1200;
-          case MILLENNIUM -> 12_000;
-          default -> 0;
-        };
-    if (kind == TypeKind.INTERVAL_MONTH) {
-      return months == 0 ? interval : interval / months * months;
-    }
-    if (months > 0) {
-      return 0;
-    }
-    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
-    if (unit == 0) {
-      throw Errors.invalidArgument("an interval cannot be truncated to " + field);
-    }
-    return interval / unit * unit;
-  }
-
-  private static long floorTime(DatetimeField field, long micros) {
-    return switch (field) {
-      case MICROSECOND, MILLISECOND, SECOND, MINUTE, HOUR -> floor(field, micros);
-      default -> throw Errors.invalidArgument("a TIME cannot be truncated to " + field);
-    };
-  }
-
-  /** The length of a field's unit of up to an hour; 0 for longer ones. */
-  private static long unit(DatetimeField field) {
-    return switch (field) {
-      case MICROSECOND -> 1;
-      case MILLISECOND -> 1000;
-      case SECOND -> DateTimes.MICROS_PER_SECOND;
-      case MINUTE -> DateTimes.MICROS_PER_MINUTE;
-      case HOUR -> DateTimes.MICROS_PER_HOUR;
-      default -> 0;
-    };
-  }
-
-  /** The start of the field's unit that holds a timestamp. */
-  static long floor(DatetimeField field, long micros) {
-    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
-    if (unit > 0) {
-      return Math.floorDiv(micros, unit) * unit;
-    }
-    LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(micros, DateTimes.MICROS_PER_DAY));
-    LocalDate first =
-        switch (field) {
-          case WEEK -> date.minusDays(date.getDayOfWeek().getValue() - 1L);
-          case MONTH -> date.withDayOfMonth(1);
-          case QUARTER -> LocalDate.of(date.getYear(), (date.getMonthValue() - 1) / 3 * 3 + 1, 1);
-          case YEAR -> LocalDate.of(date.getYear(), 1, 1);
-          case DECADE -> LocalDate.of(Math.floorDiv(date.getYear(), 10) * 10, 1, 1);
-          case CENTURY -> LocalDate.of(Math.floorDiv(date.getYear() - 1, 100) * 100 + 1, 1, 1);
-          case MILLENNIUM -> LocalDate.of(Math.floorDiv(date.getYear() - 1, 1000) * 1000 + 1, 1, 1);
-          default -> throw Errors.invalidArgument("nothing can be truncated to " + field);
-        };
-    return first.toEpochDay() * DateTimes.MICROS_PER_DAY;
   }
 }

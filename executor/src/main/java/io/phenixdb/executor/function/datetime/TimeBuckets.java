@@ -4,10 +4,12 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -17,9 +19,11 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TIME_BUCKET(width, moment [, zone] [, origin]): the start of the bucket. Buckets are counted from
- * the origin; without one those of microseconds from Monday 2000-01-03, so that weeks start on
- * Mondays, and those of months from 2000-01-01. With a zone they begin when its clocks say so.
+ * TIME_BUCKET(width, moment [, zone] [, origin] [, offset]): the start of the bucket. Buckets are
+ * counted from the origin; without one those of microseconds from Monday 2000-01-03, so that weeks
+ * start on Mondays, and those of months from 2000-01-01. With a zone they begin when its clocks say
+ * so. An offset moves all of them. Buckets of integers are counted from 0. An infinite moment is a
+ * bucket of its own.
  */
 final class TimeBuckets {
   private static final long MONDAY =
@@ -32,6 +36,9 @@ final class TimeBuckets {
   private TimeBuckets() {}
 
   static RowFunction bucket(Arguments args) {
+    if (args.type(0).isNumeric()) {
+      return ofIntegers(args);
+    }
     boolean months = args.type(0).kind() == TypeKind.INTERVAL_MONTH;
     boolean zoned = args.count() > 2 && args.type(2).isCharacter();
     if (zoned && args.type(1).kind() != TypeKind.TIMESTAMP_TZ) {
@@ -39,6 +46,12 @@ final class TimeBuckets {
           "TIME_BUCKET with a zone needs a TIMESTAMP WITH TIME ZONE, not a " + args.type(1));
     }
     int origin = zoned ? 3 : 2;
+    int last = args.count() - 1;
+    boolean hasOffset = last >= origin && isInterval(args.type(last).kind());
+    boolean hasOrigin = (hasOffset ? last - 1 : last) >= origin;
+    if (hasOffset && !months && args.type(last).kind() == TypeKind.INTERVAL_MONTH) {
+      throw Errors.notSupported("an offset of months for buckets of days or less; give an origin");
+    }
     if (!months && args.count() == 2 && args.constant(0) && args.type(1).kind() != TypeKind.DATE) {
       return even(args);
     }
@@ -46,27 +59,64 @@ final class TimeBuckets {
     return (row, out) -> {
       long width = width(args, 0, row);
       ZoneId zone = zoned ? zones.apply(row) : null;
-      long moment = micros(args, 1, row, null);
-      long from = months ? FIRST_OF_YEAR : MONDAY;
-      from = args.count() > origin ? micros(args, origin, row, zone) : from;
-      long start;
-      if (zone == null) {
-        start = start(months, width, from, moment);
-      } else {
-        long local = DateTimes.toLocal(moment, zone);
-        start = moment(start(months, width, from, local), local, moment, zone);
+      if (Infinity.is(args.type(1).kind(), args.longAt(1, row))) {
+        out.appendLong(args.longAt(1, row));
+        return;
       }
-      out.appendLong(
-          out.type().kind() == TypeKind.DATE
-              ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY)
-              : start);
+      long moment = micros(args, 1, row, null);
+      long from = hasOrigin ? micros(args, origin, row, zone) : months ? FIRST_OF_YEAR : MONDAY;
+      long offset = hasOffset ? args.longAt(last, row) : 0;
+      if (hasOffset && args.type(last).kind() == TypeKind.INTERVAL_MONTH) {
+        from = DateTimes.plusMonthsMicros(from, offset);
+        offset = 0;
+      }
+      long local = zone == null ? moment : DateTimes.toLocal(moment, zone);
+      long localStart =
+          DateTimes.plus(start(months, width, from, DateTimes.plus(local, -offset)), offset);
+      long start = zone == null ? localStart : moment(localStart, local, moment, zone);
+      out.appendLong(out.type().kind() == TypeKind.DATE ? DateTimes.day(start) : start);
     };
+  }
+
+  private static boolean isInterval(TypeKind kind) {
+    return kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS;
+  }
+
+  private static RowFunction ofIntegers(Arguments args) {
+    return (row, out) -> {
+      long offset = args.count() > 2 ? args.longAt(2, row) : 0;
+      long value = args.longAt(1, row);
+      long start = value - remainder(value, width(args, 0, row), offset);
+      if (start > value) {
+        throw Errors.outOfRange("the bucket of " + value, out.type());
+      }
+      Integers.check(start, out.type());
+      out.appendLong(start);
+    };
+  }
+
+  /** How far a value is past the start of its bucket. No step of it overflows. */
+  private static long remainder(long value, long width, long origin) {
+    return Math.floorMod(Math.floorMod(value, width) - Math.floorMod(origin, width), width);
+  }
+
+  /** The start of the bucket of a fixed width that holds a timestamp. */
+  static long floor(long micros, long width, long origin) {
+    requireFinite(origin, "origin");
+    return DateTimes.plus(micros, -remainder(micros, width, origin));
+  }
+
+  private static void requireFinite(long micros, String role) {
+    if (DateTimes.isInfinite(micros)) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "the " + role + " of buckets cannot be infinite");
+    }
   }
 
   /** TIME_BUCKETS(first, last, width [, zone]): every start that TIME_BUCKET gives between them. */
   static RowFunction between(Arguments args) {
     boolean months = args.type(2).kind() == TypeKind.INTERVAL_MONTH;
-    long origin = months ? FIRST_OF_YEAR : MONDAY;
+    long origin = months ? FIRST_OF_YEAR : args.type(2).isNumeric() ? 0 : MONDAY;
     IntFunction<ZoneId> zones =
         args.count() > 3 ? args.meaning(3, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
@@ -74,6 +124,8 @@ final class TimeBuckets {
       ZoneId zone = zones.apply(row);
       boolean dates = out.elements().type().kind() == TypeKind.DATE;
       long last = micros(args, 1, row, null);
+      requireFinite(micros(args, 0, row, null), "start");
+      requireFinite(last, "end");
       long latest = Long.MIN_VALUE;
       int count = 0;
       for (long moment = micros(args, 0, row, null); moment <= last; ) {
@@ -127,7 +179,7 @@ final class TimeBuckets {
         if (moment < start || moment >= end) {
           long width = width(args, 0, row);
           start = start(false, width, MONDAY, moment);
-          end = start + width;
+          end = DateTimes.isInfinite(start) ? start : start + width;
         }
         out.appendLong(start);
       }
@@ -138,7 +190,7 @@ final class TimeBuckets {
   private static long micros(Arguments args, int argument, int row, @Nullable ZoneId zone) {
     long value = args.longAt(argument, row);
     return switch (args.type(argument).kind()) {
-      case DATE -> Math.multiplyExact(value, DateTimes.MICROS_PER_DAY);
+      case DATE -> DateTimes.midnight(value);
       case TIMESTAMP_TZ -> zone == null ? value : DateTimes.toLocal(value, zone);
       default -> value;
     };
@@ -146,8 +198,9 @@ final class TimeBuckets {
 
   private static long start(boolean months, long width, long origin, long micros) {
     if (!months) {
-      return origin + Math.floorDiv(micros - origin, width) * width;
+      return floor(micros, width, origin);
     }
+    requireFinite(origin, "origin");
     long buckets = Math.floorDiv(month(micros) - month(origin), width);
     long start = DateTimes.plusMonthsMicros(origin, buckets * width);
     // The origin may be later in its month than the moment is in its own.

@@ -50,10 +50,14 @@ record TimestampFormat(List<Part> parts) {
         padded &= prefix.equals("FX");
         at += 2;
       } else if (c == '"') {
-        int end = format.indexOf('"', at + 1);
-        end = end < 0 ? format.length() : end;
-        parts.add(new Literal(format.substring(at + 1, end), true));
-        at = end + 1;
+        StringBuilder quoted = new StringBuilder();
+        for (at++; at < format.length() && format.charAt(at) != '"'; at++) {
+          // A backslash takes the next character as it is.
+          at += format.charAt(at) == '\\' && at + 1 < format.length() ? 1 : 0;
+          quoted.append(format.charAt(at));
+        }
+        parts.add(new Literal(quoted.toString(), true));
+        at++;
       } else if (!field.isEmpty()) {
         int end = at + field.length();
         boolean ordinal = format.startsWith("TH", end) || format.startsWith("th", end);

@@ -6,11 +6,13 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -50,7 +52,9 @@ final class TimestampFunctions {
       if (!(seconds >= 0 && seconds <= 60)) {
         throw new DateTimeException("second " + seconds);
       }
-      return DateTimes.micros(minute) + Math.round(seconds * DateTimes.MICROS_PER_SECOND);
+      return DateTimes.plus(
+          DateTimes.finite(DateTimes.micros(minute)),
+          Math.round(seconds * DateTimes.MICROS_PER_SECOND));
     } catch (DateTimeException e) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, "there is no such moment: " + e.getMessage(), e);
@@ -61,14 +65,20 @@ final class TimestampFunctions {
     long hour = args.longAt(0, row);
     long minute = args.longAt(1, row);
     double seconds = args.doubleAt(2, row);
-    if (hour < 0 || hour > 23 || minute < 0 || minute > 59 || !(seconds >= 0 && seconds < 60)) {
+    long micros =
+        hour * DateTimes.MICROS_PER_HOUR
+            + minute * DateTimes.MICROS_PER_MINUTE
+            + Math.round(seconds * DateTimes.MICROS_PER_SECOND);
+    if (hour < 0
+        || minute < 0
+        || minute > 59
+        || !(seconds >= 0 && seconds <= 60)
+        || micros > DateTimes.MICROS_PER_DAY) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW,
           "there is no time " + hour + ":" + minute + ":" + seconds);
     }
-    return hour * DateTimes.MICROS_PER_HOUR
-        + minute * DateTimes.MICROS_PER_MINUTE
-        + Math.round(seconds * DateTimes.MICROS_PER_SECOND);
+    return micros;
   }
 
   /** The zone that the first argument names, or the distance to UTC that it is. */
@@ -93,7 +103,7 @@ final class TimestampFunctions {
       out.appendLong(
           switch (kind) {
             case TIMESTAMP_TZ -> DateTimes.toLocal(value, zone);
-            case DATE -> DateTimes.toUtc(Math.multiplyExact(value, DateTimes.MICROS_PER_DAY), zone);
+            case DATE -> DateTimes.toUtc(DateTimes.midnight(value), zone);
             case TIMESTAMP -> DateTimes.toUtc(value, zone);
             default -> throw Errors.invalidArgument("AT TIME ZONE of a value of " + args.type(1));
           });
@@ -106,7 +116,7 @@ final class TimestampFunctions {
       throw Errors.invalidArgument("the width of DATE_BIN must be positive");
     }
     long origin = args.longAt(2, row);
-    return origin + Math.floorDiv(args.longAt(1, row) - origin, width) * width;
+    return TimeBuckets.floor(args.longAt(1, row), width, origin);
   }
 
   static RowFunction timestamp(Arguments args) {
@@ -127,12 +137,22 @@ final class TimestampFunctions {
   }
 
   private static void appendEpoch(Arguments args, int row, ColumnBuilder out) {
+    if (args.column(0) instanceof DoubleColumn && !Double.isFinite(args.doubleAt(0, row))) {
+      double seconds = args.doubleAt(0, row);
+      if (Double.isNaN(seconds)) {
+        throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "a timestamp cannot be NaN");
+      }
+      out.appendLong(seconds > 0 ? Infinity.TIMESTAMP : -Infinity.TIMESTAMP);
+      return;
+    }
     BigDecimal seconds =
         args.column(0) instanceof DoubleColumn doubles
             ? BigDecimal.valueOf(doubles.get(args.position(0, row)))
             : Decimals.get(args.column(0), args.position(0, row));
     try {
-      out.appendLong(seconds.movePointRight(6).setScale(0, RoundingMode.HALF_UP).longValueExact());
+      out.appendLong(
+          DateTimes.finite(
+              seconds.movePointRight(6).setScale(0, RoundingMode.HALF_UP).longValueExact()));
     } catch (ArithmeticException e) {
       throw Errors.datetimeOverflow(DataType.TIMESTAMP_TZ);
     }

@@ -30,12 +30,17 @@ final class TimestampPattern {
   /** Years of fewer digits are those next to this one. */
   private static final int NEAR_YEAR = 2020;
 
+  private static final int MAX_YEAR_DIGITS = 9;
+
   private final String text;
   private final String format;
   private int at;
 
   /** The numbers that were read, by their fields; those of one meaning share a name. */
   private final Map<String, Integer> numbers = new HashMap<>();
+
+  /** Whether a separator ends the current field, so that a year may have any number of digits. */
+  private boolean delimited;
 
   private boolean twelveHours;
   private boolean afternoon;
@@ -56,10 +61,16 @@ final class TimestampPattern {
   }
 
   private Moment parse() {
-    for (TimestampFormat.Part part : TimestampFormat.of(format).parts()) {
-      switch (part) {
+    List<TimestampFormat.Part> parts = TimestampFormat.of(format).parts();
+    // Fields after the end of the text keep their defaults.
+    for (int i = 0; i < parts.size() && (i == 0 || at < text.length()); i++) {
+      switch (parts.get(i)) {
         case TimestampFormat.Field field -> {
           skipBlanks();
+          delimited =
+              !field.padded()
+                  || !field.suffix().isEmpty()
+                  || (i + 1 < parts.size() && isSeparator(parts.get(i + 1)));
           read(field);
           at = Math.min(text.length(), at + field.suffix().length());
         }
@@ -69,11 +80,17 @@ final class TimestampPattern {
       }
     }
     try {
-      return new Moment(date().atTime(time()), offset());
+      return new Moment(date().atTime(time()).plusNanos(number("US", 0) * 1_000L), offset());
     } catch (DateTimeException e) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, "'" + text + "' is no moment: " + e.getMessage(), e);
     }
+  }
+
+  private static boolean isSeparator(TimestampFormat.Part part) {
+    return part instanceof TimestampFormat.Literal literal
+        && !literal.text().isEmpty()
+        && !Character.isDigit(literal.text().charAt(0));
   }
 
   private int number(String field, int otherwise) {
@@ -106,16 +123,16 @@ final class TimestampPattern {
   }
 
   private LocalTime time() {
-    int micros = number("US", 0);
+
     if (numbers.containsKey("SSSS")) {
-      return LocalTime.ofSecondOfDay(number("SSSS", 0)).plusNanos(micros * 1_000L);
+      return LocalTime.ofSecondOfDay(number("SSSS", 0));
     }
     int hour = number("HH", twelveHours ? 12 : 0);
     if (twelveHours && (hour < 1 || hour > 12)) {
       throw new DateTimeException("hour " + hour + " of a clock of twelve hours");
     }
     int ofDay = twelveHours ? hour % 12 + (afternoon ? 12 : 0) : hour;
-    return LocalTime.of(ofDay, number("MI", 0), number("SS", 0), micros * 1_000);
+    return LocalTime.of(ofDay, number("MI", 0), number("SS", 0));
   }
 
   private @Nullable ZoneOffset offset() {
@@ -132,9 +149,14 @@ final class TimestampPattern {
 
   /** A letter in the format stands for any character, a separator for any separator. */
   private void skipSeparator(char wanted) {
+    if (!Character.isLetterOrDigit(wanted)
+        && at > 0
+        && Character.isLetterOrDigit(text.charAt(at - 1))) {
+      // Blanks after a field do not count as its separator.
+      skipBlanks();
+    }
     if (at < text.length()
-        && (Character.isLetterOrDigit(wanted) || !Character.isLetterOrDigit(text.charAt(at)))
-        && !(text.charAt(at) == '-' && wanted == ' ')) {
+        && (Character.isLetterOrDigit(wanted) || !Character.isLetterOrDigit(text.charAt(at)))) {
       at++;
     }
   }
@@ -142,7 +164,12 @@ final class TimestampPattern {
   private void read(TimestampFormat.Field field) {
     String name = field.name();
     switch (name) {
-      case "YYYY" -> numbers.put("YYYY", digits(4, name));
+      case "YYYY" -> {
+        boolean negative = at == 0 && text.startsWith("-");
+        at += negative ? 1 : 0;
+        beforeChrist ^= negative;
+        numbers.put("YYYY", digits(delimited ? MAX_YEAR_DIGITS : 4, name));
+      }
       case "Y,YYY" -> {
         int thousands = digits(1, name);
         skipSeparator(',');
@@ -174,16 +201,19 @@ final class TimestampPattern {
       case "US" -> numbers.put("US", fraction(6));
       case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
         int width = name.charAt(2) - '0';
-        numbers.put("US", fraction(width) * (int) Math.pow(10, 6 - width));
+        int unit = (int) Math.pow(10, 6 - width);
+        numbers.put("US", (fraction(6) + unit / 2) / unit * unit);
       }
       case "AM", "PM", "A.M.", "P.M." -> {
         afternoon = oneOf("AM", "PM") == 1;
         twelveHours = true;
       }
-      case "AD", "BC", "A.D.", "B.C." -> beforeChrist = oneOf("AD", "BC") == 1;
+      case "AD", "BC", "A.D.", "B.C." -> beforeChrist ^= oneOf("AD", "BC") == 1;
       case "TZH" -> {
         char sign = at < text.length() ? text.charAt(at) : ' ';
-        zoneSign = sign == '-' ? -1 : 1;
+        // A separator of the format may have taken the sign.
+        boolean taken = sign != '+' && at > 0 && text.charAt(at - 1) == '-';
+        zoneSign = sign == '-' || taken ? -1 : 1;
         at += sign == '-' || sign == '+' ? 1 : 0;
         numbers.put(name, digits(2, name));
       }

@@ -141,7 +141,7 @@ public final class TimestampText {
 
   private static long number(LocalDateTime m, String field) {
     int year = yearOfEra(m.getYear());
-    int isoYear = m.get(IsoFields.WEEK_BASED_YEAR);
+    int isoYear = yearOfEra(m.get(IsoFields.WEEK_BASED_YEAR));
     int week = m.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
     int weekday = m.getDayOfWeek().getValue();
     return switch (field) {

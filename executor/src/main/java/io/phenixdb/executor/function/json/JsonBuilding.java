@@ -12,12 +12,15 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
 import java.time.ZoneId;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Functions that make JSON of values: numbers and truth values as they are, arrays as arrays,
  * timestamps in the form of ISO 8601, everything else as strings.
  */
 final class JsonBuilding {
+  private static final Pattern WHOLE_HOURS = Pattern.compile("([+-]\\d\\d)(?=$| BC$)");
+
   private JsonBuilding() {}
 
   static RowFunction json(Arguments args) {
@@ -134,9 +137,13 @@ final class JsonBuilding {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR ->
           out.append(CastText.text(column, row, zone));
       case TIMESTAMP, TIMESTAMP_TZ ->
-          JsonText.quote(
-              out, Objects.requireNonNull(CastText.text(column, row, zone)).replaceFirst(" ", "T"));
+          JsonText.quote(out, timestamp(Objects.requireNonNull(CastText.text(column, row, zone))));
       default -> JsonText.quote(out, Objects.requireNonNull(CastText.text(column, row, zone)));
     }
+  }
+
+  /** The form of RFC 3339: a T before the time, and an offset with minutes. */
+  private static String timestamp(String text) {
+    return WHOLE_HOURS.matcher(text.replaceFirst(" ", "T")).replaceFirst("$1:00");
   }
 }

@@ -9,10 +9,13 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -129,11 +132,16 @@ public final class TextFunctions {
     ZoneId zone = args.context().zone();
     return (row, out) -> {
       String format = args.string(1, row);
+      if (args.column(0) instanceof LongColumn
+          && Infinity.is(args.type(0).kind(), args.longAt(0, row))) {
+        out.appendNull();
+        return;
+      }
       out.appendString(
           switch (args.type(0).kind()) {
             case DATE ->
                 TimestampText.of(
-                    DateTimes.local(args.longAt(0, row) * DateTimes.MICROS_PER_DAY), null, format);
+                    LocalDate.ofEpochDay(args.longAt(0, row)).atStartOfDay(), null, format);
             case TIME, TIMESTAMP ->
                 TimestampText.of(DateTimes.local(args.longAt(0, row)), null, format);
             case TIMESTAMP_TZ ->

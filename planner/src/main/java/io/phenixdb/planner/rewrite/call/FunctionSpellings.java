@@ -7,9 +7,9 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.Aggregates;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DateTimeOperators;
+import io.phenixdb.planner.function.TimeBucketFunction;
 import io.phenixdb.planner.function.VectorArithmetic;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,13 +81,11 @@ public final class FunctionSpellings {
                   && field.getTypeName() == SqlTypeName.CHAR
               ? extraction(field.getValueAs(String.class), call, operands.get(1))
               : call;
-      case "time_bucket" -> {
-        List<SqlNode> typed = new ArrayList<>(operands);
-        if (!typed.isEmpty()) {
-          typed.set(0, interval(typed.getFirst()));
-        }
-        yield (SqlCall) call.getOperator().createCall(position, typed);
-      }
+      case "time_bucket" -> TimeBucketFunction.arranged(call);
+      case "date_trunc" ->
+          operands.size() == 3
+              ? FunctionOperator.call("date_trunc_in_zone", position, operands)
+              : call;
       case "date" ->
           operands.size() == 1
               ? (SqlCall)
@@ -179,22 +177,7 @@ public final class FunctionSpellings {
       parts.addAll(age.getOperandList());
       return FunctionOperator.call("age_part", call.getParserPosition(), parts);
     }
-    DateTimeOperators.Extraction extraction = DateTimeOperators.Extraction.of(field);
-    SqlParserPos position = call.getParserPosition();
-    return extraction == null
-        ? wholeNumber(call)
-        : (SqlCall) extraction.createCall(position, moment);
-  }
-
-  /** Years, months and the like are numbers that can be divided. */
-  private static SqlCall wholeNumber(SqlCall extraction) {
-    SqlParserPos position = extraction.getParserPosition();
-    SqlTypeNameSpec name =
-        new SqlBasicTypeNameSpec(
-            SqlTypeName.DECIMAL, DataType.MAX_LONG_DECIMAL_PRECISION, 0, position);
-    return (SqlCall)
-        SqlStdOperatorTable.CAST.createCall(
-            position, extraction, new SqlDataTypeSpec(name, position));
+    return DateTimeOperators.extraction(call.getParserPosition(), field, moment);
   }
 
   private static SqlCall path(String function, SqlCall call) {

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
@@ -25,7 +26,7 @@ final class CopyBinaryWriter implements RowWriter {
     this.out = out;
     this.forms =
         columns.stream()
-            .map(column -> ValueForm.of(column.type(), true, ZoneOffset.UTC))
+            .map(column -> ValueForm.of(column.type(), true, DatetimeOutput.in(ZoneOffset.UTC)))
             .toArray(ValueForm[]::new);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
 import io.phenixdb.storage.batch.Batch;
@@ -10,7 +11,8 @@ import java.time.ZoneOffset;
 /** Sends the records of a COPY TO STDOUT, each a text, to the client. */
 final class CopyTextWriter implements RowWriter {
   private final ServerOutput out;
-  private final ValueForm text = ValueForm.of(DataType.VARCHAR, true, ZoneOffset.UTC);
+  private final ValueForm text =
+      ValueForm.of(DataType.VARCHAR, true, DatetimeOutput.in(ZoneOffset.UTC));
 
   CopyTextWriter(ServerOutput out) {
     this.out = out;

@@ -3,12 +3,12 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ final class Portal implements AutoCloseable {
    *
    * @return the number of rows, or {@link #UNDECIDED}
    */
-  int lookUp(ServerOutput out, ZoneId zone) {
+  int lookUp(ServerOutput out, DatetimeOutput datetimes) {
     PointQuery query = prepared.pointQuery();
     if (query == null) {
       return UNDECIDED;
@@ -103,7 +103,7 @@ final class Portal implements AutoCloseable {
     if (found == PointQuery.ABSENT) {
       return 0;
     }
-    new ResultWriter(out, query.columns(), formats, zone).row(present(columns), found);
+    new ResultWriter(out, query.columns(), formats, datetimes).row(present(columns), found);
     return 1;
   }
 
@@ -120,10 +120,10 @@ final class Portal implements AutoCloseable {
   }
 
   /** Runs the statement. */
-  Result run(ServerOutput out, ZoneId zone, long timeoutMillis) {
+  Result run(ServerOutput out, DatetimeOutput datetimes, long timeoutMillis) {
     Result opened = statement().execute(values, 0, timeoutMillis);
     result = opened;
-    writer = RowWriter.of(statement().tag(), out, opened.columns(), formats, zone);
+    writer = RowWriter.of(statement().tag(), out, opened.columns(), formats, datetimes);
     return opened;
   }
 

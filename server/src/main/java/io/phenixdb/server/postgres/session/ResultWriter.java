@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -11,7 +12,6 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
-import java.time.ZoneId;
 import java.util.List;
 
 /** Writes the rows of one result in the forms that the client has asked for. */
@@ -19,20 +19,24 @@ final class ResultWriter implements RowWriter {
   private final ServerOutput out;
   private final ValueForm[] forms;
 
-  ResultWriter(ServerOutput out, List<ResultColumn> columns, ResultFormats formats, ZoneId zone) {
+  ResultWriter(
+      ServerOutput out,
+      List<ResultColumn> columns,
+      ResultFormats formats,
+      DatetimeOutput datetimes) {
     this.out = out;
     this.forms = new ValueForm[columns.size()];
     for (int i = 0; i < forms.length; i++) {
-      forms[i] = form(columns.get(i), formats.binary(i), zone);
+      forms[i] = form(columns.get(i), formats.binary(i), datetimes);
     }
   }
 
-  private static ValueForm form(ResultColumn column, boolean binary, ZoneId zone) {
+  private static ValueForm form(ResultColumn column, boolean binary, DatetimeOutput datetimes) {
     PostgresType own = binary ? ColumnOrigin.ownType(column) : null;
     boolean number = own == PostgresType.OID || own == PostgresType.XID;
     return number
         ? (out, values, row) -> out.int32((int) ((LongColumn) values).get(row))
-        : ValueForm.of(column.type(), binary, zone);
+        : ValueForm.of(column.type(), binary, datetimes);
   }
 
   /**

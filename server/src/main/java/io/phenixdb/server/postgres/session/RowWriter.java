@@ -1,10 +1,10 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.Batch;
-import java.time.ZoneId;
 import java.util.List;
 
 /** Writes the rows of one statement as the messages that its kind asks for. */
@@ -43,11 +43,11 @@ interface RowWriter {
       ServerOutput out,
       List<ResultColumn> columns,
       ResultFormats formats,
-      ZoneId zone) {
+      DatetimeOutput datetimes) {
     return switch (tag) {
       case StatementTag.COPY, StatementTag.COPY_HEADER -> new CopyTextWriter(out);
       case StatementTag.COPY_BINARY -> new CopyBinaryWriter(out, columns);
-      default -> new ResultWriter(out, columns, formats, zone);
+      default -> new ResultWriter(out, columns, formats, datetimes);
     };
   }
 }

@@ -2,9 +2,11 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,6 +24,10 @@ final class SettingReports {
           SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY,
           "TimeZone",
           SettingDefinition.TIME_ZONE,
+          "DateStyle",
+          SettingDefinition.DATE_STYLE,
+          "IntervalStyle",
+          SettingDefinition.INTERVAL_STYLE,
           "client_encoding",
           SettingDefinition.CLIENT_ENCODING);
 
@@ -29,6 +35,8 @@ final class SettingReports {
   private final Map<String, String> told = new LinkedHashMap<>();
 
   private String encoding = "UTF8";
+  private DateStyle dateStyle = DateStyle.DEFAULT;
+  private String dateStyleSetting = dateStyle.toString();
 
   SettingReports(Session session) {
     this.session = session;
@@ -39,8 +47,6 @@ final class SettingReports {
     tell(out, "server_version", session.option("server_version"));
     tell(out, "server_encoding", "UTF8");
 
-    tell(out, "DateStyle", "ISO, YMD");
-    tell(out, "IntervalStyle", "postgres");
     tell(out, "integer_datetimes", "on");
     tell(out, "standard_conforming_strings", "on");
     tell(out, "in_hot_standby", session.option(SettingDefinition.TRANSACTION_READ_ONLY));
@@ -73,8 +79,16 @@ final class SettingReports {
     }
   }
 
-  /** The zone in which moments are shown. */
-  ZoneId zone() {
-    return session.zone();
+  /** How dates and times are shown. */
+  DatetimeOutput datetimes() {
+    String setting = session.option(SettingDefinition.DATE_STYLE);
+    if (!setting.equals(dateStyleSetting)) {
+      dateStyle = DateStyle.DEFAULT.with(setting);
+      dateStyleSetting = setting;
+    }
+    return new DatetimeOutput(
+        session.zone(),
+        dateStyle,
+        IntervalStyle.of(session.option(SettingDefinition.INTERVAL_STYLE)));
   }
 }

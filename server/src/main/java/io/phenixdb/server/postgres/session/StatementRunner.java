@@ -67,14 +67,14 @@ final class StatementRunner {
       return;
     }
     if (described && most == 0) {
-      int found = portal.lookUp(out, settings.zone());
+      int found = portal.lookUp(out, settings.datetimes());
       if (found != Portal.UNDECIDED) {
         complete(tag + " " + found);
         return;
       }
     }
     copyIn.begin();
-    Result result = portal.run(out, settings.zone(), rules.limits().get().statementMillis());
+    Result result = portal.run(out, settings.datetimes(), rules.limits().get().statementMillis());
     if (described && !isCopy(statement)) {
       portal.requireColumns();
     }
@@ -118,7 +118,7 @@ final class StatementRunner {
 
   /** Runs the query of a cursor, whose rows are fetched later. */
   void open(Portal portal) {
-    portal.run(out, settings.zone(), rules.limits().get().statementMillis());
+    portal.run(out, settings.datetimes(), rules.limits().get().statementMillis());
   }
 
   /**
@@ -133,7 +133,7 @@ final class StatementRunner {
     if (!described) {
       describe(columns, formats);
     }
-    portal.writeBy(new ResultWriter(out, columns, formats, settings.zone()));
+    portal.writeBy(new ResultWriter(out, columns, formats, settings.datetimes()));
     return portal.fetch(most);
   }
 

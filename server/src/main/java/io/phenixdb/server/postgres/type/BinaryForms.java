@@ -1,6 +1,8 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -31,20 +33,35 @@ final class BinaryForms {
       case TINYINT, SMALLINT -> (out, column, row) -> out.int16((int) integer(column, row));
       case INTEGER -> (out, column, row) -> out.int32((int) integer(column, row));
       case BIGINT, TIME -> (out, column, row) -> out.int64(integer(column, row));
-      case DATE -> (out, column, row) -> out.int32((int) (integer(column, row) - EPOCH_DAYS));
+      case DATE -> (out, column, row) -> out.int32(date(integer(column, row)));
       case TIMESTAMP, TIMESTAMP_TZ ->
-          (out, column, row) -> out.int64(integer(column, row) - EPOCH_MICROS);
+          (out, column, row) -> out.int64(timestamp(integer(column, row)));
       case REAL ->
           (out, column, row) -> out.int32(Float.floatToIntBits((float) number(column, row)));
       case DOUBLE -> (out, column, row) -> out.int64(Double.doubleToLongBits(number(column, row)));
       case DECIMAL -> (out, column, row) -> NumericForm.write(out, Decimals.get(column, row));
       case INTERVAL_MONTH ->
-          (out, column, row) -> out.int64(0).int32(0).int32((int) integer(column, row));
+          (out, column, row) -> out.int64(0).int32(0).int32(months(integer(column, row)));
       case INTERVAL_MICROS -> BinaryForms::dayTime;
       case ENUM -> (out, column, row) -> out.text(label(column, row));
       case VECTOR -> vector(Objects.requireNonNull(type.element()));
       case ARRAY -> array(Objects.requireNonNull(type.component()));
     };
+  }
+
+  /** PostgreSQL's infinities are the largest and the smallest number. */
+  private static int date(long days) {
+    if (DateTimes.isInfiniteDate(days)) {
+      return days > 0 ? Integer.MAX_VALUE : Integer.MIN_VALUE;
+    }
+    return (int) (days - EPOCH_DAYS);
+  }
+
+  private static long timestamp(long micros) {
+    if (DateTimes.isInfinite(micros)) {
+      return micros > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
+    }
+    return DateTimes.plus(micros, -EPOCH_MICROS);
   }
 
   static long integer(ColumnVector column, int row) {
@@ -84,6 +101,13 @@ final class BinaryForms {
 
   private static void jsonb(ServerOutput out, ColumnVector column, int row) {
     text(out.int8(JSONB_VERSION), column, row);
+  }
+
+  private static int months(long months) {
+    if (months != (int) months) {
+      throw Errors.datetimeOverflow(DataType.INTERVAL_MONTH);
+    }
+    return (int) months;
   }
 
   private static void dayTime(ServerOutput out, ColumnVector column, int row) {

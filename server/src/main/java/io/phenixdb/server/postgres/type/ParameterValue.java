@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.storage.error.DatabaseException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -81,10 +83,10 @@ public final class ParameterValue {
       case FLOAT4 -> value.float32();
       case FLOAT8 -> value.float64();
       case NUMERIC -> NumericForm.read(value);
-      case DATE -> LocalDate.ofEpochDay(value.int32() + BinaryForms.EPOCH_DAYS);
+      case DATE -> date(value.int32());
       case TIME -> time(value.int64());
-      case TIMESTAMP -> moment(value.int64()).atOffset(ZoneOffset.UTC).toLocalDateTime();
-      case TIMESTAMPTZ -> moment(value.int64()).atOffset(ZoneOffset.UTC);
+      case TIMESTAMP -> moment(value.int64()).toLocalDateTime();
+      case TIMESTAMPTZ -> moment(value.int64());
       case INTERVAL -> interval(value);
       case UUID -> new UUID(value.int64(), value.int64());
       case BIT, VARBIT -> bits(value);
@@ -103,22 +105,33 @@ public final class ParameterValue {
     return value.text(value.remaining());
   }
 
-  private static LocalTime time(long micros) {
-    if (micros < 0 || micros >= 86_400_000_000L) {
+  private static LocalDate date(int days) {
+    return switch (days) {
+      case Integer.MAX_VALUE -> LocalDate.MAX;
+      case Integer.MIN_VALUE -> LocalDate.MIN;
+      default -> LocalDate.ofEpochDay(days + BinaryForms.EPOCH_DAYS);
+    };
+  }
+
+  private static Object time(long micros) {
+    if (micros == DateTimes.MICROS_PER_DAY) {
+      return "24:00:00"; // LocalTime ends before it
+    }
+    if (micros < 0 || micros > DateTimes.MICROS_PER_DAY) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, micros + " microseconds are no time of a day");
     }
     return LocalTime.ofNanoOfDay(micros * MICROS_PER_MILLI);
   }
 
-  private static Instant moment(long micros) {
+  private static OffsetDateTime moment(long micros) {
     if (micros == Long.MAX_VALUE || micros == Long.MIN_VALUE) {
-      throw new DatabaseException(
-          SqlState.DATETIME_FIELD_OVERFLOW, "a timestamp cannot be infinite");
+      return micros > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN;
     }
     return Instant.EPOCH
         .plus(micros, ChronoUnit.MICROS)
-        .plus(BinaryForms.EPOCH_DAYS, ChronoUnit.DAYS);
+        .plus(BinaryForms.EPOCH_DAYS, ChronoUnit.DAYS)
+        .atOffset(ZoneOffset.UTC);
   }
 
   private static Object interval(ClientMessage value) {

@@ -1,8 +1,8 @@
 package io.phenixdb.server.postgres.type;
 
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Decimals;
-import io.phenixdb.executor.value.PostgresIntervals;
 import io.phenixdb.executor.value.PostgresNumbers;
 import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -13,7 +13,6 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.VectorElement;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneId;
 import java.util.Objects;
 
 /** The texts of values as PostgreSQL's and pgvector's types have them. Stateless. */
@@ -22,7 +21,7 @@ final class TextForms {
 
   private TextForms() {}
 
-  static ValueForm of(DataType type, ZoneId zone) {
+  static ValueForm of(DataType type, DatetimeOutput datetimes) {
     return switch (type.kind()) {
       case NULL, CHAR, VARCHAR, JSON -> BinaryForms::text;
       case BOOLEAN ->
@@ -36,18 +35,15 @@ final class TextForms {
           (out, column, row) -> out.text(PostgresNumbers.of(BinaryForms.number(column, row)));
       case DECIMAL -> (out, column, row) -> out.text(Decimals.get(column, row).toPlainString());
       case VARBINARY -> TextForms::hexadecimal;
-      case INTERVAL_MONTH ->
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
+          (out, column, row) -> out.text(datetimes.text(type, BinaryForms.integer(column, row)));
+      case UUID ->
           (out, column, row) ->
-              out.text(PostgresIntervals.ofMonths(BinaryForms.integer(column, row)));
-      case INTERVAL_MICROS ->
-          (out, column, row) ->
-              out.text(PostgresIntervals.ofMicros(BinaryForms.integer(column, row)));
-      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, UUID ->
-          (out, column, row) -> out.text(Objects.requireNonNull(CastText.text(column, row, zone)));
+              out.text(Objects.requireNonNull(CastText.text(column, row, datetimes.zone())));
       case ENUM -> (out, column, row) -> out.text(BinaryForms.label(column, row));
       case VECTOR ->
           type.element() == VectorElement.BINARY ? TextForms::bits : TextForms::components;
-      case ARRAY -> array(Objects.requireNonNull(type.component()), zone);
+      case ARRAY -> array(Objects.requireNonNull(type.component()), datetimes);
     };
   }
 
@@ -74,8 +70,8 @@ final class TextForms {
     }
   }
 
-  private static ValueForm array(DataType component, ZoneId zone) {
-    ValueForm form = of(component, zone);
+  private static ValueForm array(DataType component, DatetimeOutput datetimes) {
+    ValueForm form = of(component, datetimes);
     boolean plain = component.isNumeric() || component.component() != null || isPlain(component);
     return (out, column, row) -> {
       ArrayColumn arrays = (ArrayColumn) column;
@@ -99,7 +95,7 @@ final class TextForms {
 
   private static boolean isPlain(DataType component) {
     return switch (component.kind()) {
-      case BOOLEAN, DATE, TIME, UUID -> true;
+      case BOOLEAN, TIME, UUID -> true;
       default -> false;
     };
   }

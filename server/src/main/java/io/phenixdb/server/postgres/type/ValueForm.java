@@ -1,9 +1,9 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
-import java.time.ZoneId;
 
 /** Writes the values of a column in one of the two forms that clients ask for. Stateless. */
 @FunctionalInterface
@@ -15,10 +15,10 @@ public interface ValueForm {
   /**
    * How the values of a type are written.
    *
-   * @param zone in which moments are shown as text
+   * @param datetimes how dates and times are shown as text
    */
-  static ValueForm of(DataType type, boolean binary, ZoneId zone) {
-    return binary ? BinaryForms.of(type) : TextForms.of(type, zone);
+  static ValueForm of(DataType type, boolean binary, DatetimeOutput datetimes) {
+    return binary ? BinaryForms.of(type) : TextForms.of(type, datetimes);
   }
 
   /** Writes a value with its length before it, or what stands for NULL. */

@@ -1,0 +1,119 @@
+package io.phenixdb.executor.function.datetime;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.planner.type.DatetimeField;
+import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.TypeKind;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.function.IntFunction;
+
+/** DATE_TRUNC. */
+final class Truncation {
+  private Truncation() {}
+
+  static RowFunction truncate(Arguments args) {
+    IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
+    TypeKind kind = args.type(1).kind();
+    if (kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS) {
+      return (row, out) -> out.appendLong(wholeUnits(fields.apply(row), args.longAt(1, row), kind));
+    }
+    ZoneId sessionZone = args.context().zone();
+    IntFunction<ZoneId> zones =
+        args.count() > 2 ? args.meaning(2, TimeZones::require) : row -> sessionZone;
+    return (row, out) -> {
+      DatetimeField field = fields.apply(row);
+      long value = args.longAt(1, row);
+      out.appendLong(
+          Infinity.is(kind, value)
+              ? value
+              : switch (kind) {
+                case DATE -> floorDate(field, value);
+                case TIME -> floorTime(field, value);
+                case TIMESTAMP_TZ -> floorInstant(field, value, zones.apply(row));
+                default -> floor(field, value);
+              });
+    };
+  }
+
+  private static long floorInstant(DatetimeField field, long micros, ZoneId zone) {
+    // An hour that clocks show twice is two hours.
+    return unit(field) > 0
+        ? DateTimes.floorInZone(micros, unit(field), zone)
+        : DateTimes.toUtc(floor(field, DateTimes.toLocal(micros, zone)), zone);
+  }
+
+  /** An interval without what is less than a unit. */
+  private static long wholeUnits(DatetimeField field, long interval, TypeKind kind) {
+    long months =
+        switch (field) {
+          case MONTH -> 1;
+          case QUARTER -> 3;
+          case YEAR -> 12;
+          case DECADE -> 120;
+          case CENTURY -> 1200;
+          case MILLENNIUM -> 12_000;
+          default -> 0;
+        };
+    if (kind == TypeKind.INTERVAL_MONTH) {
+      return months == 0 ? interval : interval / months * months;
+    }
+    if (months > 0) {
+      return 0;
+    }
+    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
+    if (unit == 0) {
+      throw Errors.invalidArgument("an interval cannot be truncated to " + field);
+    }
+    return interval / unit * unit;
+  }
+
+  private static long floorTime(DatetimeField field, long micros) {
+    return switch (field) {
+      case MICROSECOND, MILLISECOND, SECOND, MINUTE, HOUR -> floor(field, micros);
+      default -> throw Errors.invalidArgument("a TIME cannot be truncated to " + field);
+    };
+  }
+
+  /** The length of a field's unit of up to an hour; 0 for longer ones. */
+  private static long unit(DatetimeField field) {
+    return switch (field) {
+      case MICROSECOND -> 1;
+      case MILLISECOND -> 1000;
+      case SECOND -> DateTimes.MICROS_PER_SECOND;
+      case MINUTE -> DateTimes.MICROS_PER_MINUTE;
+      case HOUR -> DateTimes.MICROS_PER_HOUR;
+      default -> 0;
+    };
+  }
+
+  /** The start of the field's unit that holds a timestamp. */
+  private static long floor(DatetimeField field, long micros) {
+    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
+    if (unit > 0) {
+      return Math.floorDiv(micros, unit) * unit;
+    }
+    return DateTimes.midnight(floorDate(field, DateTimes.day(micros)));
+  }
+
+  private static long floorDate(DatetimeField field, long days) {
+    LocalDate date = LocalDate.ofEpochDay(days);
+    LocalDate first =
+        switch (field) {
+          case MICROSECOND, MILLISECOND, SECOND, MINUTE, HOUR, DAY -> date;
+          case WEEK -> date.minusDays(date.getDayOfWeek().getValue() - 1L);
+          case MONTH -> date.withDayOfMonth(1);
+          case QUARTER -> LocalDate.of(date.getYear(), (date.getMonthValue() - 1) / 3 * 3 + 1, 1);
+          case YEAR -> LocalDate.of(date.getYear(), 1, 1);
+          case DECADE -> LocalDate.of(Math.floorDiv(date.getYear(), 10) * 10, 1, 1);
+          case CENTURY -> LocalDate.of(Math.floorDiv(date.getYear() - 1, 100) * 100 + 1, 1, 1);
+          case MILLENNIUM -> LocalDate.of(Math.floorDiv(date.getYear() - 1, 1000) * 1000 + 1, 1, 1);
+          default -> throw Errors.invalidArgument("nothing can be truncated to " + field);
+        };
+    return first.toEpochDay();
+  }
+}

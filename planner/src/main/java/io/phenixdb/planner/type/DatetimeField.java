@@ -1,0 +1,70 @@
+package io.phenixdb.planner.type;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** The fields of dates and times that EXTRACT, DATE_TRUNC and TIMESTAMPDIFF name. */
+public enum DatetimeField {
+  MICROSECOND("microseconds usec usecs us sql_tsi_frac_second"),
+  MILLISECOND("milliseconds msec msecs ms"),
+  SECOND("seconds sec secs s sql_tsi_second"),
+  MINUTE("minutes min mins m sql_tsi_minute"),
+  HOUR("hours hr hrs h sql_tsi_hour"),
+  DAY("days d sql_tsi_day"),
+  WEEK("weeks w sql_tsi_week"),
+  MONTH("months mon mons sql_tsi_month"),
+  QUARTER("quarters qtr sql_tsi_quarter"),
+  YEAR("years yr yrs y sql_tsi_year"),
+  DECADE("decades dec decs"),
+  CENTURY("centuries cent c"),
+  MILLENNIUM("millennia millenniums mil mils"),
+  ISOYEAR(""),
+  JULIAN("j"),
+  DOW(""),
+  ISODOW(""),
+  DOY("dayofyear"),
+  EPOCH(""),
+  TIMEZONE(""),
+  TIMEZONE_HOUR(""),
+  TIMEZONE_MINUTE("");
+
+  private static final Map<String, DatetimeField> BY_NAME = byName();
+
+  private final String aliases;
+
+  DatetimeField(String aliases) {
+    this.aliases = aliases;
+  }
+
+  private static Map<String, DatetimeField> byName() {
+    Map<String, DatetimeField> fields = new HashMap<>();
+    for (DatetimeField field : values()) {
+      String names = field.name().toLowerCase(Locale.ROOT) + " " + field.aliases;
+      Arrays.stream(names.strip().split(" ", -1)).forEach(name -> fields.put(name, field));
+    }
+    return Map.copyOf(fields);
+  }
+
+  /** The field of a name in any case; 22023 for no field. */
+  public static DatetimeField of(String name) {
+    DatetimeField field = BY_NAME.get(name.strip().toLowerCase(Locale.ROOT));
+    if (field == null) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "'" + name + "' is no field of a date or time");
+    }
+    return field;
+  }
+
+  /** The fractional digits of the number that EXTRACT returns. */
+  public int scale() {
+    return switch (this) {
+      case SECOND, EPOCH, JULIAN -> 6;
+      case MILLISECOND -> 3;
+      default -> 0;
+    };
+  }
+}
