@@ -877,6 +877,7 @@
 |   <VERTICAL_BAR> <SLASH> { return PrefixFunction.SQUARE_ROOT; }
 |   <CONCAT> <SLASH> { return PrefixFunction.CUBE_ROOT; }
 |   <AT_SIGN> { return PrefixFunction.ABSOLUTE; }
+|   <NEGATE> <NEGATE> { return PrefixFunction.QUERY_NOT; }
 |   <PLUS>]]></replacevalue>
     </change-template>
 
@@ -931,6 +932,48 @@
     <change-template why="Texts with escapes are texts as all others.">
       <replacetoken><![CDATA[return SqlLiteral.createCharString(p, "UTF16", getPos());]]></replacetoken>
       <replacevalue><![CDATA[return SqlLiteral.createCharString(p, getPos());]]></replacevalue>
+    </change-template>
+
+    <change-template why="Unicode escapes have four or six digits, and surrogates come in pairs.">
+      <replacetoken><![CDATA[lit.unescapeUnicode(unicodeEscapeChar)]]></replacetoken>
+      <replacevalue><![CDATA[EscapedLiterals.unicode(lit, unicodeEscapeChar)]]></replacevalue>
+    </change-template>
+
+    <change-template why="Unicode escapes have four or six digits, and surrogates come in pairs.">
+      <replacetoken><![CDATA[((SqlLiteral) rands[i]).unescapeUnicode(]]></replacetoken>
+      <replacevalue><![CDATA[EscapedLiterals.unicode((SqlLiteral) rands[i],]]></replacevalue>
+    </change-template>
+
+    <change-template why="Unicode escapes have four or six digits, and surrogates come in pairs.">
+      <replacetoken><![CDATA[SqlParserUtil.parseCString(getToken(0).image)]]></replacetoken>
+      <replacevalue><![CDATA[EscapedLiterals.backslashes(getToken(0).image, getPos())]]></replacevalue>
+    </change-template>
+
+    <change-template why="name := value is the older spelling of a named argument.">
+      <replacetoken><![CDATA[< NAMED_ARGUMENT_ASSIGNMENT: "=>" >]]></replacetoken>
+      <replacevalue><![CDATA[< NAMED_ARGUMENT_ASSIGNMENT: "=>" >
+|   < COLON_EQUALS: ":=" >]]></replacevalue>
+    </change-template>
+
+    <change-template why="name := value is the older spelling of a named argument.">
+      <replacetoken><![CDATA[name = SimpleIdentifier() <NAMED_ARGUMENT_ASSIGNMENT>]]></replacetoken>
+      <replacevalue><![CDATA[name = SimpleIdentifier() ( <NAMED_ARGUMENT_ASSIGNMENT> | <COLON_EQUALS> )]]></replacevalue>
+    </change-template>
+
+    <change-template why="SUBSTRING(text SIMILAR pattern ESCAPE character).">
+      <replacetoken><![CDATA[        <SUBSTRING> { s = span(); }
+        <LPAREN>
+        AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+]]></replacetoken>
+      <replacevalue><![CDATA[        <SUBSTRING> { s = span(); }
+        <LPAREN>
+        AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+        [
+            <SIMILAR> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+            <ESCAPE> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+            <RPAREN> { return FunctionOperator.call("substring_similar", s.end(this), args); }
+        ]
+]]></replacevalue>
     </change-template>
 
     <change-template why="IS [NOT] [NFC] NORMALIZED.">

@@ -101,7 +101,8 @@ void AddAssignment(List<SqlNode> list) :
 {
     final SqlIdentifier column;
     SqlNode value;
-    SqlNode subscript = null;
+    SqlNode subscript;
+    final List<SqlNode> subscripts = new ArrayList<SqlNode>();
     final SqlNodeList columns;
     final SqlNodeList values;
 }
@@ -111,10 +112,10 @@ void AddAssignment(List<SqlNode> list) :
     { list.addAll(RowAssignment.of(columns, values)); }
 |
     column = CompoundIdentifier()
-    [ <LBRACKET> subscript = Subscript() <RBRACKET> ]
+    ( <LBRACKET> subscript = Subscript() <RBRACKET> { subscripts.add(subscript); } )*
     <EQ>
     ( value = Default() | value = Expression(ExprContext.ACCEPT_SUB_QUERY) )
-    { list.add(ElementAssignment.of(list, Span.of(column).end(this), column, subscript, value)); }
+    { list.add(ElementAssignment.of(list, Span.of(column).end(this), column, subscripts, value)); }
 }
 
 SqlNodeList ReturningClause() :

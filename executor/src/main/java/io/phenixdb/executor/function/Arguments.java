@@ -140,8 +140,4 @@ public final class Arguments {
     return (ArrayColumn) columns[argument];
   }
 
-  /** A text for a regular expression, whose matching ends when the statement is cancelled. */
-  public CharSequence watched(String text) {
-    return new WatchedText(text, context()::checkCancelled);
-  }
 }

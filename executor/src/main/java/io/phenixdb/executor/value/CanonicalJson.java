@@ -17,7 +17,7 @@ public final class CanonicalJson {
       Comparator.<String>comparingInt(name -> name.getBytes(StandardCharsets.UTF_8).length)
           .thenComparing(Comparator.naturalOrder());
 
-  private static final int NUMBER = 2;
+  
 
   /** Exponents up to which a number is written out. */
   private static final int MAX_ZEROS = 1_000;
@@ -50,36 +50,6 @@ public final class CanonicalJson {
   private String written() {
     value(reader.skipBlanks(0));
     return out.toString();
-  }
-
-  /**
-   * Orders canonical texts: null, strings, numbers, truth values, arrays, objects; numbers by their
-   * value, everything else by its text.
-   */
-  public static int compare(String left, String right) {
-    int kinds = Integer.compare(kind(left), kind(right));
-    if (kinds != 0) {
-      return kinds;
-    }
-    if (kind(left) == NUMBER) {
-      try {
-        return new BigDecimal(left).compareTo(new BigDecimal(right));
-      } catch (NumberFormatException e) {
-        return left.compareTo(right);
-      }
-    }
-    return left.compareTo(right);
-  }
-
-  private static int kind(String json) {
-    return switch (json.charAt(0)) {
-      case 'n' -> 0;
-      case '"' -> 1;
-      case 't', 'f' -> 3;
-      case '[' -> 4;
-      case '{' -> 5;
-      default -> NUMBER;
-    };
   }
 
   /** Appends the value at a position, and returns where it ends. */

@@ -130,7 +130,7 @@ public final class CastText {
         String kept = type.equals(DataType.JSONB) ? CanonicalJson.text(text) : text;
         yield kept.getBytes(StandardCharsets.UTF_8);
       }
-      case VARBINARY -> fitBinary(parseBinary(text), type);
+      case VARBINARY -> fitBinary(BinaryText.parse(text), type);
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
           datetimes.parse(text, type);
       case UUID -> parseUuid(text);
@@ -268,17 +268,6 @@ public final class CastText {
           "binary value of " + value.length + " bytes is too long for " + type);
     }
     return value;
-  }
-
-  private static byte[] parseBinary(String text) {
-    if (!text.startsWith("\\x")) {
-      return text.getBytes(StandardCharsets.UTF_8);
-    }
-    try {
-      return HexFormat.of().parseHex(text, 2, text.length());
-    } catch (IllegalArgumentException e) {
-      throw Errors.badText(text, DataType.VARBINARY);
-    }
   }
 
   private static byte[] parseUuid(String text) {

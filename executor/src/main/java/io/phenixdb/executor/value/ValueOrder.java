@@ -98,7 +98,7 @@ public interface ValueOrder {
   private static int compareJson(BytesColumn a, int i, BytesColumn b, int j) {
     return compareBytes(a, i, b, j) == 0
         ? 0
-        : CanonicalJson.compare(CanonicalJson.of(a.string(i)), CanonicalJson.of(b.string(j)));
+        : JsonOrder.compare(a.string(i), b.string(j));
   }
 
   private static int compareWide(BytesColumn a, int i, BytesColumn b, int j) {

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param required how many arguments there must be
  * @param variadic whether the last one may be there any number of times
+ * @param readsArrays whether a string literal may stand for {@link #ANY_ARRAY}, with the element type of the other arguments
  */
-public record Parameters(List<DataType> types, int required, boolean variadic) {
+public record Parameters(List<DataType> types, int required, boolean variadic, boolean readsArrays) {
   /** The type of an argument that is taken as it is. */
   public static final DataType ANY = DataType.NULL;
 
@@ -27,18 +28,22 @@ public record Parameters(List<DataType> types, int required, boolean variadic) {
 
   /** Exactly these arguments. */
   public static Parameters takes(DataType... types) {
-    return new Parameters(List.of(types), types.length, false);
+    return new Parameters(List.of(types), types.length, false, false);
   }
 
   /** The same with fewer arguments that must be there. */
   public Parameters requiring(int count) {
-    return new Parameters(types, count, variadic);
+    return new Parameters(types, count, variadic, readsArrays);
   }
 
   /** The same with any number of the last argument, also none. */
   public Parameters repeating() {
-    return new Parameters(types, types.size() - 1, true);
-  }
+    return new Parameters(types, types.size() - 1, true, readsArrays); }
+
+/** The same with string literals in the place of arrays. */
+public Parameters readingArrays() {
+ return new Parameters(types, required, variadic, true);
+}
 
   /** The declaration of a function that gives values of a type. */
   public Declaration gives(DataType type) {

@@ -24,7 +24,9 @@ public sealed interface ResultType {
     COMMON_TIMESTAMP,
     /** The array that the first argument is, with elements that may be NULL. */
     WITH_NULLS,
-    /** An array of what the first two arguments have in common. */
+    /** An array of the first argument's type. */
+ARRAY_OF_FIRST,
+/** An array of what the first two arguments have in common. */
     VALUES_BETWEEN,
     /** The enumeration that an argument is of. */
     LABEL,

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.function;
 
+import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.parser.type.ExtendedTypeFactory;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
@@ -141,8 +142,10 @@ public final class ConversionCall extends SqlFunction {
           anyDecimal
               ? withScale(types, type, scaleFor(source, operand))
               : completed(types, type, source, call);
-      if (assignment) {
-        Assignability.check(source, type, call);
+      if (!assignment) {
+ type = ArrayShapes.deepened(types, type, dimensions(source, operand));
+}
+if (assignment) { Assignability.check(source, type, call);
       } else if (!safe || handles(type) || !SqlTypeUtil.canCastFrom(type, source, true)) {
         check(source, type, call);
       }
@@ -212,7 +215,13 @@ public final class ConversionCall extends SqlFunction {
     return type;
   }
 
-  private static RuntimeException unknownDimension(SqlCall call) {
+  /** The dimensions of an array, or of the array that a literal in braces holds. */
+private static int dimensions(RelDataType source, SqlNode operand) {
+ String text = operand instanceof SqlCharStringLiteral literal ? literal.getValueAs(String.class) : "";
+ return text.strip().startsWith("{") ? ArrayShapes.depthOfText(text) : ArrayShapes.depth(source);
+}
+
+private static RuntimeException unknownDimension(SqlCall call) {
     return StatementErrors.at(
         call,
         SqlState.INDETERMINATE_DATATYPE,

@@ -1,5 +1,9 @@
 package io.phenixdb.planner.function;
 
+import io.phenixdb.planner.type.JsonSqlType;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.type.SqlTypeUtil;
+import io.phenixdb.storage.type.TypeKind;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_ARRAY;
 
@@ -43,7 +47,8 @@ public final class NativeFunction extends SqlFunction {
     @Override
     public boolean checkOperandTypes(SqlCallBinding binding, boolean throwOnFailure) {
       for (int i = 0; i < binding.getOperandCount(); i++) {
-        if (!fits(binding.getOperandType(i), parameters.type(i))) {
+        boolean literal = binding.operand(i) instanceof SqlCharStringLiteral;
+if (!fits(binding.getOperandType(i), parameters.type(i), literal && parameters.readsArrays())) {
           if (throwOnFailure) {
             throw binding.newValidationSignatureError();
           }
@@ -133,11 +138,37 @@ public final class NativeFunction extends SqlFunction {
   /** The type that an argument is converted to, or null when it is taken as it is. */
   public @Nullable DataType argumentType(int index) {
     DataType type = parameters.type(index);
-    return type.equals(ANY) || type.equals(ANY_ARRAY) ? null : type;
+    if (type.equals(DataType.JSON) && getName().startsWith("JSONB_")) {
+ return DataType.JSONB;
+}
+return type.equals(ANY) || type.equals(ANY_ARRAY) ? null : type; }
+
+/** How many arguments need no conversion from or to text; -1 if the function cannot take them. */
+int fitness(List<RelDataType> arguments) {
+  if (!getOperandCountRange().isValidCount(arguments.size())) {
+    return -1;
   }
+  int exact = 0;
+  for (int i = 0; i < arguments.size(); i++) {
+    RelDataType given = arguments.get(i);
+    DataType wanted = parameters.type(i);
+    if (given.getSqlTypeName() == SqlTypeName.UNKNOWN || given.getSqlTypeName() == SqlTypeName.NULL) {
+      continue;
+    }
+    if (!fits(given, wanted, false)) {
+      return -1;
+    }
+    boolean alike =
+        JsonSqlType.isJson(given)
+            ? wanted.kind() == TypeKind.JSON
+            : !SqlTypeUtil.inCharFamily(given) || wanted.equals(DataType.VARCHAR);
+    exact += alike ? 1 : 0;
+  }
+  return exact;
+}
 
   /** Text is read as whatever is wanted; otherwise the family of types must be the same. */
-  private static boolean fits(RelDataType given, DataType wanted) {
+  private static boolean fits(RelDataType given, DataType wanted, boolean readsArrays) {
     SqlTypeName name = given.getSqlTypeName();
     if (wanted.equals(ANY) || name == SqlTypeName.NULL || name == SqlTypeName.ANY) {
       return true;
@@ -155,8 +186,7 @@ public final class NativeFunction extends SqlFunction {
           text || SqlTypeFamily.DATETIME_INTERVAL.getTypeNames().contains(name);
       case VARBINARY -> text || SqlTypeFamily.BINARY.getTypeNames().contains(name);
       case ARRAY ->
-          (text && !wanted.equals(ANY_ARRAY))
-              || (name == SqlTypeName.ARRAY && !(given instanceof VectorSqlType));
+          (text && (readsArrays || !wanted.equals(ANY_ARRAY))) || (name == SqlTypeName.ARRAY && !(given instanceof VectorSqlType));
       default -> false;
     };
   }

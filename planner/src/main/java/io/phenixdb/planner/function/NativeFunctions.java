@@ -1,5 +1,8 @@
 package io.phenixdb.planner.function;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import java.util.List;
 import org.apache.calcite.sql.SqlOperator;
@@ -8,12 +11,17 @@ import org.apache.calcite.sql.SqlOperator;
 final class NativeFunctions {
   private NativeFunctions() {}
 
-  static List<SqlOperator> all() {
-    return ScalarFunction.all().stream()
-        .filter(function -> function.declaration().parameters() != null)
-        .flatMap(function ->
-            function.declaration().names().stream()
-                .<SqlOperator>map(name -> new NativeFunction(name, function)))
-        .toList();
+static List<SqlOperator> all() {
+  Map<String, List<NativeFunction>> byName = new LinkedHashMap<>();
+  for (ScalarFunction function : ScalarFunction.all()) {
+    if (function.declaration().parameters() != null) {
+      for (String name : function.declaration().names()) {
+        byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(new NativeFunction(name, function));
+      }
+    }
   }
+  return byName.values().stream()
+      .<SqlOperator>map(alike -> alike.size() == 1 ? alike.getFirst() : new OverloadedFunction(alike))
+      .toList();
+}
 }

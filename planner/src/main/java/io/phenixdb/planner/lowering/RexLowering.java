@@ -1,5 +1,7 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.type.JsonSqlType;
+import io.phenixdb.planner.function.OverloadedFunction;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -111,7 +113,11 @@ final class RexLowering {
           function(DatetimeFunction.EXTRACT, call, type);
       case NativeFunction operator ->
           Conversions.call(operator, arguments(operator, call.getOperands()), type);
-      case DateTimeOperators.Difference operator ->
+      case OverloadedFunction overloads -> {
+ NativeFunction operator = overloads.resolve(call);
+ yield Conversions.call(operator, arguments(operator, call.getOperands()), type);
+}
+case DateTimeOperators.Difference operator ->
           datetimes.difference(
               operator.unit(), call.getOperands().get(0), call.getOperands().get(1), type);
       case NextValueCall operator ->
@@ -304,6 +310,9 @@ final class RexLowering {
 
   /** {@code a[i]}: the first element of a few types of PostgreSQL, names too, is at 0. */
   private Expression element(RexCall call, DataType type) {
+ if (type.kind() == TypeKind.JSON && JsonSqlType.isJson(call.getOperands().getFirst().getType())) {
+   return function(JsonFunction.JSON_SUBSCRIPT, call, type);
+ }
     if (SqlTypeUtil.inCharFamily(call.getOperands().getFirst().getType())) {
       Expression one = new Expression.Constant(1L, DataType.INTEGER);
       return new Expression.Call(

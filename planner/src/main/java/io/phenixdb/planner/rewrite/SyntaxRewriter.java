@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.planner.function.Subscript;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
@@ -19,7 +20,7 @@ import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DateTimeOperators;
 import io.phenixdb.planner.function.DistanceCall;
 import io.phenixdb.planner.function.DomainCasts;
-import io.phenixdb.planner.function.FirstElement;
+
 import io.phenixdb.planner.function.NextValueCall;
 import io.phenixdb.planner.function.OpenVectors;
 import io.phenixdb.planner.function.TierCall;
@@ -350,9 +351,8 @@ public final class SyntaxRewriter extends SqlShuttle {
       return Concatenation.INSTANCE.createCall(position, operands);
     }
     if (call.getOperator() == SqlStdOperatorTable.ITEM
-        && operands.get(1) instanceof SqlNumericLiteral index
-        && index.toString().equals("0")) {
-      return FirstElement.INSTANCE.createCall(position, operands);
+        ) {
+return Subscript.INSTANCE.createCall(position, operands);
     }
     if (call.getOperator() == SqlStdOperatorTable.MULTIPLY) {
       return VectorArithmetic.TIMES.createCall(position, operands);

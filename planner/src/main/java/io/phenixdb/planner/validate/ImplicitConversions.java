@@ -60,11 +60,11 @@ final class ImplicitConversions extends TypeCoercionImpl {
       if (TypeMapping.isVector(left) || TypeMapping.isVector(right)) {
         return false;
       }
-      if (SqlTypeUtil.isInterval(left) && binding.operand(1) instanceof SqlCharStringLiteral) {
+      if (readsLiterals(left) && binding.operand(1) instanceof SqlCharStringLiteral) {
         binding.getCall().setOperand(1, named(binding.getScope(), binding.operand(1), left));
         return true;
       }
-      if (SqlTypeUtil.isInterval(right) && binding.operand(0) instanceof SqlCharStringLiteral) {
+      if (readsLiterals(right) && binding.operand(0) instanceof SqlCharStringLiteral) {
         binding.getCall().setOperand(0, named(binding.getScope(), binding.operand(0), right));
         return true;
       }
@@ -127,7 +127,12 @@ final class ImplicitConversions extends TypeCoercionImpl {
     return changed;
   }
 
-  private SqlNode named(SqlValidatorScope scope, SqlNode text, RelDataType reference) {
+  /** Whether a string literal that is compared with a type is read as a value of it. */
+private static boolean readsLiterals(RelDataType type) {
+ return SqlTypeUtil.isInterval(type) || SqlTypeUtil.isArray(type);
+}
+
+private SqlNode named(SqlValidatorScope scope, SqlNode text, RelDataType reference) {
     SqlNode cast = ConversionCall.to(reference).createCall(text.getParserPosition(), text);
     validator.deriveType(scope, cast);
     return cast;

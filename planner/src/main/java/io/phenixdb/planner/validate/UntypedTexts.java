@@ -4,6 +4,8 @@ import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.parser.datetime.DatetimeFields;
 import io.phenixdb.parser.datetime.DatetimeParser;
 import io.phenixdb.parser.datetime.DatetimeSyntaxException;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.sql.type.SqlTypeName;
 import io.phenixdb.planner.function.ConversionCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +55,20 @@ final class UntypedTexts {
     }
   }
 
-  /** Puts a value in the place of a string. */
+  /** Makes an array of strings alone one of texts, whatever the lengths of the strings are. */
+static void readArray(RelDataTypeFactory types, SqlCall array) {
+ List<SqlNode> elements = array.getOperandList();
+ if (elements.stream().allMatch(each -> each instanceof SqlCharStringLiteral || SqlUtil.isNullLiteral(each, false))) {
+   RelDataType text = types.createSqlType(SqlTypeName.VARCHAR);
+   for (int i = 0; i < elements.size(); i++) {
+     if (elements.get(i) instanceof SqlCharStringLiteral literal) {
+       array.setOperand(i, cast(literal, text));
+     }
+   }
+ }
+}
+
+/** Puts a value in the place of a string. */
   @FunctionalInterface
   private interface Place {
     void put(int index, SqlNode value);

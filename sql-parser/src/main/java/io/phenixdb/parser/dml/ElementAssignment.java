@@ -1,5 +1,6 @@
 package io.phenixdb.parser.dml;
 
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.expression.FunctionOperator;
 import java.util.List;
@@ -18,20 +19,20 @@ public final class ElementAssignment {
    * The assignment of a column, or of one element of it.
    *
    * @param before the assignments before it; one of the same array becomes a part of this one
-   * @param subscript the position in the array, or null
+   * @param subscripts the way to the element in an array or a JSON value; empty for the column
    */
   public static Assignment of(
       List<SqlNode> before,
       SqlParserPos position,
       SqlIdentifier column,
-      @Nullable SqlNode subscript,
+      List<SqlNode> subscripts,
       SqlNode value) {
-    if (subscript == null) {
+    if (subscripts.isEmpty()) {
       return new Assignment(position, column, value);
     }
-    if (subscript instanceof SqlNodeList || value.getKind() == SqlKind.DEFAULT) {
+    if (subscripts.stream().anyMatch(SqlNodeList.class::isInstance) || value.getKind() == SqlKind.DEFAULT) {
       throw ParseError.unsupported(
-          subscript.getParserPosition(),
+          subscripts.getFirst().getParserPosition(),
           "only single elements of an array can be set",
           "set the whole array, for example to a[1:2] || ARRAY[x]");
     }
@@ -45,6 +46,16 @@ public final class ElementAssignment {
     return new Assignment(
         position,
         column,
-        FunctionOperator.call("array_set", position, List.of(array, subscript, value)));
+        replaced(array, subscripts, value, position)); }
+
+/** {@code c[a][b] = v} sets {@code c[a]} to itself with {@code [b]} set to {@code v}. */
+private static SqlNode replaced(SqlNode container, List<SqlNode> subscripts, SqlNode value, SqlParserPos position) {
+  if (subscripts.isEmpty()) {
+    return value;
   }
+  SqlNode subscript = subscripts.getFirst();
+  SqlNode element = SqlStdOperatorTable.ITEM.createCall(position, container, subscript);
+  SqlNode changed = replaced(element, subscripts.subList(1, subscripts.size()), value, position);
+  return FunctionOperator.call("array_set", position, List.of(container, subscript, changed));
+}
 }

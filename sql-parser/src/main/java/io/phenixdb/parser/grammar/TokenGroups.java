@@ -91,7 +91,7 @@ final class TokenGroups {
         || STRINGS.contains(kind)
         || switch (kind) {
           case LBRACE_D, LBRACE_T, LBRACE_TS, LBRACE_FN, LPAREN, HOOK, PLUS, MINUS -> true;
-          case TILDE, CONCAT, VERTICAL_BAR, AT_SIGN -> true;
+          case TILDE, NEGATE, CONCAT, VERTICAL_BAR, AT_SIGN -> true;
           case NOT, EXISTS, UNIQUE, CASE, CAST, NULL, TRUE, FALSE, ARRAY, LEFT, RIGHT -> true;
           case CURRENT_CATALOG, CURRENT_DATE, CURRENT_ROLE, CURRENT_SCHEMA, SOME -> true;
           case CURRENT_TIME, CURRENT_TIMESTAMP, CURRENT_USER, LOCALTIME -> true;

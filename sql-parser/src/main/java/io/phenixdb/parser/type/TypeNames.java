@@ -69,7 +69,7 @@ public final class TypeNames {
       case "float4" -> basic(SqlTypeName.REAL, position);
       case "float8" -> basic(SqlTypeName.DOUBLE, position);
       case "bytea", "longvarbinary" -> basic(SqlTypeName.VARBINARY, position);
-      case "regconfig" -> basic(SqlTypeName.VARCHAR, position);
+      case "regconfig", "jsonpath" -> basic(SqlTypeName.VARCHAR, position);
       case "tsvector" -> new SearchTypeNameSpec(position, false);
       case "tsquery" -> new SearchTypeNameSpec(position, true);
       case "json" -> new JsonTypeNameSpec(position);

@@ -86,7 +86,7 @@ class ExtremeStatementsTest {
     assertEquals("false", value("SELECT REGEXP_LIKE('" + text + "', '^(a+)+$')"));
     assertEquals("false", value("SELECT '" + text + "' SIMILAR TO '((a|a)*)*b'"));
     assertEquals("false", value("SELECT '" + text + "' LIKE '" + "%a".repeat(50) + "b'"));
-    fails("2201B", "SELECT REGEXP_LIKE('aa', '(a)\\1')");
+    fails("54001", "SELECT REGEXP_LIKE('" + text + "', '^(a+)+\\1$')");
     fails("2201B", "SELECT 'a' ~ '('");
   }
 

@@ -45,9 +45,11 @@ final class ArrayElementFunctions {
       ArrayColumn arrays = args.arrays(0);
       ValueOrder order = order(arrays);
       int start = start(args, 0, row);
-      for (int i = start; i < end(args, 0, row); i++) {
-        if (equal(order, arrays.elements(), i, args.column(1), args.position(1, row))) {
-          out.appendLong(i - start + 1L);
+      if (args.count() > 2 && args.isNull(2, row)) {
+ throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the start of the search in an array is NULL");
+}
+int skipped = args.count() > 2 ? Math.clamp(args.longAt(2, row) - 1, 0, end(args, 0, row) - start) : 0;
+for (int i = start + skipped; i < end(args, 0, row); i++) { if (equal(order, arrays.elements(), i, args.column(1), args.position(1, row))) { out.appendLong(i - start + 1L);
           return;
         }
       }

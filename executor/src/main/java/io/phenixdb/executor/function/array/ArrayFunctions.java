@@ -22,9 +22,12 @@ public final class ArrayFunctions {
       case ARRAY -> ArrayFunctions::array;
       case ARRAY_ELEMENT -> ArrayFunctions::element;
       case ARRAY_SLICE -> ArrayFunctions::slice;
-      case CARDINALITY ->
-          args -> (row, out) -> out.appendLong((long) end(args, 0, row) - start(args, 0, row));
-      case ARRAY_CONTAINS -> ArrayFunctions::contains;
+      case CARDINALITY -> args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
+case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
+case ARRAY_BUCKET -> ArrayComparisons::bucket;
+case ARRAY_LOWER -> ArrayDimensions::lowerBound;
+case TRIM_ARRAY -> ArrayDimensions::trim;
+case ARRAY_FILL -> ArrayDimensions::fill;
       case ARRAY_CONCAT, ARRAY_PADDED -> ArrayFunctions::concat;
       case ARRAY_TO_STRING -> ArrayFunctions::toText;
       case ARRAY_OR_EMPTY -> ArrayFunctions::orEmpty;
@@ -103,32 +106,17 @@ public final class ArrayFunctions {
     };
   }
 
-  private static RowFunction contains(Arguments args) {
-    ArrayColumn arrays = args.arrays(0);
-    DataType component = Objects.requireNonNull(arrays.type().component());
-    ValueOrder order = ValueOrder.of(component);
-    return (row, out) -> {
-      boolean found = false;
-      boolean sawNull = false;
-      for (int i = start(args, 0, row); i < end(args, 0, row) && !found; i++) {
-        boolean isNull = arrays.elements().isNull(i);
-        sawNull |= isNull;
-        found =
-            !isNull
-                && order.compare(arrays.elements(), i, args.column(1), args.position(1, row)) == 0;
-      }
-      if (!found && sawNull) {
-        out.appendNull();
-      } else {
-        out.appendLong(found ? 1 : 0);
-      }
-    };
-  }
-
   private static RowFunction concat(Arguments args) {
     return (row, out) -> {
-      for (int i = 0; i < args.count(); i++) {
-        ColumnBuilder elements = out.elements();
+      if (args.isNull(0, row) && args.isNull(args.count() - 1, row)) {
+ out.appendNull();
+ return;
+}
+for (int i = 0; i < args.count(); i++) {
+if (args.isNull(i, row)) {
+ continue;
+}
+ColumnBuilder elements = out.elements();
         ColumnVector source = args.arrays(i).elements();
         for (int k = start(args, i, row); k < end(args, i, row); k++) {
           elements.appendFrom(source, k);
@@ -163,14 +151,17 @@ public final class ArrayFunctions {
   }
 
   private static RowFunction toText(Arguments args) {
-    ColumnVector elements = args.arrays(0).elements();
     return (row, out) -> {
-      StringBuilder text = new StringBuilder();
+if (args.isNull(0, row) || args.isNull(1, row)) {
+ out.appendNull();
+ return;
+}
+ArrayElements elements = ArrayElements.of(args, 0, row);
+StringBuilder text = new StringBuilder();
       String separator = args.string(1, row);
       boolean first = true;
-      for (int i = start(args, 0, row); i < end(args, 0, row); i++) {
-        String element = CastText.text(elements, i, args.context().zone());
-        if (element == null && args.count() > 2) {
+      for (int i = elements.start(); i < elements.end(); i++) { String element = CastText.text(elements.column(), i, args.context().zone());
+        if (element == null && args.count() > 2 && !args.isNull(2, row)) {
           element = args.string(2, row);
         }
         if (element != null) {

@@ -191,7 +191,11 @@ final class JsonAccess {
   }
 
   static String typeOf(JsonText reader) {
-    return switch (reader.at(0)) {
+return typeOf(reader.at(0));
+}
+
+/** The type of a value by its first character. */
+static String typeOf(char first) { return switch (first) {
       case '{' -> "object";
       case '[' -> "array";
       case '"' -> "string";

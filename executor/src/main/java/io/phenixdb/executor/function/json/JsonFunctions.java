@@ -34,14 +34,13 @@ public final class JsonFunctions {
           args -> (row, out) -> JsonBuilding.array(args, row, false, out);
       case JSON_ARRAY_OF -> args -> (row, out) -> JsonBuilding.arrayOf(args, row, out);
       case JSON_OBJECT_OF -> args -> (row, out) -> JsonBuilding.objectOf(args, row, out);
-      case JSON_PATH_ROWS ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> {
-              paths.find(row).forEach(out.elements()::appendString);
-              out.endArray();
-            };
-          };
+case JSON_PATH_ROWS -> args -> new PathFunctions(args, false)::rows;
+case JSON_CONTAINED -> args -> (row, out) -> out.appendLong(JsonContainment.contains(args.string(1, row), args.string(0, row)) ? 1 : 0);
+case JSON_SUBSCRIPT -> JsonSubscripts::read;
+case JSON_ASSIGN -> JsonSubscripts::assign;
+case JSON_SET_LAX -> JsonEditing::setLax;
+case ARRAY_TO_JSON -> JsonBuilding::ofArray;
+case JSON_OBJECT_OF_TEXTS -> TextArrayObjects::of;
       case JSON_MERGE ->
           args ->
               (row, out) ->
@@ -59,131 +58,23 @@ public final class JsonFunctions {
                   out.appendLong(JsonAccess.names(args, row).contains(args.string(1, row)) ? 1 : 0);
       case JSON_HAS_ANY_KEY -> JsonAccess::hasAnyKey;
       case JSON_HAS_ALL_KEYS -> JsonAccess::hasAllKeys;
-      case JSON_PATH_QUERY ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> {
-              paths.query(row).forEach(out.elements()::appendString);
-              out.endArray();
-            };
-          };
-      case JSON_PATH_QUERY_ARRAY ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> out.appendString(JsonEditing.array(paths.query(row)));
-          };
-      case JSON_PATH_QUERY_FIRST ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> {
-              List<String> found = paths.query(row);
-              if (found.isEmpty()) {
-                out.appendNull();
-              } else {
-                out.appendString(found.getFirst());
-              }
-            };
-          };
-      case JSON_PATH_EXISTS ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> out.appendLong(paths.query(row).isEmpty() ? 0 : 1);
-          };
-      case JSON_PATH_MATCH -> JsonFunctions::match;
+case JSON_PATH_QUERY -> args -> new PathFunctions(args, false)::query;
+case JSONB_PATH_ELEMENTS_TZ -> args -> new PathFunctions(args, true)::query;
+case JSON_PATH_QUERY_ARRAY -> args -> new PathFunctions(args, false)::queryArray;
+case JSONB_PATH_QUERY_ARRAY_TZ -> args -> new PathFunctions(args, true)::queryArray;
+case JSON_PATH_QUERY_FIRST -> args -> new PathFunctions(args, false)::queryFirst;
+case JSONB_PATH_QUERY_FIRST_TZ -> args -> new PathFunctions(args, true)::queryFirst;
+case JSON_PATH_EXISTS -> args -> new PathFunctions(args, false)::exists;
+case JSONB_PATH_EXISTS_TZ -> args -> new PathFunctions(args, true)::exists;
+case JSON_PATH_MATCH -> args -> new PathFunctions(args, false)::match;
+case JSONB_PATH_MATCH_TZ -> args -> new PathFunctions(args, true)::match;
       case JSON_ELEMENTS -> args -> (row, out) -> JsonAccess.elements(args, row, false, out);
       case JSON_ELEMENTS_TEXT -> args -> (row, out) -> JsonAccess.elements(args, row, true, out);
       case JSON_KEYS -> JsonAccess::keys;
       case JSON_SORTED_KEYS -> JsonAccess::sortedKeys;
-      case JSON_VALUE ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> {
-              List<String> found = paths.find(row);
-              String text = found.size() == 1 ? JsonPath.scalar(found.getFirst()) : null;
-              if (text == null) {
-                out.appendNull();
-              } else {
-                out.appendString(text);
-              }
-            };
-          };
-      case JSON_QUERY ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> {
-              List<String> found = paths.find(row);
-              if (found.size() != 1 || "{[".indexOf(found.getFirst().charAt(0)) < 0) {
-                out.appendNull();
-              } else {
-                out.appendString(found.getFirst());
-              }
-            };
-          };
-      case JSON_EXISTS ->
-          args -> {
-            Paths paths = new Paths(args);
-            return (row, out) -> out.appendLong(paths.find(row).isEmpty() ? 0 : 1);
-          };
-    };
-  }
-
-  private static RowFunction match(Arguments args) {
-    Paths paths = new Paths(args);
-    return (row, out) -> {
-      List<String> found = paths.query(row);
-      String result = found.size() == 1 ? found.getFirst() : "";
-      if (result.equals("true") || result.equals("false")) {
-        out.appendLong(result.equals("true") ? 1 : 0);
-      } else if (result.equals("null") || paths.isSilent(row)) {
-        out.appendNull();
-      } else {
-        throw new DatabaseException(
-            SqlState.SINGLE_JSON_ITEM_REQUIRED,
-            "the JSON path gives no single truth value; write a condition such as $.a > 1");
-      }
-    };
-  }
-
-  /** Runs the path of each row; the last path stays compiled. */
-  private static final class Paths {
-    private final Arguments args;
-    private @Nullable String text;
-    private @Nullable JsonPath path;
-
-    Paths(Arguments args) {
-      this.args = args;
-    }
-
-    List<String> find(int row) {
-      return path(row).find(args.string(0, row));
-    }
-
-    /** With the variables of the third argument; the fourth says whether errors find nothing. */
-    List<String> query(int row) {
-      String variables = args.count() > 2 ? args.string(2, row) : null;
-      try {
-        return path(row).query(args.string(0, row), variables);
-      } catch (DatabaseException e) {
-        if (isSilent(row) && JsonPath.isErrorOfValues(e)) {
-          return List.of();
-        }
-        throw e;
-      }
-    }
-
-    boolean isSilent(int row) {
-      return args.count() > 3 && args.longAt(3, row) != 0;
-    }
-
-    private JsonPath path(int row) {
-      String wanted = args.string(1, row);
-      JsonPath current = path;
-      if (current == null || !wanted.equals(text)) {
-        current = JsonPath.compile(wanted);
-        path = current;
-        text = wanted;
-      }
-      return current;
-    }
-  }
+case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;
+case JSON_QUERY -> args -> new PathFunctions(args, false)::container;
+case JSON_EXISTS -> args -> new PathFunctions(args, false)::found;
+};
+}
 }

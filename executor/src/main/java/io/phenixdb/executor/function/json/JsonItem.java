@@ -1,11 +1,24 @@
 package io.phenixdb.executor.function.json;
 
+import org.jspecify.annotations.Nullable;
 import io.phenixdb.executor.value.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A value within a JSON document, by the position where its text starts. */
-record JsonItem(JsonText document, int start) {
+/**
+ * A value within a JSON document, by the position where its text starts.
+ *
+ * @param datetime what the path method {@code datetime()} has read; null for other values
+ */
+record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
+JsonItem(JsonText document, int start) {
+ this(document, start, null);
+}
+
+static JsonItem of(PathDatetime datetime) {
+ return new JsonItem(new JsonText('"' + datetime.toString() + '"'), 0, datetime);
+}
+
 
   /** The value that a text holds. */
   static JsonItem of(String json) {
@@ -31,7 +44,28 @@ record JsonItem(JsonText document, int start) {
     return document.string(start);
   }
 
-  boolean isArray() {
+  boolean isString() {
+ return first() == '"' && datetime == null;
+}
+
+/** The value of an object's member, or null; of equal names the last one counts. */
+@Nullable JsonItem member(String name) {
+ int[] found = {-1};
+ JsonPath.members(document, start, (key, value) -> found[0] = key.equals(name) ? value : found[0]);
+ return found[0] < 0 ? null : new JsonItem(document, found[0]);
+}
+
+/** The elements of an array or the values of an object; none for a scalar. */
+List<JsonItem> children() {
+ if (!isObject()) {
+   return isArray() ? elements() : List.of();
+ }
+ List<JsonItem> values = new ArrayList<>();
+ JsonPath.members(document, start, (key, value) -> values.add(new JsonItem(document, value)));
+ return values;
+}
+
+boolean isArray() {
     return first() == '[';
   }
 

@@ -13,43 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 record JsonPath(PathExpression expression, boolean strict) {
 
-  /** Reads a path; 42601 when it is none. */
-  static JsonPath compile(String text) {
-    return PathParser.parse(text);
-  }
-
-  /** The texts of the values that the path leads to; none where it fails. */
-  List<String> find(String json) {
-    try {
-      return query(json, null);
-    } catch (DatabaseException e) {
-      if (isErrorOfValues(e)) {
-        return List.of();
-      }
-      throw e;
-    }
-  }
-
-  /**
-   * The same with an error where the path fails.
-   *
-   * @param variables an object with the values of {@code $name}, or null
-   */
-  List<String> query(String json, @Nullable String variables) {
-    JsonItem named = variables == null ? null : JsonItem.of(variables);
-    if (named != null && !named.isObject()) {
-      throw Errors.invalidArgument("the variables of a JSON path are no JSON object");
-    }
-    return new PathEvaluation(JsonItem.of(json), strict, named)
-        .values(expression).stream().map(JsonItem::text).toList();
-  }
-
   /** Whether an error says that the values are not what the path wants, not that it is wrong. */
   static boolean isErrorOfValues(DatabaseException error) {
     return switch (error.state()) {
       case JSON_MEMBER_NOT_FOUND, JSON_ARRAY_NOT_FOUND, JSON_OBJECT_NOT_FOUND -> true;
       case INVALID_JSON_SUBSCRIPT, NON_NUMERIC_JSON_ITEM, SINGLE_JSON_ITEM_REQUIRED -> true;
-      case DIVISION_BY_ZERO, NUMERIC_VALUE_OUT_OF_RANGE -> true;
+      case DIVISION_BY_ZERO, NUMERIC_VALUE_OUT_OF_RANGE, JSON_NUMBER_NOT_FOUND -> true;
+case INVALID_JSON_DATETIME, INVALID_DATETIME_FORMAT, DATETIME_FIELD_OVERFLOW -> true;
       default -> false;
     };
   }

@@ -1,407 +1,277 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.function.json.PathExpression.Condition;
-import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.JsonText;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.executor.value.HeapLimits;
+import io.phenixdb.executor.value.JsonText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-
+import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
 /**
- * Evaluates a JSON path over one document. In lax mode arrays are opened where a single value is
- * wanted, and what is not there is left out; in strict mode both are errors.
+ * Evaluates a JSON path over one document. Each step pushes its values to the next one, so that a
+ * caller can stop at the first. In lax mode arrays are unwrapped where a single value is wanted, and
+ * structural errors select nothing; in strict mode they are raised. Confined to one thread.
  */
 final class PathEvaluation {
-  /** Beyond these digits a number of a few characters would fill the memory. */
-  private static final int MAX_DIGITS = 16_383;
+  private static final int CHECK_MASK = 1_023;
 
-  private static final int QUOTIENT_DIGITS = 16;
+  /**
+   * What a path uses besides its document.
+   *
+   * @param variables an object with the values of {@code $name}
+   * @param zone that of times without one; null if they must not be compared with zoned times
+   * @param cancellation throws when the statement is cancelled
+   */
+  record Environment(JsonItem variables, @Nullable ZoneId zone, Runnable cancellation) {}
+
+  /** What {@code @} and {@code last} stand for. */
+  record Place(JsonItem current, int last) {}
+
+  /** Takes the values of a step. */
+  @FunctionalInterface
+  interface Sink {
+    /** Returns whether more values are wanted. */
+    boolean accept(JsonItem item);
+  }
 
   private final JsonItem root;
   private final boolean strict;
-  private final @Nullable JsonItem variables;
+  private final Environment environment;
+  private final PathConditions conditions;
 
-  PathEvaluation(JsonItem root, boolean strict, @Nullable JsonItem variables) {
+  /** True in lax mode, and in the steps that follow {@code .**}. */
+  private boolean lenient;
+
+  private int steps;
+
+  PathEvaluation(JsonItem root, boolean strict, Environment environment) {
     this.root = root;
     this.strict = strict;
-    this.variables = variables;
+    this.lenient = !strict;
+    this.environment = environment;
+    this.conditions = new PathConditions(this, strict, environment);
   }
 
-  /** What {@code @} and {@code last} stand for at a place. */
-  private record Place(JsonItem current, int last) {}
-
-  List<JsonItem> values(PathExpression path) {
-    return values(path, new Place(root, -1));
+  void run(PathExpression path, Sink sink) {
+    try {
+ run(path, new Place(root, -1), sink);
+} catch (StackOverflowError e) { // each operator and step of a chain takes a few frames
+ throw new DatabaseException(SqlState.STATEMENT_TOO_COMPLEX, "the JSON path has too many operators or steps", e);
+}
   }
 
-  private List<JsonItem> values(PathExpression path, Place place) {
+  /** Gives the values of a path to a sink; returns false if the sink stopped it. */
+  boolean run(PathExpression path, Place place, Sink sink) {
     return switch (path) {
-      case PathExpression.Root ignored -> List.of(root);
-      case PathExpression.Current ignored -> List.of(place.current());
-      case PathExpression.Last ignored -> List.of(number(BigDecimal.valueOf(place.last())));
-      case PathExpression.Literal literal -> List.of(literal.value());
-      case PathExpression.Variable variable -> List.of(variable(variable.name()));
-      case PathExpression.Member member -> members(member, place);
-      case PathExpression.AllMembers all -> allMembers(opened(all.of(), place));
-      case PathExpression.Descendants all -> {
-        List<JsonItem> found = new ArrayList<>();
-        values(all.of(), place).forEach(item -> descend(item, found));
-        yield found;
-      }
-      case PathExpression.AllElements all -> {
-        List<JsonItem> found = new ArrayList<>();
-        values(all.of(), place).forEach(item -> found.addAll(elementsOf(item)));
-        yield found;
-      }
-      case PathExpression.Elements elements -> elements(elements, place);
-      case PathExpression.Filter filter -> {
-        List<JsonItem> found = new ArrayList<>();
-        for (JsonItem item : opened(filter.of(), place)) {
-          if (Boolean.TRUE.equals(test(filter.condition(), new Place(item, place.last())))) {
-            found.add(item);
-          }
-        }
-        yield found;
-      }
-      case PathExpression.Method method -> method(method, place);
-      case PathExpression.Arithmetic operation -> List.of(number(arithmetic(operation, place)));
-      case PathExpression.Negation negation ->
-          opened(negation.of(), place).stream()
-              .map(item -> number(number(item, "-").negate()))
-              .toList();
-      case Condition condition -> {
-        Boolean result = test(condition, place);
-        yield List.of(result == null ? JsonItem.of("null") : JsonItem.of(result));
-      }
+      case PathExpression.Root _ -> sink.accept(root);
+      case PathExpression.Current _ -> sink.accept(place.current());
+      case PathExpression.Last _ -> sink.accept(JsonItem.of(Integer.toString(place.last())));
+      case PathExpression.Literal literal -> sink.accept(literal.value());
+      case PathExpression.Variable variable -> sink.accept(variable(variable.name()));
+      case PathExpression.Member step -> run(step.of(), place, unwrapping(item -> member(item, step.name(), sink)));
+      case PathExpression.AllMembers step -> run(step.of(), place, unwrapping(item -> members(item, sink)));
+      case PathExpression.Descendants step -> run(step.of(), place, item -> descendants(item, step, sink));
+      case PathExpression.AllElements step -> run(step.of(), place, item -> each(elementsOf(item), sink));
+      case PathExpression.Elements step -> run(step.of(), place, item -> elements(item, step, place, sink));
+      case PathExpression.Filter step -> run(step.of(), place, unwrapping(item -> filter(item, step, place, sink)));
+      case PathExpression.Method step -> run(step.of(), place, method(step.name(), sink));
+      case PathExpression.Datetime step -> run(step.of(), place, unwrapping(item -> sink.accept(datetime(item, step.template()))));
+      case PathExpression.Signed step -> run(step.of(), place, unwrapping(item -> sink.accept(signed(item, step.negative()))));
+      case PathExpression.Arithmetic operation ->
+          sink.accept(
+              PathNumbers.item(
+                  PathNumbers.apply(operation.operator(), operand(operation.left(), place), operand(operation.right(), place))));
+      case PathExpression.Condition condition -> sink.accept(JsonItem.of(String.valueOf(conditions.test(condition, place))));
     };
   }
 
   /** The values of a path; in lax mode the elements of those that are arrays. */
-  private List<JsonItem> opened(PathExpression path, Place place) {
-    List<JsonItem> items = values(path, place);
-    if (strict || items.stream().noneMatch(JsonItem::isArray)) {
-      return items;
+  List<JsonItem> unwrapped(PathExpression path, Place place) {
+    List<JsonItem> items = new ArrayList<>();
+    run(
+        path,
+        place,
+        unwrapping(item -> {
+          HeapLimits.requireFew(items.size(), "values of the JSON path");
+          return items.add(item);
+        }));
+    return items;
+  }
+
+  /** Counts a unit of work, and checks for cancellation now and then. */
+  void step() {
+    if ((++steps & CHECK_MASK) == 0) {
+      environment.cancellation().run();
     }
-    List<JsonItem> opened = new ArrayList<>();
-    items.forEach(item -> opened.addAll(item.isArray() ? item.elements() : List.of(item)));
-    return opened;
+  }
+
+  private Sink unwrapping(Sink sink) {
+    return strict ? sink : item -> item.isArray() ? each(item.elements(), sink) : sink.accept(item);
+  }
+
+  private boolean each(List<JsonItem> items, Sink sink) {
+    for (JsonItem item : items) {
+      step();
+      if (!sink.accept(item)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void structuralError(SqlState state, String message) {
+    if (!lenient) {
+      throw new DatabaseException(state, message);
+    }
   }
 
   private JsonItem variable(String name) {
-    JsonItem value = variables == null ? null : member(variables, name);
+    JsonItem value = environment.variables().member(name);
     if (value == null) {
       throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT,
-          "the JSON path wants a variable $" + name + "; give it in the third argument");
+          SqlState.UNDEFINED_OBJECT, "the JSON path wants a variable $" + name + "; give it in the third argument");
     }
     return value;
   }
 
-  private List<JsonItem> members(PathExpression.Member step, Place place) {
-    List<JsonItem> found = new ArrayList<>();
-    for (JsonItem item : opened(step.of(), place)) {
-      JsonItem value = item.isObject() ? member(item, step.name()) : null;
-      if (value != null) {
-        found.add(value);
-      } else if (strict) {
-        throw new DatabaseException(
-            SqlState.JSON_MEMBER_NOT_FOUND, "the JSON value has no member \"" + step.name() + "\"");
-      }
+  private boolean member(JsonItem item, String name, Sink sink) {
+    JsonItem value = item.isObject() ? item.member(name) : null;
+    if (value == null && !lenient) {
+      throw new DatabaseException(SqlState.JSON_MEMBER_NOT_FOUND, "the JSON value has no member \"" + name + "\"");
     }
-    return found;
+    return value == null || sink.accept(value);
   }
 
-  private static @Nullable JsonItem member(JsonItem object, String name) {
-    JsonItem[] found = {null};
-    JsonPath.members(
-        object.document(),
-        object.start(),
-        (key, value) -> {
-          if (found[0] == null && key.equals(name)) {
-            found[0] = new JsonItem(object.document(), value);
-          }
-        });
-    return found[0];
-  }
-
-  private List<JsonItem> allMembers(List<JsonItem> items) {
-    List<JsonItem> found = new ArrayList<>();
-    for (JsonItem item : items) {
-      if (item.isObject()) {
-        JsonPath.members(
-            item.document(),
-            item.start(),
-            (key, value) -> found.add(new JsonItem(item.document(), value)));
-      } else if (strict) {
-        throw new DatabaseException(
-            SqlState.JSON_OBJECT_NOT_FOUND, ".* in a JSON path wants an object");
-      }
+  private boolean members(JsonItem item, Sink sink) {
+    if (!item.isObject()) {
+      structuralError(SqlState.JSON_OBJECT_NOT_FOUND, ".* in a JSON path wants an object");
+      return true;
     }
-    return found;
+    return each(item.children(), sink);
   }
 
-  private void descend(JsonItem item, List<JsonItem> found) {
-    found.add(item);
-    List<JsonItem> below = item.isArray() ? item.elements() : List.of();
-    (item.isObject() ? allMembers(List.of(item)) : below).forEach(each -> descend(each, found));
+  private boolean descendants(JsonItem item, PathExpression.Descendants step, Sink sink) {
+    boolean before = lenient;
+    lenient = true;
+    try {
+      return descend(item, 0, step, sink);
+    } finally {
+      lenient = before;
+    }
   }
 
+  private boolean descend(JsonItem item, int level, PathExpression.Descendants step, Sink sink) {
+    boolean selected =
+        step.minLevel() == PathExpression.Descendants.LAST
+            ? level > 0 && !item.isArray() && !item.isObject()
+            : level >= step.minLevel();
+    return (!selected || sink.accept(item))
+        && (level >= step.maxLevel() || each(item.children(), child -> descend(child, level + 1, step, sink)));
+  }
+
+  /** In lax mode any other value counts as an array of one element. */
   private List<JsonItem> elementsOf(JsonItem item) {
-    if (!item.isArray() && strict) {
-      throw new DatabaseException(
-          SqlState.JSON_ARRAY_NOT_FOUND, "brackets in a JSON path want an array");
+    if (item.isArray()) {
+      return item.elements();
     }
-    return item.isArray() ? item.elements() : List.of(item);
+    structuralError(SqlState.JSON_ARRAY_NOT_FOUND, "the JSON path wants an array");
+    return strict ? List.of() : List.of(item);
   }
 
-  private List<JsonItem> elements(PathExpression.Elements step, Place place) {
-    List<JsonItem> found = new ArrayList<>();
-    for (JsonItem item : values(step.of(), place)) {
-      List<JsonItem> all = elementsOf(item);
-      Place inside = new Place(place.current(), all.size() - 1);
-      for (PathExpression.Range range : step.ranges()) {
-        int from = position(range.from(), inside);
-        int to = range.to() == null ? from : position(range.to(), inside);
-        if (strict && (from < 0 || from > to || to >= all.size())) {
-          throw new DatabaseException(
-              SqlState.INVALID_JSON_SUBSCRIPT,
-              "the JSON array has no elements from " + from + " to " + to);
-        }
-        for (int i = Math.max(from, 0); i <= Math.min(to, all.size() - 1); i++) {
-          found.add(all.get(i));
-        }
+  private boolean elements(JsonItem item, PathExpression.Elements step, Place place, Sink sink) {
+    List<JsonItem> all = elementsOf(item);
+    Place inside = new Place(place.current(), all.size() - 1);
+    for (PathExpression.Range range : step.ranges()) {
+      int from = position(range.from(), inside);
+      int to = range.to() == null ? from : position(range.to(), inside);
+      if (from < 0 || from > to || to >= all.size()) {
+        structuralError(SqlState.INVALID_JSON_SUBSCRIPT, "the JSON array has no elements from " + from + " to " + to);
+      }
+      int first = Math.clamp(from, 0, all.size());
+      if (!each(all.subList(first, Math.clamp(to + 1L, first, all.size())), sink)) {
+        return false;
       }
     }
-    return found;
+    return true;
   }
 
   private int position(PathExpression path, Place place) {
-    List<JsonItem> items = values(path, place);
-    if (items.size() != 1 || !items.getFirst().isNumber()) {
-      throw new DatabaseException(
-          SqlState.INVALID_JSON_SUBSCRIPT, "a position in a JSON path is not a single number");
-    }
-    BigDecimal position = number(items.getFirst(), "[]").setScale(0, RoundingMode.DOWN);
-    return position
-        .min(BigDecimal.valueOf(Integer.MAX_VALUE))
-        .max(BigDecimal.valueOf(-1))
-        .intValue();
-  }
-
-  private List<JsonItem> method(PathExpression.Method method, Place place) {
-    String name = method.name();
-    if (name.equals("type")) {
-      return values(method.of(), place).stream()
-          .map(item -> JsonItem.of('"' + JsonAccess.typeOf(new JsonText(item.text())) + '"'))
-          .toList();
-    }
-    if (name.equals("size")) {
-      return values(method.of(), place).stream()
-          .map(item -> number(BigDecimal.valueOf(elementsOf(item).size())))
-          .toList();
-    }
-    List<JsonItem> found = new ArrayList<>();
-    for (JsonItem item : opened(method.of(), place)) {
-      switch (name) {
-        case "keyvalue" -> pairs(item, found);
-        case "abs" -> found.add(number(number(item, name).abs()));
-        case "floor" -> found.add(number(number(item, name).setScale(0, RoundingMode.FLOOR)));
-        case "ceiling" -> found.add(number(number(item, name).setScale(0, RoundingMode.CEILING)));
-        default -> found.add(number(real(item)));
+    List<JsonItem> items = new ArrayList<>();
+    run(path, place, item -> items.add(item) && items.size() < 2);
+    if (items.size() == 1 && items.getFirst().isNumber()) {
+      BigInteger position = PathNumbers.parse(items.getFirst().text()).toBigInteger();
+      if (position.bitLength() < Integer.SIZE) {
+        return position.intValue();
       }
     }
-    return found;
+    throw new DatabaseException(
+        SqlState.INVALID_JSON_SUBSCRIPT, "a position in a JSON path is not a single number in the range of INTEGER");
   }
 
-  private static void pairs(JsonItem item, List<JsonItem> found) {
+  private boolean filter(JsonItem item, PathExpression.Filter step, Place place, Sink sink) {
+    return !Boolean.TRUE.equals(conditions.test(step.condition(), new Place(item, place.last()))) || sink.accept(item);
+  }
+
+  private Sink method(String name, Sink sink) {
+    return switch (name) {
+      case "type" -> item -> sink.accept(JsonItem.of('"' + typeOf(item) + '"'));
+      case "size" ->
+          item -> {
+            int size = elementsOf(item).size();
+            return (size == 0 && !item.isArray()) || sink.accept(JsonItem.of(Integer.toString(size)));
+          };
+      case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
+      default -> unwrapping(item -> sink.accept(PathNumbers.method(name, item)));
+    };
+  }
+
+  private static String typeOf(JsonItem item) {
+    PathDatetime datetime = item.datetime();
+    return datetime == null ? JsonAccess.typeOf(item.first()) : datetime.typeName();
+  }
+
+  /** The id of an object is the position of its text in the document. */
+  private static List<JsonItem> pairs(JsonItem item) {
     if (!item.isObject()) {
-      throw new DatabaseException(
-          SqlState.JSON_OBJECT_NOT_FOUND, ".keyvalue() in a JSON path wants an object");
+      throw new DatabaseException(SqlState.JSON_OBJECT_NOT_FOUND, ".keyvalue() in a JSON path wants an object");
     }
+    List<JsonItem> pairs = new ArrayList<>();
     JsonPath.members(
         item.document(),
         item.start(),
         (key, value) -> {
-          StringBuilder pair = new StringBuilder("{\"id\": 0, \"key\": ");
+          StringBuilder pair = new StringBuilder("{\"id\": " + item.start() + ", \"key\": ");
           JsonText.quote(pair, key);
           pair.append(", \"value\": ").append(new JsonItem(item.document(), value).text());
-          found.add(JsonItem.of(pair.append('}').toString()));
+          pairs.add(JsonItem.of(pair.append('}').toString()));
         });
+    return pairs;
   }
 
-  private static BigDecimal real(JsonItem item) {
-    if (item.first() != '"') {
-      return number(item, "double");
+  private static JsonItem datetime(JsonItem item, @Nullable String template) {
+    if (!item.isString()) {
+      throw new DatabaseException(SqlState.INVALID_JSON_DATETIME, ".datetime() in a JSON path wants a string");
     }
-    try {
-      return new BigDecimal(Double.toString(Double.parseDouble(item.string())));
-    } catch (NumberFormatException e) {
-      throw new DatabaseException(
-          SqlState.NON_NUMERIC_JSON_ITEM, "\"" + item.string() + "\" is no number", e);
-    }
+    return JsonItem.of(
+        template == null ? DatetimeTemplate.readIso(item.string()) : DatetimeTemplate.read(item.string(), template));
   }
 
-  private static JsonItem number(BigDecimal value) {
-    return JsonItem.of(value.toPlainString());
-  }
-
-  private static BigDecimal number(JsonItem item, String operation) {
+  private static JsonItem signed(JsonItem item, boolean negative) {
     if (!item.isNumber()) {
-      throw new DatabaseException(
-          SqlState.NON_NUMERIC_JSON_ITEM, operation + " in a JSON path wants a number");
+      throw new DatabaseException(SqlState.JSON_NUMBER_NOT_FOUND, "a sign in a JSON path wants a number");
     }
-    BigDecimal number = new BigDecimal(item.text());
-    if (Math.abs((long) number.scale()) > MAX_DIGITS) {
-      throw new DatabaseException(
-          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-          item.text() + " has more than " + MAX_DIGITS + " digits");
-    }
-    return number;
+    return negative ? PathNumbers.item(PathNumbers.parse(item.text()).negate()) : item;
   }
 
-  private BigDecimal arithmetic(PathExpression.Arithmetic operation, Place place) {
-    BigDecimal left = single(operation.left(), operation.operator(), place);
-    BigDecimal right = single(operation.right(), operation.operator(), place);
-    char operator = operation.operator();
-    if ((operator == '/' || operator == '%') && right.signum() == 0) {
-      throw Errors.divisionByZero();
-    }
-    return switch (operator) {
-      case '+' -> left.add(right);
-      case '-' -> left.subtract(right);
-      case '*' -> left.multiply(right);
-      case '%' -> left.remainder(right);
-      default -> {
-        int scale = Math.max(QUOTIENT_DIGITS, Math.max(left.scale(), right.scale()));
-        yield left.divide(right, scale, RoundingMode.HALF_UP);
-      }
-    };
-  }
-
-  private BigDecimal single(PathExpression operand, char operator, Place place) {
-    List<JsonItem> items = opened(operand, place);
+  private BigDecimal operand(PathExpression path, Place place) {
+    List<JsonItem> items = unwrapped(path, place);
     if (items.size() != 1 || !items.getFirst().isNumber()) {
       throw new DatabaseException(
-          SqlState.SINGLE_JSON_ITEM_REQUIRED,
-          "an operand of " + operator + " in a JSON path is not a single number");
+          SqlState.SINGLE_JSON_ITEM_REQUIRED, "an operand of arithmetic in a JSON path is not a single number");
     }
-    return number(items.getFirst(), Character.toString(operator));
-  }
-
-  /** Whether a condition holds; null when that is unknown, also because of an error within. */
-  private @Nullable Boolean test(Condition condition, Place place) {
-    return switch (condition) {
-      case PathExpression.Junction junction -> {
-        Boolean left = test(junction.left(), place);
-        if (left != null && left != junction.and()) {
-          yield left;
-        }
-        Boolean right = test(junction.right(), place);
-        yield right != null && right == junction.and() ? left : right;
-      }
-      case PathExpression.Not not -> {
-        Boolean inner = test(not.of(), place);
-        yield inner == null ? null : !inner;
-      }
-      case PathExpression.IsUnknown unknown -> test(unknown.of(), place) == null;
-      case PathExpression.Exists exists -> {
-        List<JsonItem> items = valuesOrUnknown(exists.of(), place);
-        yield items == null ? null : !items.isEmpty();
-      }
-      case PathExpression.Comparison comparison ->
-          any(
-              comparison.left(),
-              comparison.right(),
-              place,
-              (left, right) -> compare(comparison.operator(), left, right));
-      case PathExpression.StartsWith starts ->
-          any(
-              starts.of(),
-              starts.prefix(),
-              place,
-              (left, right) ->
-                  left.first() == '"' && right.first() == '"'
-                      ? left.string().startsWith(right.string())
-                      : null);
-      case PathExpression.Matches matches ->
-          any(
-              matches.of(),
-              new PathExpression.Root(),
-              place,
-              (left, right) ->
-                  left.first() == '"' ? matches.pattern().matcher(left.string()).find() : null);
-    };
-  }
-
-  private @Nullable List<JsonItem> valuesOrUnknown(PathExpression path, Place place) {
-    try {
-      return opened(path, place);
-    } catch (DatabaseException e) {
-      if (JsonPath.isErrorOfValues(e)) {
-        return null;
-      }
-      throw e;
-    }
-  }
-
-  /** A test of two values; null when it says nothing about them. */
-  private interface PairTest {
-    @Nullable Boolean test(JsonItem left, JsonItem right);
-  }
-
-  /** Whether a test holds for any pair of values. */
-  private @Nullable Boolean any(
-      PathExpression left, PathExpression right, Place place, PairTest test) {
-    List<JsonItem> lefts = valuesOrUnknown(left, place);
-    List<JsonItem> rights = valuesOrUnknown(right, place);
-    if (lefts == null || rights == null) {
-      return null;
-    }
-    boolean found = false;
-    boolean unknown = false;
-    for (JsonItem one : lefts) {
-      for (JsonItem other : rights) {
-        Boolean result = test.test(one, other);
-        found |= Boolean.TRUE.equals(result);
-        unknown |= result == null;
-      }
-    }
-    return found && !(strict && unknown) ? Boolean.TRUE : unknown ? null : Boolean.FALSE;
-  }
-
-  /** Scalars of one type have an order; null equals nothing but itself. */
-  private static @Nullable Boolean compare(String operator, JsonItem left, JsonItem right) {
-    boolean leftNull = left.first() == 'n';
-    boolean rightNull = right.first() == 'n';
-    if (leftNull != rightNull) {
-      return operator.equals("!=") || operator.equals("<>");
-    }
-    Integer order = leftNull ? Integer.valueOf(0) : order(left, right);
-    if (order == null) {
-      return null;
-    }
-    return switch (operator) {
-      case "==", "=" -> order == 0;
-      case "!=", "<>" -> order != 0;
-      case "<" -> order < 0;
-      case "<=" -> order <= 0;
-      case ">" -> order > 0;
-      default -> order >= 0;
-    };
-  }
-
-  private static @Nullable Integer order(JsonItem left, JsonItem right) {
-    if (left.isNumber() && right.isNumber()) {
-      return new BigDecimal(left.text()).compareTo(new BigDecimal(right.text()));
-    }
-    if (left.first() == '"' && right.first() == '"') {
-      return left.string().compareTo(right.string());
-    }
-    boolean truths = "tf".indexOf(left.first()) >= 0 && "tf".indexOf(right.first()) >= 0;
-    return truths ? Boolean.compare(left.first() == 't', right.first() == 't') : null;
+    return PathNumbers.parse(items.getFirst().text());
   }
 }

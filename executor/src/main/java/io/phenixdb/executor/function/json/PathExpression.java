@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.json;
 
-import com.google.re2j.Pattern;
+import io.phenixdb.executor.function.regex.Regex;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,11 @@ sealed interface PathExpression {
   /** {@code .*}. */
   record AllMembers(PathExpression of) implements PathExpression {}
 
-  /** {@code .**}: the value and all below it. */
-  record Descendants(PathExpression of) implements PathExpression {}
+  /** {@code .**{1 to 2}}: the values at these levels, of which the value itself is 0. */
+record Descendants(PathExpression of, int minLevel, int maxLevel) implements PathExpression {
+ /** The level {@code last}; by itself it selects the scalars at any level. */
+ static final int LAST = Integer.MAX_VALUE;
+}
 
   /** {@code [*]}. */
   record AllElements(PathExpression of) implements PathExpression {}
@@ -50,8 +54,11 @@ sealed interface PathExpression {
   record Arithmetic(char operator, PathExpression left, PathExpression right)
       implements PathExpression {}
 
-  /** {@code -x}. */
-  record Negation(PathExpression of) implements PathExpression {}
+  /** {@code -x} or {@code +x}. */
+record Signed(PathExpression of, boolean negative) implements PathExpression {}
+
+/** {@code .datetime("template")}; without a template it reads the forms of ISO 8601. */
+record Datetime(PathExpression of, @Nullable String template) implements PathExpression {}
 
   /** What is true, false or unknown. */
   sealed interface Condition extends PathExpression {}
@@ -76,5 +83,5 @@ sealed interface PathExpression {
   record StartsWith(PathExpression of, PathExpression prefix) implements Condition {}
 
   /** {@code like_regex "pattern"}. */
-  record Matches(PathExpression of, Pattern pattern) implements Condition {}
+  record Matches(PathExpression of, Regex pattern) implements Condition {}
 }

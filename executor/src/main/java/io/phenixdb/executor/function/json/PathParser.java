@@ -1,7 +1,10 @@
 package io.phenixdb.executor.function.json;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.phenixdb.executor.function.regex.Regex;
+import io.phenixdb.executor.function.regex.RegexOptions;
+
 import io.phenixdb.executor.function.json.PathExpression.Condition;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
@@ -26,10 +29,13 @@ final class PathParser {
   private static final Set<String> METHODS =
       Set.of("size", "type", "double", "ceiling", "floor", "abs", "keyvalue");
 
-  private final String text;
+  private static final Pattern NUMBER = Pattern.compile("(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?");
+
+private final String text;
   private final JsonText reader;
   private int at;
   private int depth;
+
 
   private PathParser(String text) {
     this.text = text;
@@ -133,12 +139,12 @@ final class PathParser {
   }
 
   private PathExpression signed() {
-    boolean negative = false;
-    while (ahead("-") || ahead("+")) {
+    boolean signed = ahead("-") || ahead("+");
+boolean negative = false; while (ahead("-") || ahead("+")) {
       negative ^= text.charAt(at++) == '-';
     }
     PathExpression value = steps(primary());
-    return negative ? new PathExpression.Negation(value) : value;
+    return signed ? new PathExpression.Signed(value, negative) : value;
   }
 
   private PathExpression steps(PathExpression start) {
@@ -160,7 +166,7 @@ final class PathParser {
 
   private PathExpression member(PathExpression of) {
     if (take("**")) {
-      return new PathExpression.Descendants(of);
+      return descendants(of);
     }
     if (take("*")) {
       return new PathExpression.AllMembers(of);
@@ -175,7 +181,12 @@ final class PathParser {
     if (!take("(")) {
       return new PathExpression.Member(of, name);
     }
-    if (!METHODS.contains(name)) {
+    if (name.equals("datetime")) {
+ String template = ahead("\"") ? quoted() : null;
+ require(")");
+ return new PathExpression.Datetime(of, template);
+}
+if (!METHODS.contains(name)) {
       throw Errors.notSupported(
           "the method ." + name + "() of JSON paths is not supported; use " + METHODS);
     }
@@ -183,15 +194,36 @@ final class PathParser {
     return new PathExpression.Method(of, name);
   }
 
-  private PathExpression elements(PathExpression of) {
+  private PathExpression descendants(PathExpression of) {
+ if (!take("{")) {
+   return new PathExpression.Descendants(of, 0, PathExpression.Descendants.LAST);
+ }
+ int min = level();
+ int max = takeWord("to") ? level() : min;
+ require("}");
+ return new PathExpression.Descendants(of, min, max);
+}
+
+private int level() {
+ if (takeWord("last")) {
+   return PathExpression.Descendants.LAST;
+ }
+ String digits = word();
+ if (!digits.matches("[0-9]{1,9}")) {
+   throw error("a level of .** is a number or last");
+ }
+ return Integer.parseInt(digits);
+}
+
+private PathExpression elements(PathExpression of) {
     if (take("*")) {
       require("]");
       return new PathExpression.AllElements(of);
     }
     List<PathExpression.Range> ranges = new ArrayList<>();
     do {
-      PathExpression from = sum();
-      ranges.add(new PathExpression.Range(from, takeWord("to") ? sum() : null));
+      PathExpression from = either();
+ranges.add(new PathExpression.Range(from, takeWord("to") ? either() : null));
     } while (take(","));
     require("]");
     return new PathExpression.Elements(of, ranges);
@@ -203,8 +235,8 @@ final class PathParser {
     switch (next) {
       case '$' -> {
         at++;
-        String name = ahead("\"") ? quoted() : word();
-        return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(name);
+        String name = text.startsWith("\"", at) ? quoted() : word();
+return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(name);
       }
       case '@' -> {
         at++;
@@ -223,11 +255,11 @@ final class PathParser {
       }
       default -> {}
     }
-    if (next >= '0' && next <= '9') {
-      int start = at;
-      at = reader.skipValue(at);
-      return literal(text.substring(start, at));
-    }
+    Matcher number = NUMBER.matcher(text).region(at, text.length());
+if (number.lookingAt()) {
+ at = number.end();
+ return new PathExpression.Literal(PathNumbers.item(PathNumbers.parse(number.group())));
+}
     String word = word();
     return switch (word) {
       case "true", "false", "null" -> literal(word);
@@ -249,27 +281,17 @@ final class PathParser {
     return new PathExpression.Literal(JsonItem.of(json));
   }
 
-  private Pattern pattern(String pattern, String flags) {
-    int options = 0;
-    boolean literal = false;
-    for (char flag : flags.toCharArray()) {
-      switch (flag) {
-        case 'i' -> options |= Pattern.CASE_INSENSITIVE;
-        case 's' -> options |= Pattern.DOTALL;
-        case 'm' -> options |= Pattern.MULTILINE;
-        case 'q' -> literal = true;
-        default -> throw error("'" + flag + "' is no flag of like_regex: use i, m, q, s");
-      }
-    }
-    try {
-      return Pattern.compile(literal ? Pattern.quote(pattern) : pattern, options);
-    } catch (PatternSyntaxException e) {
-      throw new DatabaseException(
-          SqlState.INVALID_REGULAR_EXPRESSION,
-          "'" + pattern + "' is no regular expression: " + e.getDescription(),
-          e);
-    }
-  }
+/** The flags are those of XQuery. */
+private Regex pattern(String pattern, String flags) {
+ if (!flags.matches("[imqsx]*")) {
+   throw error("\"" + flags + "\" are no flags of like_regex: use i, m, q, s");
+ }
+ boolean literal = flags.contains("q");
+ if (flags.contains("x") && !literal) {
+   throw Errors.notSupported("the flag x of like_regex is not supported");
+ }
+ return Regex.compile(pattern, new RegexOptions(flags.contains("i"), flags.contains("s"), flags.contains("m"), false, literal));
+}
 
   private void skipBlanks() {
     while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
@@ -285,7 +307,7 @@ final class PathParser {
   private boolean take(String symbol) {
     boolean found = ahead(symbol);
     at += found ? symbol.length() : 0;
-    return found;
+return found;
   }
 
   private void require(String symbol) {

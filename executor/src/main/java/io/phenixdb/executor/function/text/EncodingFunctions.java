@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.text;
 
+import io.phenixdb.executor.value.BinaryText;
+import io.phenixdb.parser.UnicodeEscapes;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.CastText;
@@ -69,7 +71,16 @@ public final class EncodingFunctions {
       case CONVERT_TO -> CharacterFunctions::convertTo;
       case NORMALIZE -> CharacterFunctions::normalize;
       case IS_NORMALIZED -> CharacterFunctions::isNormalized;
-      case QUOTE_LITERAL -> args -> (row, out) -> out.appendString(literal(args.string(0, row)));
+      case UNACCENT -> args -> (row, out) -> out.appendString(Unaccent.of(args.string(0, row)));
+case UNISTR -> args -> (row, out) -> out.appendString(unescaped(args.string(0, row)));
+case GET_BYTE -> args -> BinaryFunctions.get(args, Byte.SIZE);
+case GET_BIT -> args -> BinaryFunctions.get(args, 1);
+case SET_BYTE -> args -> BinaryFunctions.set(args, Byte.SIZE);
+case SET_BIT -> args -> BinaryFunctions.set(args, 1);
+case TRIM_BYTES -> args -> BinaryFunctions.trim(args, true, true);
+case TRIM_LEADING_BYTES -> args -> BinaryFunctions.trim(args, true, false);
+case TRIM_TRAILING_BYTES -> args -> BinaryFunctions.trim(args, false, true);
+case QUOTE_LITERAL -> args -> (row, out) -> out.appendString(literal(args.string(0, row)));
       case QUOTE_IDENT -> args -> (row, out) -> out.appendString(identifier(args.string(0, row)));
     };
   }
@@ -111,7 +122,7 @@ public final class EncodingFunctions {
       return switch (format.toLowerCase(Locale.ROOT)) {
         case "hex" -> HexFormat.of().parseHex(text.replaceAll("\\s", ""));
         case "base64" -> Base64.getDecoder().decode(text.replaceAll("\\s", ""));
-        case "escape" -> unescaped(text);
+        case "escape" -> BinaryText.unescape(text, true);
         default -> throw unknown(format);
       };
     } catch (IllegalArgumentException e) {
@@ -141,26 +152,15 @@ public final class EncodingFunctions {
     return out.toString();
   }
 
-  private static byte[] unescaped(String text) {
-    StringBuilder out = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c != '\\') {
-        out.append(c);
-      } else if (i + 1 < text.length() && text.charAt(i + 1) == '\\') {
-        out.append('\\');
-        i++;
-      } else if (i + 3 < text.length()) {
-        out.append((char) Integer.parseInt(text, i + 1, i + 4, 8));
-        i += 3;
-      } else {
-        throw new IllegalArgumentException("an escape ends too early");
-      }
-    }
-    return out.toString().getBytes(StandardCharsets.ISO_8859_1);
-  }
+  private static String unescaped(String text) {
+ try {
+   return UnicodeEscapes.decode(text, '\\', true);
+ } catch (IllegalArgumentException e) {
+   throw new DatabaseException(SqlState.SYNTAX_ERROR, "unistr cannot read its argument: " + e.getMessage(), e);
+ }
+}
 
-  static String literal(String text) {
+static String literal(String text) {
     String quoted = "'" + text.replace("'", "''") + "'";
     return text.indexOf('\\') < 0 ? quoted : "E" + quoted.replace("\\", "\\\\");
   }

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class LikePattern {
   private static final int ANY_ONE = -1;
 
+/** A search costs the length of a piece at each position: longer pieces check for cancellation. */
+private static final int LONG_PIECE = 64;
+
+
   private final int[][] pieces;
 
   /** For pieces without wildcards; null for others. */
@@ -24,8 +28,10 @@ final class LikePattern {
 
   private final boolean openStart;
   private final boolean openEnd;
+private final Runnable cancellation;
 
-  private LikePattern(int[][] pieces, boolean openStart, boolean openEnd) {
+  private LikePattern(int[][] pieces, boolean openStart, boolean openEnd, Runnable cancellation) {
+this.cancellation = cancellation;
     this.pieces = pieces;
     this.literals = new ByteSearch[pieces.length];
     for (int i = 0; i < pieces.length; i++) {
@@ -50,9 +56,10 @@ final class LikePattern {
    * Compiles a pattern.
    *
    * @param escape a code point, or -1 for none
+   * @param cancellation throws when the statement is cancelled
    * @throws DatabaseException 22023 when the escape stands at the end
    */
-  static LikePattern compile(String pattern, int escape) {
+  static LikePattern compile(String pattern, int escape, Runnable cancellation) {
     List<int[]> pieces = new ArrayList<>();
     List<Integer> piece = new ArrayList<>();
     boolean openStart = false;
@@ -87,7 +94,7 @@ final class LikePattern {
           "the LIKE pattern '" + pattern + "' ends with its escape character");
     }
     flush(pieces, piece);
-    return new LikePattern(pieces.toArray(int[][]::new), openStart, openEnd);
+    return new LikePattern(pieces.toArray(int[][]::new), openStart, openEnd, cancellation);
   }
 
   private static void flush(List<int[]> pieces, List<Integer> piece) {
@@ -117,7 +124,7 @@ final class LikePattern {
       int found;
       if (anchored) {
         found = match(pieces[p], text, at, end);
-      } else if (literal != null) {
+      } else if (literal != null && length < LONG_PIECE) {
         // In UTF-8 no character's bytes occur within another's: bytes may be compared anywhere.
         int position = literal.find(text, at, end);
         found = position < 0 ? -1 : position + length;
@@ -133,7 +140,10 @@ final class LikePattern {
   }
 
   /** The end of the piece at a position, or -1. */
-  private static int match(int[] piece, byte[] text, int start, int end) {
+  private int match(int[] piece, byte[] text, int start, int end) {
+ if (piece.length >= LONG_PIECE) {
+ cancellation.run();
+ }
     int at = start;
     for (int wanted : piece) {
       if (at >= end) {
@@ -148,7 +158,7 @@ final class LikePattern {
     return at;
   }
 
-  private static int search(int[] piece, byte[] text, int start, int end) {
+  private int search(int[] piece, byte[] text, int start, int end) {
     for (int at = start; at < end; at = Utf8.advance(text, at, end, 1)) {
       int found = match(piece, text, at, end);
       if (found >= 0) {
@@ -158,7 +168,7 @@ final class LikePattern {
     return -1;
   }
 
-  private static boolean endsWith(int[] piece, byte[] text, int start, int end) {
+  private boolean endsWith(int[] piece, byte[] text, int start, int end) {
     for (int at = start; at < end; at = Utf8.advance(text, at, end, 1)) {
       if (match(piece, text, at, end) == end) {
         return true;

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.text;
 
+import io.phenixdb.executor.function.regex.Regex;
+import io.phenixdb.executor.function.regex.SimilarPattern;
 import com.google.re2j.Pattern;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
@@ -86,27 +88,23 @@ final class QuantifiedPatterns {
             Predicate<String> lower = like(pattern.toLowerCase(Locale.ROOT));
             yield text -> lower.test(text.toLowerCase(Locale.ROOT));
           }
-          case "SIMILAR TO" -> {
-            Pattern similar = SimilarPattern.compile(pattern, -1);
-            yield text -> similar.matcher(args.watched(text)).matches();
-          }
-          case "~" -> search(pattern, "");
-          case "~*" -> search(pattern, "i");
+          case "SIMILAR TO" -> search(SimilarPattern.compile(pattern, '\\'));
+          case "~" -> search(Regex.compile(pattern, ""));
+          case "~*" -> search(Regex.compile(pattern, "i"));
           default -> like(pattern);
         };
     return negated ? test.negate() : test;
   }
 
-  private static Predicate<String> like(String pattern) {
-    LikePattern like = LikePattern.compile(pattern, '\\');
+  private Predicate<String> like(String pattern) {
+    LikePattern like = LikePattern.compile(pattern, '\\', args.context()::checkCancelled);
     return text -> {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       return like.matches(bytes, 0, bytes.length);
     };
   }
 
-  private Predicate<String> search(String pattern, String flags) {
-    Pattern regex = PatternFunctions.regex(pattern, flags);
-    return text -> regex.matcher(args.watched(text)).find();
-  }
+private Predicate<String> search(Regex regex) {
+ return text -> regex.isFoundIn(text, args.context()::checkCancelled);
+}
 }

@@ -94,21 +94,6 @@ final class ComposedFunctions {
                       function("regexp_match", position, first, second),
                       number("1", position))
               : null;
-      case "array_lower" ->
-          (SqlCall)
-              SqlStdOperatorTable.NULLIF.createCall(
-                  position,
-                  SqlStdOperatorTable.SIGN.createCall(
-                      position, function("array_length", position, first, second)),
-                  number("0", position));
-      case "trim_array" ->
-          function(
-              "array_slice",
-              position,
-              first,
-              number("1", position),
-              SqlStdOperatorTable.MINUS.createCall(
-                  position, SqlStdOperatorTable.CARDINALITY.createCall(position, first), second));
       default -> null;
     };
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.call;
 
+import org.apache.calcite.sql.SqlNumericLiteral;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
@@ -152,23 +153,21 @@ public final class FunctionSpellings {
         .createCall(position, value);
   }
 
-  /** {@code x = ANY (array)} and {@code x <> ALL (array)}; other quantified comparisons stay. */
-  private static SqlCall inArray(SqlCall call, SqlQuantifyOperator quantified) {
-    boolean any = quantified.kind == SqlKind.SOME && quantified.comparisonKind == SqlKind.EQUALS;
-    boolean none =
-        quantified.kind == SqlKind.ALL && quantified.comparisonKind == SqlKind.NOT_EQUALS;
-    if ((!any && !none)
-        || !(call.operand(1) instanceof SqlNodeList list)
-        || list.size() != 1
-        || list.get(0).isA(SqlKind.QUERY)) {
-      return call;
-    }
-    SqlParserPos position = call.getParserPosition();
-    SqlNode array = ArrayLiterals.read(list.get(0));
-    SqlCall contains =
-        FunctionOperator.call("array_contains", position, List.of(array, call.operand(0)));
-    return any ? contains : (SqlCall) SqlStdOperatorTable.NOT.createCall(position, contains);
-  }
+/** {@code x < ANY (array)} and its kin; comparisons with a query or a list stay. */
+private static SqlCall inArray(SqlCall call, SqlQuantifyOperator quantified) {
+ if (!(call.operand(1) instanceof SqlNodeList list) || list.size() != 1 || list.get(0).isA(SqlKind.QUERY) || list.get(0) instanceof SqlNumericLiteral) {
+   return call;
+ }
+ SqlParserPos position = call.getParserPosition();
+ SqlNode array = ArrayLiterals.read(list.get(0));
+ boolean all = quantified.kind == SqlKind.ALL;
+ if (quantified.comparisonKind != (all ? SqlKind.NOT_EQUALS : SqlKind.EQUALS)) {
+   SqlNode symbol = SqlLiteral.createCharString(quantified.comparisonKind.sql, position);
+   return FunctionOperator.call("array_comparison", position, List.of(array, call.operand(0), symbol, SqlLiteral.createBoolean(all, position)));
+ }
+ SqlCall contains = FunctionOperator.call("array_contains", position, List.of(array, call.operand(0)));
+ return all ? (SqlCall) SqlStdOperatorTable.NOT.createCall(position, contains) : contains;
+}
 
   private static SqlCall extraction(String field, SqlCall call, SqlNode moment) {
     if (moment instanceof SqlCall age && age.getOperator().getName().equalsIgnoreCase("age")) {

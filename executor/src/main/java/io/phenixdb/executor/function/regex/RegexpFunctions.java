@@ -1,0 +1,180 @@
+package io.phenixdb.executor.function.regex;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.function.LastValue;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+/**
+ * The REGEXP_* functions of one batch. The first argument is the text and the second the pattern.
+ * Positions count characters from 1.
+ */
+public final class RegexpFunctions {
+  private record Source(String pattern, String flags) {}
+
+  private final Arguments args;
+  private final LastValue<Source, Regex> patterns =
+      new LastValue<>(source -> Regex.compile(source.pattern(), source.flags()));
+
+  /** The functions over the arguments of a batch. */
+  public RegexpFunctions(Arguments args) {
+    this.args = args;
+  }
+
+  /** Further argument: flags. The blanks that pad a CHAR belong to the text. */
+  public void like(int row, ColumnBuilder out) {
+    out.appendLong(search(args.filledString(0, row), row, flags(2, row)).next() ? 1 : 0);
+  }
+
+  /** Further arguments: start, occurrence, flags, group. */
+  public void substring(int row, ColumnBuilder out) {
+    int start = number(2, row, 1, "start", 1);
+    int occurrence = number(3, row, 1, "occurrence", 1);
+    int group = number(5, row, 0, "group", 0);
+    RegexSearch search = search(row, flags(4, row));
+    append(out, search.find(start, occurrence) ? search.group(subexpression(search, group)) : null);
+  }
+
+  /** Further arguments: start, occurrence, 1 for the end of the match, flags, group. */
+  public void position(int row, ColumnBuilder out) {
+    int start = number(2, row, 1, "start", 1);
+    int occurrence = number(3, row, 1, "occurrence", 1);
+    int end = number(4, row, 0, "the end option", 0);
+    if (end > 1) {
+      throw Errors.invalidArgument("the end option " + end + " must be 0 or 1");
+    }
+    RegexSearch search = search(row, flags(5, row));
+    int group = subexpression(search, number(6, row, 0, "group", 0));
+    int found = -1;
+    if (search.find(start, occurrence)) {
+      found = end == 1 ? search.end(group) : search.start(group);
+    }
+    out.appendLong(found < 0 ? 0 : search.text().codePointCount(0, found) + 1L);
+  }
+
+  /** In a pattern without groups, the whole match counts as the first one. */
+  private static int subexpression(RegexSearch search, int group) {
+    return group == 1 && search.groupCount() == 0 ? 0 : group;
+  }
+
+  /** Further arguments: start, flags. */
+  public void count(int row, ColumnBuilder out) {
+    RegexSearch search = search(row, flags(3, row));
+    long count = 0;
+    for (boolean found = search.find(number(2, row, 1, "start", 1), 1); found; found = search.next()) {
+      count++;
+    }
+    out.appendLong(count);
+  }
+
+  /** Further arguments: replacement, then flags, or start, occurrence (0 for all) and flags. */
+  public void replace(int row, ColumnBuilder out) {
+    boolean placed = args.count() > 3 && !args.type(3).isCharacter();
+    String flags = flags(placed ? 5 : 3, row);
+    int start = placed ? number(3, row, 1, "start", 1) : 1;
+    int first = flags.contains("g") ? 0 : 1;
+    int occurrence = placed ? number(4, row, first, "occurrence", 0) : first;
+    RegexSearch search = search(row, flags);
+    String replacement = args.string(2, row);
+    StringBuilder text = new StringBuilder();
+    int copied = 0;
+    boolean found = search.find(start, Math.max(1, occurrence));
+    while (found) {
+      expand(replacement, search, text.append(search.text(), copied, search.start(0)));
+      copied = search.end(0);
+      found = occurrence == 0 && search.next();
+    }
+    out.appendString(text.append(search.text(), copied, search.text().length()).toString());
+  }
+
+  /** {@code \1} and {@code $1} stand for a group, and {@code \&} for the match. */
+  private static void expand(String replacement, RegexSearch match, StringBuilder out) {
+    int i = 0;
+    while (i < replacement.length()) {
+      char c = replacement.charAt(i++);
+      char next = i < replacement.length() ? replacement.charAt(i) : ' ';
+      int group = next >= '0' && next <= '9' ? next - '0' : next == '&' && c == '\\' ? 0 : -1;
+      if (group >= 0 && (c == '\\' || (c == '$' && group <= match.groupCount()))) {
+        out.append(Objects.requireNonNullElse(match.group(group), ""));
+        i++;
+      } else {
+        out.append(c);
+        i += c == '\\' && next == '\\' ? 1 : 0;
+      }
+    }
+  }
+
+  /** Further argument: flags. The groups of the first match, or NULL. */
+  public void match(int row, ColumnBuilder out) {
+    RegexSearch search = search(row, flags(2, row));
+    if (search.next()) {
+      appendGroups(search, out);
+    } else {
+      out.appendNull();
+    }
+  }
+
+  /** Further argument: flags. An array with the groups of each match. */
+  public void matches(int row, ColumnBuilder out) {
+    String flags = flags(2, row);
+    RegexSearch search = search(row, flags);
+    for (boolean found = search.next(); found; found = flags.contains("g") && search.next()) {
+      appendGroups(search, out.elements());
+    }
+    out.endArray();
+  }
+
+  /** The groups of a match, or the whole match if the pattern has none, as one array. */
+  private static void appendGroups(RegexSearch match, ColumnBuilder out) {
+    for (int group = Math.min(1, match.groupCount()); group <= match.groupCount(); group++) {
+      append(out.elements(), match.group(group));
+    }
+    out.endArray();
+  }
+
+  /** Further argument: flags. The parts between the matches. */
+  public void split(int row, ColumnBuilder out) {
+    RegexSearch search = search(row, flags(2, row));
+    String text = search.text();
+    int start = 0;
+    while (search.next()) {
+      // An empty match splits between characters, not before the first or after the last.
+      boolean empty = search.end(0) == search.start(0);
+      if (!empty || (search.start(0) > start && search.start(0) < text.length())) {
+        out.elements().appendString(text.substring(start, search.start(0)));
+        start = search.end(0);
+      }
+    }
+    out.elements().appendString(text.substring(start));
+    out.endArray();
+  }
+
+  private RegexSearch search(int row, String flags) {
+    return search(args.string(0, row), row, flags);
+  }
+
+  private RegexSearch search(String text, int row, String flags) {
+    return patterns.of(new Source(args.string(1, row), flags)).search(text, args.context()::checkCancelled);
+  }
+
+  private String flags(int argument, int row) {
+    return args.count() > argument ? args.string(argument, row) : "";
+  }
+
+  private int number(int argument, int row, int otherwise, String name, int min) {
+    int value = args.count() > argument ? args.intAt(argument, row) : otherwise;
+    if (value < min) {
+      throw Errors.invalidArgument(name + " " + value + " must be at least " + min);
+    }
+    return value;
+  }
+
+  private static void append(ColumnBuilder out, @Nullable String text) {
+    if (text == null) {
+      out.appendNull();
+    } else {
+      out.appendString(text);
+    }
+  }
+}
