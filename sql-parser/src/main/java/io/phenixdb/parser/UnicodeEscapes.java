@@ -1,6 +1,7 @@
 package io.phenixdb.parser;
 
 import java.util.HexFormat;
+
 /** Decodes the Unicode escapes of {@code U&'...'} and of the function {@code unistr}. Stateless. */
 public final class UnicodeEscapes {
   private UnicodeEscapes() {}
@@ -33,12 +34,14 @@ public final class UnicodeEscapes {
   }
 
   private static int codePoint(String text, int start, int end) {
-    if (end > text.length() || !text.substring(start, end).chars().allMatch(HexFormat::isHexDigit)) {
+    if (end > text.length()
+        || !text.substring(start, end).chars().allMatch(HexFormat::isHexDigit)) {
       throw new IllegalArgumentException("a Unicode escape lacks its hexadecimal digits");
     }
     int code = HexFormat.fromHexDigits(text, start, end);
     if (code == 0 || !Character.isValidCodePoint(code)) {
-      throw new IllegalArgumentException("there is no character with the code " + text.substring(start, end));
+      throw new IllegalArgumentException(
+          "there is no character with the code " + text.substring(start, end));
     }
     return code;
   }

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function;
 
 import io.phenixdb.executor.expression.EvaluationContext;
-import io.phenixdb.parser.WatchedText;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -139,5 +138,4 @@ public final class Arguments {
   public ArrayColumn arrays(int argument) {
     return (ArrayColumn) columns[argument];
   }
-
 }

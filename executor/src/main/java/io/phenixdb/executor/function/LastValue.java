@@ -2,6 +2,7 @@ package io.phenixdb.executor.function;
 
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the result of a costly function for its last argument, such as a compiled pattern while the
  * rows of a batch have the same one. Confined to one thread.

@@ -1,15 +1,18 @@
 package io.phenixdb.executor.value;
 
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
 import io.phenixdb.storage.type.DataType;
-import java.util.HexFormat;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+
 /** Reads the two text forms of binary values: hexadecimal and escaped. Stateless. */
 public final class BinaryText {
   private BinaryText() {}
 
-  /** The bytes of {@code \x00ff}, in which white space may separate bytes, or of an escaped text. */
+  /**
+   * The bytes of {@code \x00ff}, in which white space may separate bytes, or of an escaped text.
+   */
   static byte[] parse(String text) {
     if (!text.startsWith("\\x")) {
       return unescape(text, false);

@@ -17,8 +17,6 @@ public final class CanonicalJson {
       Comparator.<String>comparingInt(name -> name.getBytes(StandardCharsets.UTF_8).length)
           .thenComparing(Comparator.naturalOrder());
 
-  
-
   /** Exponents up to which a number is written out. */
   private static final int MAX_ZEROS = 1_000;
 

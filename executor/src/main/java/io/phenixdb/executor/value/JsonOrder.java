@@ -1,12 +1,13 @@
 package io.phenixdb.executor.value;
 
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
+
 /**
  * The order of JSON values, which is that of PostgreSQL's {@code jsonb}: null, strings, numbers,
  * booleans, arrays, objects. Containers compare by their size and then item by item. An empty array
@@ -32,7 +33,8 @@ public final class JsonOrder {
 
   /** Compares two strings by their code points. */
   public static int compareStrings(String left, String right) {
-    return Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
+    return Arrays.compareUnsigned(
+        left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Compares two JSON numbers by their values. */
@@ -58,7 +60,10 @@ public final class JsonOrder {
       case '"' -> compareStrings(left.string(i), right.string(j));
       case 'n', 't', 'f' -> Character.compare(first, right.at(j));
       case '[', '{' -> items(items(left, i), items(right, j));
-      default -> compareNumbers(left.text().substring(i, left.skipValue(i)), right.text().substring(j, right.skipValue(j)));
+      default ->
+          compareNumbers(
+              left.text().substring(i, left.skipValue(i)),
+              right.text().substring(j, right.skipValue(j)));
     };
   }
 

@@ -1,11 +1,10 @@
 package io.phenixdb.executor.value;
 
-import java.util.HexFormat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-
 
 class BinaryTextTest {
   @Test
@@ -16,10 +15,12 @@ class BinaryTextTest {
       random.nextBytes(bytes);
       StringBuilder escaped = new StringBuilder();
       for (byte b : bytes) {
-        escaped.append(b == '\\' ? "\\\\" : b > ' ' ? Character.toString(b) : "\\%03o".formatted(b & 0xff));
+        escaped.append(
+            b == '\\' ? "\\\\" : b > ' ' ? Character.toString(b) : "\\%03o".formatted(b & 0xff));
       }
       assertArrayEquals(bytes, BinaryText.parse(escaped.toString()));
-      assertArrayEquals(bytes, BinaryText.parse("\\x" + HexFormat.ofDelimiter(" ").formatHex(bytes)));
+      assertArrayEquals(
+          bytes, BinaryText.parse("\\x" + HexFormat.ofDelimiter(" ").formatHex(bytes)));
     }
   }
 }

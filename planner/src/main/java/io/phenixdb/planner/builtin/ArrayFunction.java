@@ -25,17 +25,26 @@ public enum ArrayFunction implements ScalarFunction {
   ARRAY_SLICE(takes(ANY_ARRAY, INTEGER, INTEGER).gives(typeOf(0)).nullable().hidden()),
   CARDINALITY(standard()),
   ARRAY_CONTAINS(takes(ANY_ARRAY, ANY).readingArrays().gives(BOOLEAN).nullable().seesNulls()),
-/** Arguments: array, value, a comparison's symbol, whether it is ALL; {@code value < ANY (array)}. */
-ARRAY_COMPARISON(takes(ANY_ARRAY, ANY, VARCHAR, BOOLEAN).readingArrays().gives(BOOLEAN).nullable().seesNulls().hidden()),
-/** Arguments: array, dimension; 1 if the dimension exists. */
-ARRAY_LOWER(takes(ANY_ARRAY, INTEGER).gives(INTEGER).nullable()),
-/** Arguments: array, the number of elements to remove from its end. */
-TRIM_ARRAY(takes(ANY_ARRAY, INTEGER).gives(typeOf(0)).nullable()),
-/** Arguments: element, an array with the length of the one dimension. */
-ARRAY_FILL(takes(ANY, array(INTEGER)).gives(ResultType.Derived.ARRAY_OF_FIRST).seesNulls()),
-/** Arguments: value, the sorted lower bounds of buckets; the number of its bucket. */
-ARRAY_BUCKET(takes(ANY, ANY_ARRAY).gives(INTEGER).named("WIDTH_BUCKET").hidden()),
-  ARRAY_CONCAT(takes(ANY_ARRAY, ANY_ARRAY).gives(typeOf(0)).nullable().seesNulls().named("ARRAY_CAT")),
+  /**
+   * Arguments: array, value, a comparison's symbol, whether it is ALL; {@code value < ANY (array)}.
+   */
+  ARRAY_COMPARISON(
+      takes(ANY_ARRAY, ANY, VARCHAR, BOOLEAN)
+          .readingArrays()
+          .gives(BOOLEAN)
+          .nullable()
+          .seesNulls()
+          .hidden()),
+  /** Arguments: array, dimension; 1 if the dimension exists. */
+  ARRAY_LOWER(takes(ANY_ARRAY, INTEGER).gives(INTEGER).nullable()),
+  /** Arguments: array, the number of elements to remove from its end. */
+  TRIM_ARRAY(takes(ANY_ARRAY, INTEGER).gives(typeOf(0)).nullable()),
+  /** Arguments: element, an array with the length of the one dimension. */
+  ARRAY_FILL(takes(ANY, array(INTEGER)).gives(ResultType.Derived.ARRAY_OF_FIRST).seesNulls()),
+  /** Arguments: value, the sorted lower bounds of buckets; the number of its bucket. */
+  ARRAY_BUCKET(takes(ANY, ANY_ARRAY).gives(INTEGER).named("WIDTH_BUCKET").hidden()),
+  ARRAY_CONCAT(
+      takes(ANY_ARRAY, ANY_ARRAY).gives(typeOf(0)).nullable().seesNulls().named("ARRAY_CAT")),
   /** The array itself, with elements that may be NULL. */
   ARRAY_PADDED(takes(ANY_ARRAY).gives(WITH_NULLS).nullable().hidden()),
   /** The array itself; an empty one for NULL. */
@@ -51,7 +60,7 @@ ARRAY_BUCKET(takes(ANY, ANY_ARRAY).gives(INTEGER).named("WIDTH_BUCKET").hidden()
   ARRAY_LENGTH(
       takes(ANY_ARRAY, INTEGER).gives(INTEGER).nullable().named("ARRAY_LENGTH", "ARRAY_UPPER")),
   /** Arguments: array, element [, where to start]; from 1, NULL when absent. */
-ARRAY_POSITION(takes(ANY_ARRAY, ANY, INTEGER).requiring(2).gives(INTEGER).nullable().seesNulls()),
+  ARRAY_POSITION(takes(ANY_ARRAY, ANY, INTEGER).requiring(2).gives(INTEGER).nullable().seesNulls()),
   /** Arguments: array, element; all its positions from 1. */
   ARRAY_POSITIONS(takes(ANY_ARRAY, ANY).gives(array(INTEGER)).nullable().seesNulls()),
   /** Arguments: array, position from 1, element; NULL fills what lies between. */

@@ -30,20 +30,20 @@ public enum EncodingFunction implements ScalarFunction {
   /** The same arguments; whether the text has the form already. */
   IS_NORMALIZED(takes(VARCHAR, VARCHAR).requiring(1).gives(BOOLEAN).hidden()),
   /** The text without diacritical marks, and with ligatures spelled out. */
-UNACCENT(takes(VARCHAR).gives(VARCHAR)),
-/** The text with its Unicode escapes replaced by characters. */
-UNISTR(takes(VARCHAR).gives(VARCHAR)),
-/** Arguments: binary, position from 0. */
-GET_BYTE(takes(VARBINARY, BIGINT).gives(INTEGER)),
-/** Arguments: binary, position from 0; the bits of a byte count from the least significant. */
-GET_BIT(takes(VARBINARY, BIGINT).gives(INTEGER)),
-SET_BYTE(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
-SET_BIT(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
-/** Arguments: binary, the bytes to remove from both ends. */
-TRIM_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("BTRIM").hidden()),
-TRIM_LEADING_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("LTRIM").hidden()),
-TRIM_TRAILING_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("RTRIM").hidden()),
-QUOTE_LITERAL(takes(VARCHAR).gives(VARCHAR)),
+  UNACCENT(takes(VARCHAR).gives(VARCHAR)),
+  /** The text with its Unicode escapes replaced by characters. */
+  UNISTR(takes(VARCHAR).gives(VARCHAR)),
+  /** Arguments: binary, position from 0. */
+  GET_BYTE(takes(VARBINARY, BIGINT).gives(INTEGER)),
+  /** Arguments: binary, position from 0; the bits of a byte count from the least significant. */
+  GET_BIT(takes(VARBINARY, BIGINT).gives(INTEGER)),
+  SET_BYTE(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
+  SET_BIT(takes(VARBINARY, BIGINT, INTEGER).gives(VARBINARY)),
+  /** Arguments: binary, the bytes to remove from both ends. */
+  TRIM_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("BTRIM").hidden()),
+  TRIM_LEADING_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("LTRIM").hidden()),
+  TRIM_TRAILING_BYTES(takes(VARBINARY, VARBINARY).gives(VARBINARY).named("RTRIM").hidden()),
+  QUOTE_LITERAL(takes(VARCHAR).gives(VARCHAR)),
   QUOTE_IDENT(takes(VARCHAR).gives(VARCHAR));
 
   private final Declaration declaration;

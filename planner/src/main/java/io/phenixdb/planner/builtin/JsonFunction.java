@@ -1,6 +1,5 @@
 package io.phenixdb.planner.builtin;
 
-import io.phenixdb.storage.type.DataType;
 import static io.phenixdb.planner.builtin.Declaration.lowered;
 import static io.phenixdb.planner.builtin.Declaration.operator;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
@@ -14,6 +13,8 @@ import static io.phenixdb.storage.type.DataType.JSONB;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.storage.type.DataType.array;
 
+import io.phenixdb.storage.type.DataType;
+
 /** Functions of JSON. */
 public enum JsonFunction implements ScalarFunction {
   /** Arguments: JSON, name or position from 0 (negative from the end); JSON. */
@@ -26,16 +27,16 @@ public enum JsonFunction implements ScalarFunction {
   JSON_PATH_TEXT(takes(JSON, TEXTS).gives(VARCHAR).nullable().hidden()),
   /** Whether the first value holds the second, as PostgreSQL's {@code @>} says. */
   JSON_CONTAINS(takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINS")),
-/** The same with the arguments exchanged. */
-JSON_CONTAINED(takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINED")),
-/** {@code json[key]}; a text that is a number is a position in an array. */
-JSON_SUBSCRIPT(operator()),
-/** Arguments: JSON, key, the new value; {@code SET json[key] = value}. */
-JSON_ASSIGN(takes(JSON, ANY, JSON).gives(JSON).seesNulls().named("ARRAY_SET").hidden()),
-/** Arguments: an array [, whether its elements stand on separate lines]. */
-ARRAY_TO_JSON(takes(ANY_ARRAY, BOOLEAN).requiring(1).gives(JSON)),
-/** Arguments: a text array of names and values in turns or in pairs, or one array of each. */
-JSON_OBJECT_OF_TEXTS(takes(ANY, ANY).requiring(1).gives(JSON).named("JSONB_OBJECT")),
+  /** The same with the arguments exchanged. */
+  JSON_CONTAINED(takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINED")),
+  /** {@code json[key]}; a text that is a number is a position in an array. */
+  JSON_SUBSCRIPT(operator()),
+  /** Arguments: JSON, key, the new value; {@code SET json[key] = value}. */
+  JSON_ASSIGN(takes(JSON, ANY, JSON).gives(JSON).seesNulls().named("ARRAY_SET").hidden()),
+  /** Arguments: an array [, whether its elements stand on separate lines]. */
+  ARRAY_TO_JSON(takes(ANY_ARRAY, BOOLEAN).requiring(1).gives(JSON)),
+  /** Arguments: a text array of names and values in turns or in pairs, or one array of each. */
+  JSON_OBJECT_OF_TEXTS(takes(ANY, ANY).requiring(1).gives(JSON).named("JSONB_OBJECT")),
   JSON_ARRAY_LENGTH(takes(JSON).gives(INTEGER).named("JSON_ARRAY_LENGTH", "JSONB_ARRAY_LENGTH")),
   JSON_TYPEOF(takes(JSON).gives(VARCHAR).named("JSON_TYPEOF", "JSONB_TYPEOF")),
   /** A value as JSON. */
@@ -96,10 +97,22 @@ JSON_OBJECT_OF_TEXTS(takes(ANY, ANY).requiring(1).gives(JSON).named("JSONB_OBJEC
   /** Arguments: JSON, name, position or ARRAY of names that are taken out. */
   JSON_REMOVE(takes(JSON, ANY).gives(JSON).named("JSONB_DELETE")),
   /** Arguments: JSON, path as ARRAY of text. */
-  JSON_REMOVE_PATH(takes(JSON, TEXTS).gives(JSON).named("JSON_REMOVE_PATH", "JSONB_DELETE_PATH").written("JSONB_DELETE_PATH")),
-/** Arguments: those of {@link #JSON_SET}, then what a new value that is NULL means. */
-JSON_SET_LAX(takes(JSON, TEXTS, JSON, BOOLEAN, VARCHAR).requiring(3).gives(JSON).seesNulls().named("JSONB_SET_LAX")
- .signatures(Signature.of("jsonb_in", "path", "replacement").optional("create_if_missing", true).optional("null_value_treatment", "use_json_null"))),
+  JSON_REMOVE_PATH(
+      takes(JSON, TEXTS)
+          .gives(JSON)
+          .named("JSON_REMOVE_PATH", "JSONB_DELETE_PATH")
+          .written("JSONB_DELETE_PATH")),
+  /** Arguments: those of {@link #JSON_SET}, then what a new value that is NULL means. */
+  JSON_SET_LAX(
+      takes(JSON, TEXTS, JSON, BOOLEAN, VARCHAR)
+          .requiring(3)
+          .gives(JSON)
+          .seesNulls()
+          .named("JSONB_SET_LAX")
+          .signatures(
+              Signature.of("jsonb_in", "path", "replacement")
+                  .optional("create_if_missing", true)
+                  .optional("null_value_treatment", "use_json_null"))),
   /** Without members that are null, at any depth. */
   JSON_STRIP_NULLS(takes(JSON).gives(JSON).named("JSON_STRIP_NULLS", "JSONB_STRIP_NULLS")),
   /** As text in lines. */
@@ -114,21 +127,23 @@ JSON_SET_LAX(takes(JSON, TEXTS, JSON, BOOLEAN, VARCHAR).requiring(3).gives(JSON)
    * Arguments: JSON, path [, JSON object of variables [, whether errors of the values count as
    * nothing found]]; ARRAY of JSON.
    */
-JSON_PATH_QUERY(pathQuery(array(JSON)).named("JSON_PATH_QUERY", "JSONB_PATH_ELEMENTS").hidden()),
-/** The same as one JSON array. */
-JSON_PATH_QUERY_ARRAY(pathQuery(JSON).named("JSONB_PATH_QUERY_ARRAY")),
-/** The same, the first value or NULL. */
-JSON_PATH_QUERY_FIRST(pathQuery(JSON).nullable().named("JSONB_PATH_QUERY_FIRST")),
-/** The same, whether there is any value. */
-JSON_PATH_EXISTS(pathQuery(BOOLEAN).nullable().named("JSONB_PATH_EXISTS")),
-/** The same, for a path that is a condition. */
-JSON_PATH_MATCH(pathQuery(BOOLEAN).nullable().named("JSONB_PATH_MATCH")),
-/** These five compare times with and without a zone in the session's time zone. */
-JSONB_PATH_ELEMENTS_TZ(pathQuery(array(JSON)).varying(Stability.SESSION).hidden()),
-JSONB_PATH_QUERY_ARRAY_TZ(pathQuery(JSON).varying(Stability.SESSION)),
-JSONB_PATH_QUERY_FIRST_TZ(pathQuery(JSON).nullable().varying(Stability.SESSION)),
-JSONB_PATH_EXISTS_TZ(pathQuery(BOOLEAN).nullable().varying(Stability.SESSION)),
-JSONB_PATH_MATCH_TZ(pathQuery(BOOLEAN).nullable().varying(Stability.SESSION)),
+  JSON_PATH_QUERY(pathQuery(array(JSON)).named("JSON_PATH_QUERY", "JSONB_PATH_ELEMENTS").hidden()),
+  /** The same as one JSON array. */
+  JSON_PATH_QUERY_ARRAY(pathQuery(JSON).named("JSONB_PATH_QUERY_ARRAY")),
+  /** The same, the first value or NULL. */
+  JSON_PATH_QUERY_FIRST(pathQuery(JSON).nullable().named("JSONB_PATH_QUERY_FIRST")),
+  /** The same, whether there is any value. */
+  JSON_PATH_EXISTS(pathQuery(BOOLEAN).nullable().named("JSONB_PATH_EXISTS")),
+  /** The same, for a path that is a condition. */
+  JSON_PATH_MATCH(pathQuery(BOOLEAN).nullable().named("JSONB_PATH_MATCH")),
+  /** {@code json @@ path}: the same with its errors suppressed. */
+  JSON_PATH_MATCHED(takes(JSONB, VARCHAR).gives(BOOLEAN).nullable().hidden()),
+  /** These five compare times with and without a zone in the session's time zone. */
+  JSONB_PATH_ELEMENTS_TZ(pathQuery(array(JSON)).varying(Stability.SESSION).hidden()),
+  JSONB_PATH_QUERY_ARRAY_TZ(pathQuery(JSON).varying(Stability.SESSION)),
+  JSONB_PATH_QUERY_FIRST_TZ(pathQuery(JSON).nullable().varying(Stability.SESSION)),
+  JSONB_PATH_EXISTS_TZ(pathQuery(BOOLEAN).nullable().varying(Stability.SESSION)),
+  JSONB_PATH_MATCH_TZ(pathQuery(BOOLEAN).nullable().varying(Stability.SESSION)),
   /** The elements of an array as ARRAY of JSON. */
   JSON_ELEMENTS(takes(JSON).gives(array(JSON)).named("JSON_ELEMENTS", "JSONB_ELEMENTS").hidden()),
   /** The elements of an array as ARRAY of text. */
@@ -159,8 +174,11 @@ JSONB_PATH_MATCH_TZ(pathQuery(BOOLEAN).nullable().varying(Stability.SESSION)),
     return declaration;
   }
 
-private static Declaration pathQuery(DataType result) {
- return takes(JSON, VARCHAR, JSON, BOOLEAN).requiring(2).gives(result)
-   .signatures(Signature.of("target", "path").optional("vars", "{}").optional("silent", false));
-}
+  private static Declaration pathQuery(DataType result) {
+    return takes(JSON, VARCHAR, JSON, BOOLEAN)
+        .requiring(2)
+        .gives(result)
+        .signatures(
+            Signature.of("target", "path").optional("vars", "{}").optional("silent", false));
+  }
 }

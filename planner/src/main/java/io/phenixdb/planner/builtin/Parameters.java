@@ -9,9 +9,11 @@ import java.util.List;
  *
  * @param required how many arguments there must be
  * @param variadic whether the last one may be there any number of times
- * @param readsArrays whether a string literal may stand for {@link #ANY_ARRAY}, with the element type of the other arguments
+ * @param readsArrays whether a string literal may stand for {@link #ANY_ARRAY}, with the element
+ *     type of the other arguments
  */
-public record Parameters(List<DataType> types, int required, boolean variadic, boolean readsArrays) {
+public record Parameters(
+    List<DataType> types, int required, boolean variadic, boolean readsArrays) {
   /** The type of an argument that is taken as it is. */
   public static final DataType ANY = DataType.NULL;
 
@@ -38,12 +40,13 @@ public record Parameters(List<DataType> types, int required, boolean variadic, b
 
   /** The same with any number of the last argument, also none. */
   public Parameters repeating() {
-    return new Parameters(types, types.size() - 1, true, readsArrays); }
+    return new Parameters(types, types.size() - 1, true, readsArrays);
+  }
 
-/** The same with string literals in the place of arrays. */
-public Parameters readingArrays() {
- return new Parameters(types, required, variadic, true);
-}
+  /** The same with string literals in the place of arrays. */
+  public Parameters readingArrays() {
+    return new Parameters(types, required, variadic, true);
+  }
 
   /** The declaration of a function that gives values of a type. */
   public Declaration gives(DataType type) {

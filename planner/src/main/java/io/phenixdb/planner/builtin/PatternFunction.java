@@ -16,8 +16,8 @@ public enum PatternFunction implements ScalarFunction {
   LIKE(operator()),
   ILIKE(operator()),
   SIMILAR_TO(operator()),
-/** Arguments: text, pattern of SIMILAR TO, escape; the part that the pattern marks. */
-SUBSTRING_SIMILAR(takes(VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
+  /** Arguments: text, pattern of SIMILAR TO, escape; the part that the pattern marks. */
+  SUBSTRING_SIMILAR(takes(VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
   /**
    * Arguments: text, ARRAY of patterns, the operator between them (LIKE, ILIKE, SIMILAR TO, ~ or
    * ~*, perhaps behind NOT), whether all have to hold.

@@ -25,8 +25,8 @@ public sealed interface ResultType {
     /** The array that the first argument is, with elements that may be NULL. */
     WITH_NULLS,
     /** An array of the first argument's type. */
-ARRAY_OF_FIRST,
-/** An array of what the first two arguments have in common. */
+    ARRAY_OF_FIRST,
+    /** An array of what the first two arguments have in common. */
     VALUES_BETWEEN,
     /** The enumeration that an argument is of. */
     LABEL,

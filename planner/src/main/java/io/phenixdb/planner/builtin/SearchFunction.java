@@ -1,10 +1,15 @@
 package io.phenixdb.planner.builtin;
 
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.JSON;
+import static io.phenixdb.storage.type.DataType.REAL;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.storage.type.DataType.array;
 
 /** Functions of full-text search. */
 public enum SearchFunction implements ScalarFunction {
@@ -38,20 +43,65 @@ public enum SearchFunction implements ScalarFunction {
   PLAINTO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
   PHRASETO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
   WEBSEARCH_TO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
-  /** The words of a text with a class from A to D, by which {@link #TS_RANK} counts them. */
-  SETWEIGHT(takes(VARCHAR, VARCHAR).gives(VARCHAR)),
+  /** The same for the strings of a JSON value, without and with a language. */
+  JSON_WORDS(takes(JSON).gives(VARCHAR).named("TO_TSVECTOR").hidden()),
+  JSON_WORDS_IN_LANGUAGE(takes(VARCHAR, JSON).gives(VARCHAR).named("TO_TSVECTOR").hidden()),
+  /** Arguments: a language, which may be missing; JSON; a JSON array of the kinds to index. */
+  JSON_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
+  JSONB_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
+  /** Arguments: words, a class from A to D [, the words that get it]. */
+  SETWEIGHT(takes(VARCHAR, VARCHAR, TEXTS).requiring(2).gives(VARCHAR)),
+  /** Words without their positions. */
+  STRIP(takes(VARCHAR).gives(VARCHAR)),
+  /** Arguments: words, the one to remove. */
+  TS_DELETE(takes(VARCHAR, VARCHAR).gives(VARCHAR)),
+  TS_DELETE_ALL(takes(VARCHAR, TEXTS).gives(VARCHAR).named("TS_DELETE").hidden()),
+  /** Arguments: words, the classes to keep. */
+  TS_FILTER(takes(VARCHAR, TEXTS).gives(VARCHAR)),
+  TSVECTOR_TO_ARRAY(takes(VARCHAR).gives(TEXTS)),
+  ARRAY_TO_TSVECTOR(takes(TEXTS).gives(VARCHAR)),
+  /** LENGTH of words. */
+  TS_LENGTH(takes(VARCHAR).gives(INTEGER).named("$TS_LENGTH").hidden()),
   /** A cast to tsvector. */
   AS_TSVECTOR(takes(VARCHAR).gives(VARCHAR).named("$AS_TSVECTOR").hidden()),
   /** A cast to tsquery. */
-  AS_TSQUERY(takes(VARCHAR).gives(VARCHAR).named("$AS_TSQUERY").hidden()),
+  AS_TSQUERY(takes(VARCHAR).gives(VARCHAR).named("$AS_TSQUERY", "TSQUERY").hidden()),
   /** {@code ||} between the words of two texts. */
   TS_JOINED(takes(VARCHAR, VARCHAR).gives(VARCHAR).named("$TS_JOINED").hidden()),
   /** {@code ||} between two queries. */
   TS_EITHER(takes(VARCHAR, VARCHAR).gives(VARCHAR).named("$TS_EITHER").hidden()),
+  /** {@code &&} between two queries. */
+  TSQUERY_AND(takes(VARCHAR, VARCHAR).gives(VARCHAR).hidden()),
+  /** {@code !!} before a query. */
+  TSQUERY_NOT(takes(VARCHAR).gives(VARCHAR).hidden()),
+  /** {@code <->} between two queries, or another distance. */
+  TSQUERY_PHRASE(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(VARCHAR)),
+  /** The number of a query's words and operators. */
+  NUMNODE(takes(VARCHAR).gives(INTEGER)),
   /** {@code @@} between the words of a text and a query. */
   TS_MATCHES(takes(VARCHAR, VARCHAR).gives(BOOLEAN).named("$TS_MATCHES").hidden()),
-  /** How well words fit a query. */
-  TS_RANK(takes(VARCHAR, VARCHAR).gives(DOUBLE)),
+  /**
+   * {@code @@} between two strings: JSON and a path if the second has a {@code $}, else as above.
+   */
+  UNTYPED_MATCHES(
+      takes(VARCHAR, VARCHAR).gives(BOOLEAN).nullable().named("JSON_PATH_MATCHED").hidden()),
+  /** How well words fit a query. Arguments: words, query [, normalization]. */
+  TS_RANK(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(DOUBLE)),
+  /** The same by cover density. */
+  TS_RANK_CD(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(REAL)),
+  /** The same two with the weights of the classes D, C, B and A as first argument. */
+  WEIGHTED_RANK(
+      takes(array(DOUBLE), VARCHAR, VARCHAR, INTEGER)
+          .requiring(3)
+          .gives(DOUBLE)
+          .named("TS_RANK")
+          .hidden()),
+  WEIGHTED_RANK_CD(
+      takes(array(DOUBLE), VARCHAR, VARCHAR, INTEGER)
+          .requiring(3)
+          .gives(REAL)
+          .named("TS_RANK_CD")
+          .hidden()),
   /**
    * Arguments: a language, which may be missing; a text; a query; options, which may be missing.
    */
@@ -72,5 +122,23 @@ public enum SearchFunction implements ScalarFunction {
   @Override
   public Declaration declaration() {
     return declaration;
+  }
+
+  /** Whether the result is a {@code tsvector}. */
+  public boolean givesWords() {
+    return switch (this) {
+      case TO_TSVECTOR, JSON_TO_TSVECTOR, JSONB_TO_TSVECTOR, ARRAY_TO_TSVECTOR, AS_TSVECTOR -> true;
+      case SETWEIGHT, STRIP, TS_DELETE, TS_FILTER, TS_JOINED -> true;
+      default -> false;
+    };
+  }
+
+  /** Whether the result is a {@code tsquery}. */
+  public boolean givesQuery() {
+    return switch (this) {
+      case TO_TSQUERY, PLAINTO_TSQUERY, PHRASETO_TSQUERY, WEBSEARCH_TO_TSQUERY, AS_TSQUERY -> true;
+      case TS_EITHER, TSQUERY_AND, TSQUERY_NOT, TSQUERY_PHRASE -> true;
+      default -> false;
+    };
   }
 }

@@ -16,7 +16,7 @@ public final class BuiltInNames {
       _pg_expandarray bit_length bitnot changes context counter_delta counter_rate
       currval date date_part forecast generate_subscripts hybrid_rank interpolate json_agg
       json_array_elements json_array_elements_text json_each json_each_text json_extract_path
-      json_extract_path_text json_object_agg json_object_keys json_path_found json_path_matched
+      json_extract_path_text json_object_agg json_object_keys json_path_found
       json_table json_to_recordset jsonb_agg jsonb_array_elements jsonb_array_elements_text
       jsonb_each jsonb_each_text jsonb_extract_path jsonb_extract_path_text jsonb_object_agg
       jsonb_object_keys jsonb_path_query jsonb_path_query_tz

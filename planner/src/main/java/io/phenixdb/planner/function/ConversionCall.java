@@ -1,10 +1,10 @@
 package io.phenixdb.planner.function;
 
-import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.parser.type.ExtendedTypeFactory;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.planner.type.EnumSqlType;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.ReferenceSqlType;
@@ -143,9 +143,10 @@ public final class ConversionCall extends SqlFunction {
               ? withScale(types, type, scaleFor(source, operand))
               : completed(types, type, source, call);
       if (!assignment) {
- type = ArrayShapes.deepened(types, type, dimensions(source, operand));
-}
-if (assignment) { Assignability.check(source, type, call);
+        type = ArrayShapes.deepened(types, type, dimensions(source, operand));
+      }
+      if (assignment) {
+        Assignability.check(source, type, call);
       } else if (!safe || handles(type) || !SqlTypeUtil.canCastFrom(type, source, true)) {
         check(source, type, call);
       }
@@ -216,12 +217,13 @@ if (assignment) { Assignability.check(source, type, call);
   }
 
   /** The dimensions of an array, or of the array that a literal in braces holds. */
-private static int dimensions(RelDataType source, SqlNode operand) {
- String text = operand instanceof SqlCharStringLiteral literal ? literal.getValueAs(String.class) : "";
- return text.strip().startsWith("{") ? ArrayShapes.depthOfText(text) : ArrayShapes.depth(source);
-}
+  private static int dimensions(RelDataType source, SqlNode operand) {
+    String text =
+        operand instanceof SqlCharStringLiteral literal ? literal.getValueAs(String.class) : "";
+    return text.strip().startsWith("{") ? ArrayShapes.depthOfText(text) : ArrayShapes.depth(source);
+  }
 
-private static RuntimeException unknownDimension(SqlCall call) {
+  private static RuntimeException unknownDimension(SqlCall call) {
     return StatementErrors.at(
         call,
         SqlState.INDETERMINATE_DATATYPE,

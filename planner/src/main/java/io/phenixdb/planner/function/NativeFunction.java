@@ -1,22 +1,21 @@
 package io.phenixdb.planner.function;
 
-import io.phenixdb.planner.type.JsonSqlType;
-import org.apache.calcite.sql.SqlCharStringLiteral;
-import org.apache.calcite.sql.type.SqlTypeUtil;
-import io.phenixdb.storage.type.TypeKind;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_ARRAY;
 
 import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.Stability;
+import io.phenixdb.planner.type.JsonSqlType;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.VectorSqlType;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCallBinding;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -28,6 +27,7 @@ import org.apache.calcite.sql.type.SqlOperandCountRanges;
 import org.apache.calcite.sql.type.SqlOperandTypeChecker;
 import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,8 @@ public final class NativeFunction extends SqlFunction {
     public boolean checkOperandTypes(SqlCallBinding binding, boolean throwOnFailure) {
       for (int i = 0; i < binding.getOperandCount(); i++) {
         boolean literal = binding.operand(i) instanceof SqlCharStringLiteral;
-if (!fits(binding.getOperandType(i), parameters.type(i), literal && parameters.readsArrays())) {
+        if (!fits(
+            binding.getOperandType(i), parameters.type(i), literal && parameters.readsArrays())) {
           if (throwOnFailure) {
             throw binding.newValidationSignatureError();
           }
@@ -139,33 +140,35 @@ if (!fits(binding.getOperandType(i), parameters.type(i), literal && parameters.r
   public @Nullable DataType argumentType(int index) {
     DataType type = parameters.type(index);
     if (type.equals(DataType.JSON) && getName().startsWith("JSONB_")) {
- return DataType.JSONB;
-}
-return type.equals(ANY) || type.equals(ANY_ARRAY) ? null : type; }
-
-/** How many arguments need no conversion from or to text; -1 if the function cannot take them. */
-int fitness(List<RelDataType> arguments) {
-  if (!getOperandCountRange().isValidCount(arguments.size())) {
-    return -1;
-  }
-  int exact = 0;
-  for (int i = 0; i < arguments.size(); i++) {
-    RelDataType given = arguments.get(i);
-    DataType wanted = parameters.type(i);
-    if (given.getSqlTypeName() == SqlTypeName.UNKNOWN || given.getSqlTypeName() == SqlTypeName.NULL) {
-      continue;
+      return DataType.JSONB;
     }
-    if (!fits(given, wanted, false)) {
+    return type.equals(ANY) || type.equals(ANY_ARRAY) ? null : type;
+  }
+
+  /** How many arguments need no conversion from or to text; -1 if the function cannot take them. */
+  int fitness(List<RelDataType> arguments) {
+    if (!getOperandCountRange().isValidCount(arguments.size())) {
       return -1;
     }
-    boolean alike =
-        JsonSqlType.isJson(given)
-            ? wanted.kind() == TypeKind.JSON
-            : !SqlTypeUtil.inCharFamily(given) || wanted.equals(DataType.VARCHAR);
-    exact += alike ? 1 : 0;
+    int exact = 0;
+    for (int i = 0; i < arguments.size(); i++) {
+      RelDataType given = arguments.get(i);
+      DataType wanted = parameters.type(i);
+      if (given.getSqlTypeName() == SqlTypeName.UNKNOWN
+          || given.getSqlTypeName() == SqlTypeName.NULL) {
+        continue;
+      }
+      if (!fits(given, wanted, false)) {
+        return -1;
+      }
+      boolean alike =
+          JsonSqlType.isJson(given)
+              ? wanted.kind() == TypeKind.JSON
+              : !SqlTypeUtil.inCharFamily(given) || wanted.equals(DataType.VARCHAR);
+      exact += alike ? 1 : 0;
+    }
+    return exact;
   }
-  return exact;
-}
 
   /** Text is read as whatever is wanted; otherwise the family of types must be the same. */
   private static boolean fits(RelDataType given, DataType wanted, boolean readsArrays) {
@@ -186,7 +189,8 @@ int fitness(List<RelDataType> arguments) {
           text || SqlTypeFamily.DATETIME_INTERVAL.getTypeNames().contains(name);
       case VARBINARY -> text || SqlTypeFamily.BINARY.getTypeNames().contains(name);
       case ARRAY ->
-          (text && (readsArrays || !wanted.equals(ANY_ARRAY))) || (name == SqlTypeName.ARRAY && !(given instanceof VectorSqlType));
+          (text && (readsArrays || !wanted.equals(ANY_ARRAY)))
+              || (name == SqlTypeName.ARRAY && !(given instanceof VectorSqlType));
       default -> false;
     };
   }

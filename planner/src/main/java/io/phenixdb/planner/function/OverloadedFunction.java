@@ -1,9 +1,8 @@
 package io.phenixdb.planner.function;
 
-import java.util.stream.Collectors;
 import java.util.List;
-import org.apache.calcite.sql.type.SqlOperandTypeInference;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexUtil;
@@ -12,11 +11,13 @@ import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperandCountRange;
-import org.apache.calcite.sql.type.SqlOperandCountRanges;
-import org.apache.calcite.sql.type.SqlOperandTypeChecker;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOperatorBinding;
+import org.apache.calcite.sql.type.SqlOperandCountRanges;
+import org.apache.calcite.sql.type.SqlOperandTypeChecker;
+import org.apache.calcite.sql.type.SqlOperandTypeInference;
 import org.apache.calcite.sql.type.SqlReturnTypeInference;
+
 /**
  * Several declared functions of one name. A call means the one whose parameters fit its arguments
  * with the most exact matches; among equals, the one that is declared first. Immutable.
@@ -58,7 +59,8 @@ public final class OverloadedFunction extends SqlFunction {
     }
 
     @Override
-    public void inferOperandTypes(SqlCallBinding binding, RelDataType result, RelDataType[] operandTypes) {
+    public void inferOperandTypes(
+        SqlCallBinding binding, RelDataType result, RelDataType[] operandTypes) {
       Objects.requireNonNull(choose(binding.collectOperandTypes()).getOperandTypeInference())
           .inferOperandTypes(binding, result, operandTypes);
     }
@@ -74,7 +76,13 @@ public final class OverloadedFunction extends SqlFunction {
   }
 
   private OverloadedFunction(String name, Overloads overloads) {
-    super(name, SqlKind.OTHER_FUNCTION, overloads, overloads, overloads, SqlFunctionCategory.USER_DEFINED_FUNCTION);
+    super(
+        name,
+        SqlKind.OTHER_FUNCTION,
+        overloads,
+        overloads,
+        overloads,
+        SqlFunctionCategory.USER_DEFINED_FUNCTION);
     this.overloads = overloads;
   }
 

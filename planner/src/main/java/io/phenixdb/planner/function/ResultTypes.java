@@ -73,11 +73,13 @@ final class ResultTypes {
                   Objects.requireNonNull(binding.getOperandType(0).getComponentType()), true),
               -1);
       case ARRAY_OF_FIRST -> {
- RelDataType first = binding.getOperandType(0);
- boolean untyped = first.getSqlTypeName() == SqlTypeName.CHAR || first.getSqlTypeName() == SqlTypeName.NULL;
- yield types.createArrayType(untyped ? strict(binding, DataType.VARCHAR) : first, -1);
-}
-case VALUES_BETWEEN -> {
+        RelDataType first = binding.getOperandType(0);
+        boolean untyped =
+            first.getSqlTypeName() == SqlTypeName.CHAR
+                || first.getSqlTypeName() == SqlTypeName.NULL;
+        yield types.createArrayType(untyped ? strict(binding, DataType.VARCHAR) : first, -1);
+      }
+      case VALUES_BETWEEN -> {
         RelDataType first = binding.getOperandType(0);
         RelDataType common = types.leastRestrictive(List.of(first, binding.getOperandType(1)));
         yield types.createArrayType(common == null ? first : common, -1);

@@ -1,21 +1,21 @@
 package io.phenixdb.planner.function;
 
-import org.apache.calcite.sql.fun.SqlItemOperator;
-
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.planner.type.JsonSqlType;
-import org.apache.calcite.sql.type.OperandTypes;
 import io.phenixdb.planner.type.PhenixTypeFactory;
+import io.phenixdb.storage.type.DataType;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCallBinding;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOperatorBinding;
+import org.apache.calcite.sql.fun.SqlItemOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
+
 /**
  * {@code x[i]}: an element of an array, or a member or element of a JSON value. {@code name[0]} is
  * the first letter of a text, as PostgreSQL's clients ask for it in the catalog.

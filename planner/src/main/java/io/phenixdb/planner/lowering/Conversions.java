@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.expression.Expression;
@@ -43,8 +43,13 @@ final class Conversions {
       arguments.add(wanted == null ? operand : RexLowering.cast(operand, wanted, false));
     }
     return switch (function.function()) {
-      case ArrayFunction.ARRAY_CONTAINS, ArrayFunction.ARRAY_COMPARISON, ArrayFunction.ARRAY_POSITION, ArrayFunction.ARRAY_POSITIONS -> new Expression.Call(function.function(), searched(arguments), type);
-case ArrayFunction.ARRAY_BUCKET -> new Expression.Call(function.function(), searched(arguments.reversed()).reversed(), type);
+      case ArrayFunction.ARRAY_CONTAINS,
+          ArrayFunction.ARRAY_COMPARISON,
+          ArrayFunction.ARRAY_POSITION,
+          ArrayFunction.ARRAY_POSITIONS ->
+          new Expression.Call(function.function(), searched(arguments), type);
+      case ArrayFunction.ARRAY_BUCKET ->
+          new Expression.Call(function.function(), searched(arguments.reversed()).reversed(), type);
       case ArrayFunction.ARRAY_APPEND, ArrayFunction.ARRAY_REMOVE, ArrayFunction.ARRAY_REPLACE ->
           new Expression.Call(function.function(), likeElements(arguments, 0), type);
       case ArrayFunction.ARRAY_SET -> {
@@ -125,29 +130,33 @@ case ArrayFunction.ARRAY_BUCKET -> new Expression.Call(function.function(), sear
   /** The type in which elements are compared with values; an array of REAL stays one. */
   private static DataType holdingBoth(DataType element, DataType value) {
     if (element.kind() == TypeKind.VARCHAR) {
-return DataType.VARCHAR;
-}
-boolean real = element.equals(DataType.REAL) && !value.equals(DataType.DOUBLE);
+      return DataType.VARCHAR;
+    }
+    boolean real = element.equals(DataType.REAL) && !value.equals(DataType.DOUBLE);
     DataType wider = real ? null : WiderTypes.of(element, value);
     return wider == null ? element : wider;
   }
 
-/** The arguments with the first, an array, and the second, a value, in one element type. */
-private static List<Expression> searched(List<Expression> arguments) {
- Expression array = arguments.getFirst();
- Expression value = arguments.get(1);
- if (array.type().kind() == TypeKind.NULL) {
-   return arguments;
- }
- DataType component = array.type().component();
- DataType sought = value.type().kind() == TypeKind.NULL ? DataType.VARCHAR : value.type();
- boolean literals = component == null
-     || (component.equals(DataType.VARCHAR) && array instanceof Expression.Call call && call.function() == ArrayFunction.ARRAY);
- DataType both = component == null || literals ? unbounded(sought) : holdingBoth(component, value.type());
- List<Expression> widened = new ArrayList<>(arguments);
- widened.set(0, RexLowering.cast(array, DataType.array(both), false));
- widened.set(1, RexLowering.cast(value, both, false));
-return widened;
+  /** The arguments with the first, an array, and the second, a value, in one element type. */
+  private static List<Expression> searched(List<Expression> arguments) {
+    Expression array = arguments.getFirst();
+    Expression value = arguments.get(1);
+    if (array.type().kind() == TypeKind.NULL) {
+      return arguments;
+    }
+    DataType component = array.type().component();
+    DataType sought = value.type().kind() == TypeKind.NULL ? DataType.VARCHAR : value.type();
+    boolean literals =
+        component == null
+            || (component.equals(DataType.VARCHAR)
+                && array instanceof Expression.Call call
+                && call.function() == ArrayFunction.ARRAY);
+    DataType both =
+        component == null || literals ? unbounded(sought) : holdingBoth(component, value.type());
+    List<Expression> widened = new ArrayList<>(arguments);
+    widened.set(0, RexLowering.cast(array, DataType.array(both), false));
+    widened.set(1, RexLowering.cast(value, both, false));
+    return widened;
   }
 
   /** Elements in the type that the array's elements have. */
@@ -172,7 +181,9 @@ return widened;
     DataType either =
         first.kind() == TypeKind.ARRAY
             ? first
-            : second.kind() == TypeKind.ARRAY ? second : function == ArrayFunction.CONTAINS_ALL ? DataType.JSON : Parameters.TEXTS;
+            : second.kind() == TypeKind.ARRAY
+                ? second
+                : function == ArrayFunction.CONTAINS_ALL ? DataType.JSON : Parameters.TEXTS;
     DataType common =
         function != ArrayFunction.ARRAY_CONCAT
                 && first.component() != null
@@ -185,8 +196,10 @@ return widened;
         common.kind() == TypeKind.ARRAY ? function : JsonFunction.JSON_CONTAINS, converted, type);
   }
 
-/** The type in which string literals are read beside values of a type. */
-private static DataType unbounded(DataType type) {
- return type.kind() == TypeKind.CHAR || type.kind() == TypeKind.VARCHAR ? DataType.VARCHAR : type;
-}
+  /** The type in which string literals are read beside values of a type. */
+  private static DataType unbounded(DataType type) {
+    return type.kind() == TypeKind.CHAR || type.kind() == TypeKind.VARCHAR
+        ? DataType.VARCHAR
+        : type;
+  }
 }

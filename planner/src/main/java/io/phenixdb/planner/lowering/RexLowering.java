@@ -1,7 +1,5 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.type.JsonSqlType;
-import io.phenixdb.planner.function.OverloadedFunction;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -21,9 +19,11 @@ import io.phenixdb.planner.function.DateTimeOperators;
 import io.phenixdb.planner.function.DistanceCall;
 import io.phenixdb.planner.function.NativeFunction;
 import io.phenixdb.planner.function.NextValueCall;
+import io.phenixdb.planner.function.OverloadedFunction;
 import io.phenixdb.planner.function.PhenixOperators;
 import io.phenixdb.planner.function.ProbabilityCall;
 import io.phenixdb.planner.function.TierCall;
+import io.phenixdb.planner.type.JsonSqlType;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.planner.type.ZeroBasedSqlType;
 import io.phenixdb.storage.type.DataType;
@@ -114,10 +114,10 @@ final class RexLowering {
       case NativeFunction operator ->
           Conversions.call(operator, arguments(operator, call.getOperands()), type);
       case OverloadedFunction overloads -> {
- NativeFunction operator = overloads.resolve(call);
- yield Conversions.call(operator, arguments(operator, call.getOperands()), type);
-}
-case DateTimeOperators.Difference operator ->
+        NativeFunction operator = overloads.resolve(call);
+        yield Conversions.call(operator, arguments(operator, call.getOperands()), type);
+      }
+      case DateTimeOperators.Difference operator ->
           datetimes.difference(
               operator.unit(), call.getOperands().get(0), call.getOperands().get(1), type);
       case NextValueCall operator ->
@@ -310,9 +310,10 @@ case DateTimeOperators.Difference operator ->
 
   /** {@code a[i]}: the first element of a few types of PostgreSQL, names too, is at 0. */
   private Expression element(RexCall call, DataType type) {
- if (type.kind() == TypeKind.JSON && JsonSqlType.isJson(call.getOperands().getFirst().getType())) {
-   return function(JsonFunction.JSON_SUBSCRIPT, call, type);
- }
+    if (type.kind() == TypeKind.JSON
+        && JsonSqlType.isJson(call.getOperands().getFirst().getType())) {
+      return function(JsonFunction.JSON_SUBSCRIPT, call, type);
+    }
     if (SqlTypeUtil.inCharFamily(call.getOperands().getFirst().getType())) {
       Expression one = new Expression.Constant(1L, DataType.INTEGER);
       return new Expression.Call(

@@ -53,7 +53,7 @@ final class RowSources {
       case "jsonb_object_keys" -> new Source("json_sorted_keys", "jsonb_object_keys");
       case "jsonb_path_query" -> new Source("jsonb_path_elements", "jsonb_path_query");
       case "jsonb_path_query_tz" -> new Source("jsonb_path_elements_tz", "jsonb_path_query_tz");
-case "regexp_matches" -> new Source("regexp_match_rows", "regexp_matches");
+      case "regexp_matches" -> new Source("regexp_match_rows", "regexp_matches");
       case "regexp_split_to_table" -> new Source("regexp_split_to_array", "regexp_split_to_table");
       case "generate_subscripts" -> new Source("array_subscripts", "generate_subscripts");
       case "_pg_expandarray" -> new Source("array_pairs", "_pg_expandarray");

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.rewrite;
 
-import io.phenixdb.planner.function.Subscript;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
@@ -20,9 +19,9 @@ import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DateTimeOperators;
 import io.phenixdb.planner.function.DistanceCall;
 import io.phenixdb.planner.function.DomainCasts;
-
 import io.phenixdb.planner.function.NextValueCall;
 import io.phenixdb.planner.function.OpenVectors;
+import io.phenixdb.planner.function.Subscript;
 import io.phenixdb.planner.function.TierCall;
 import io.phenixdb.planner.function.VectorArithmetic;
 import io.phenixdb.planner.rewrite.call.ArrayLiterals;
@@ -64,7 +63,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
@@ -350,9 +348,8 @@ public final class SyntaxRewriter extends SqlShuttle {
         || call.getOperator() == SqlStdOperatorTable.CONCAT) {
       return Concatenation.INSTANCE.createCall(position, operands);
     }
-    if (call.getOperator() == SqlStdOperatorTable.ITEM
-        ) {
-return Subscript.INSTANCE.createCall(position, operands);
+    if (call.getOperator() == SqlStdOperatorTable.ITEM) {
+      return Subscript.INSTANCE.createCall(position, operands);
     }
     if (call.getOperator() == SqlStdOperatorTable.MULTIPLY) {
       return VectorArithmetic.TIMES.createCall(position, operands);

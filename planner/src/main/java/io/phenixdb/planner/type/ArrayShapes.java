@@ -3,6 +3,7 @@ package io.phenixdb.planner.type;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+
 /** The dimensions of arrays. An array of several dimensions is an array of arrays. Stateless. */
 public final class ArrayShapes {
   /** PostgreSQL's limit. */

@@ -128,11 +128,11 @@ final class ImplicitConversions extends TypeCoercionImpl {
   }
 
   /** Whether a string literal that is compared with a type is read as a value of it. */
-private static boolean readsLiterals(RelDataType type) {
- return SqlTypeUtil.isInterval(type) || SqlTypeUtil.isArray(type);
-}
+  private static boolean readsLiterals(RelDataType type) {
+    return SqlTypeUtil.isInterval(type) || SqlTypeUtil.isArray(type);
+  }
 
-private SqlNode named(SqlValidatorScope scope, SqlNode text, RelDataType reference) {
+  private SqlNode named(SqlValidatorScope scope, SqlNode text, RelDataType reference) {
     SqlNode cast = ConversionCall.to(reference).createCall(text.getParserPosition(), text);
     validator.deriveType(scope, cast);
     return cast;

@@ -32,8 +32,7 @@ final class MissingTypes {
           case "money" -> "use NUMERIC(19, 2)";
           case "int4range", "int8range", "numrange", "daterange", "tsrange", "tstzrange" ->
               "use two columns, for where it begins and where it ends";
-          case "ts_rank_cd", "ts_rewrite", "ts_delete", "ts_filter", "numnode" ->
-              "to_tsvector, websearch_to_tsquery, ts_rank and ts_headline are there";
+          case "ts_rewrite" -> "combine queries with ||, && and !!";
           case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
           default -> null;
         };

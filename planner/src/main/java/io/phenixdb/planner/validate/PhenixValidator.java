@@ -197,10 +197,10 @@ public final class PhenixValidator extends SqlValidatorImpl {
   protected @Nullable SqlNode performUnconditionalRewrites(
       @Nullable SqlNode node, boolean underFrom) {
     CancelPoint.check();
-if (node != null && node.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
- UntypedTexts.readArray(typeFactory, (SqlCall) node);
-}
-return super.performUnconditionalRewrites(
+    if (node != null && node.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
+      UntypedTexts.readArray(typeFactory, (SqlCall) node);
+    }
+    return super.performUnconditionalRewrites(
         node instanceof SqlCall call ? NamedNotation.positional(call) : node, underFrom);
   }
 

@@ -4,8 +4,6 @@ import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.parser.datetime.DatetimeFields;
 import io.phenixdb.parser.datetime.DatetimeParser;
 import io.phenixdb.parser.datetime.DatetimeSyntaxException;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.sql.type.SqlTypeName;
 import io.phenixdb.planner.function.ConversionCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlLiteral;
@@ -21,6 +20,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.jspecify.annotations.Nullable;
@@ -56,19 +56,21 @@ final class UntypedTexts {
   }
 
   /** Makes an array of strings alone one of texts, whatever the lengths of the strings are. */
-static void readArray(RelDataTypeFactory types, SqlCall array) {
- List<SqlNode> elements = array.getOperandList();
- if (elements.stream().allMatch(each -> each instanceof SqlCharStringLiteral || SqlUtil.isNullLiteral(each, false))) {
-   RelDataType text = types.createSqlType(SqlTypeName.VARCHAR);
-   for (int i = 0; i < elements.size(); i++) {
-     if (elements.get(i) instanceof SqlCharStringLiteral literal) {
-       array.setOperand(i, cast(literal, text));
-     }
-   }
- }
-}
+  static void readArray(RelDataTypeFactory types, SqlCall array) {
+    List<SqlNode> elements = array.getOperandList();
+    if (elements.stream()
+        .allMatch(
+            each -> each instanceof SqlCharStringLiteral || SqlUtil.isNullLiteral(each, false))) {
+      RelDataType text = types.createSqlType(SqlTypeName.VARCHAR);
+      for (int i = 0; i < elements.size(); i++) {
+        if (elements.get(i) instanceof SqlCharStringLiteral literal) {
+          array.setOperand(i, cast(literal, text));
+        }
+      }
+    }
+  }
 
-/** Puts a value in the place of a string. */
+  /** Puts a value in the place of a string. */
   @FunctionalInterface
   private interface Place {
     void put(int index, SqlNode value);

@@ -1,13 +1,15 @@
 package io.phenixdb.planner.function;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSyntax;
@@ -19,13 +21,24 @@ import org.junit.jupiter.api.Test;
 class DeclarationsTest {
 
   @Test
-  void aNameBelongsToOneFunction() {
-    Map<String, ScalarFunction> owners = new HashMap<>();
+  void aNameBelongsToOneFunctionForEachListOfParameters() {
+    Map<String, List<Declaration>> byName = new HashMap<>();
     for (ScalarFunction function : ScalarFunction.all()) {
       for (String name : function.declaration().names()) {
-        assertNull(owners.put(name, function), name + " has two functions");
+        byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(function.declaration());
       }
     }
+    byName.values().removeIf(overloads -> overloads.size() == 1);
+    byName.forEach((name, overloads) -> {
+      long distinct =
+          overloads.stream()
+              .map(Declaration::parameters)
+              .filter(Objects::nonNull)
+              .map(Parameters::types)
+              .distinct()
+              .count();
+      assertEquals(overloads.size(), distinct, name + " has two functions");
+    });
   }
 
   @Test

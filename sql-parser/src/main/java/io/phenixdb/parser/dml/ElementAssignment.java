@@ -1,6 +1,5 @@
 package io.phenixdb.parser.dml;
 
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.expression.FunctionOperator;
 import java.util.List;
@@ -8,8 +7,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code column[position] = value} of SET as an assignment of the whole array. */
 public final class ElementAssignment {
@@ -30,7 +29,8 @@ public final class ElementAssignment {
     if (subscripts.isEmpty()) {
       return new Assignment(position, column, value);
     }
-    if (subscripts.stream().anyMatch(SqlNodeList.class::isInstance) || value.getKind() == SqlKind.DEFAULT) {
+    if (subscripts.stream().anyMatch(SqlNodeList.class::isInstance)
+        || value.getKind() == SqlKind.DEFAULT) {
       throw ParseError.unsupported(
           subscripts.getFirst().getParserPosition(),
           "only single elements of an array can be set",
@@ -43,19 +43,18 @@ public final class ElementAssignment {
         before.remove(earlier);
       }
     }
-    return new Assignment(
-        position,
-        column,
-        replaced(array, subscripts, value, position)); }
-
-/** {@code c[a][b] = v} sets {@code c[a]} to itself with {@code [b]} set to {@code v}. */
-private static SqlNode replaced(SqlNode container, List<SqlNode> subscripts, SqlNode value, SqlParserPos position) {
-  if (subscripts.isEmpty()) {
-    return value;
+    return new Assignment(position, column, replaced(array, subscripts, value, position));
   }
-  SqlNode subscript = subscripts.getFirst();
-  SqlNode element = SqlStdOperatorTable.ITEM.createCall(position, container, subscript);
-  SqlNode changed = replaced(element, subscripts.subList(1, subscripts.size()), value, position);
-  return FunctionOperator.call("array_set", position, List.of(container, subscript, changed));
-}
+
+  /** {@code c[a][b] = v} sets {@code c[a]} to itself with {@code [b]} set to {@code v}. */
+  private static SqlNode replaced(
+      SqlNode container, List<SqlNode> subscripts, SqlNode value, SqlParserPos position) {
+    if (subscripts.isEmpty()) {
+      return value;
+    }
+    SqlNode subscript = subscripts.getFirst();
+    SqlNode element = SqlStdOperatorTable.ITEM.createCall(position, container, subscript);
+    SqlNode changed = replaced(element, subscripts.subList(1, subscripts.size()), value, position);
+    return FunctionOperator.call("array_set", position, List.of(container, subscript, changed));
+  }
 }

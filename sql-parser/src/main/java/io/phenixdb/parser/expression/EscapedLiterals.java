@@ -1,10 +1,11 @@
 package io.phenixdb.parser.expression;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.UnicodeEscapes;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.parser.SqlParserUtil;
-import io.phenixdb.parser.UnicodeEscapes;
+
 /** Reads the literals that have escapes. A malformed escape is 42601. Stateless. */
 public final class EscapedLiterals {
   private EscapedLiterals() {}

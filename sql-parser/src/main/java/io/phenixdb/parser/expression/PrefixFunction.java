@@ -14,8 +14,8 @@ public final class PrefixFunction extends SqlPrefixOperator {
   /** Looser than arithmetic, tighter than comparisons. */
   private static final int PRECEDENCE = 36;
 
-/** Tighter than the binary operators of text queries. */
-private static final int TIGHT_PRECEDENCE = 80;
+  /** Tighter than the binary operators of text queries. */
+  private static final int TIGHT_PRECEDENCE = 80;
 
   /** {@code ~a}: all bits turned. */
   public static final PrefixFunction BIT_NOT = new PrefixFunction("~", "bitnot");
@@ -30,16 +30,17 @@ private static final int TIGHT_PRECEDENCE = 80;
   public static final PrefixFunction ABSOLUTE = new PrefixFunction("@", "abs");
 
   /** {@code !! q}: the negation of a text query. */
-public static final PrefixFunction QUERY_NOT = new PrefixFunction("!!", "tsquery_not", TIGHT_PRECEDENCE);
+  public static final PrefixFunction QUERY_NOT =
+      new PrefixFunction("!!", "tsquery_not", TIGHT_PRECEDENCE);
 
-private final String function;
+  private final String function;
 
   private PrefixFunction(String symbol, String function) {
     this(symbol, function, PRECEDENCE);
-}
+  }
 
-private PrefixFunction(String symbol, String function, int precedence) {
-super(symbol, SqlKind.OTHER, precedence, null, null, null);
+  private PrefixFunction(String symbol, String function, int precedence) {
+    super(symbol, SqlKind.OTHER, precedence, null, null, null);
     this.function = function;
   }
 

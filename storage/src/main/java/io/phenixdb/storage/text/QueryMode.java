@@ -14,6 +14,6 @@ public enum QueryMode {
   WEB,
   /** {@code & | ! <-> ( ) :*}: {@code to_tsquery}. */
   OPERATORS,
-  /** What {@link Lexemes} writes: the same signs, words as they are indexed. */
+  /** What {@link TsQuery#text} writes: the same signs, words as they are indexed. */
   LEXEMES
 }

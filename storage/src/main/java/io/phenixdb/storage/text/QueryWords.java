@@ -64,15 +64,6 @@ final class QueryWords {
     return TextQuery.any(List.copyOf(distinct));
   }
 
-  /** Texts with all of the words of a piece; null when it has none. */
-  @Nullable TextQuery all(String piece) {
-    Set<String> distinct = new LinkedHashSet<>(PlacedWords.of(piece, analyzer).words());
-    count(distinct.size());
-    return distinct.isEmpty()
-        ? null
-        : TextQuery.all(distinct.stream().<TextQuery>map(TextQuery.Word::new).toList());
-  }
-
   /** Texts with the words of a piece one after the other; null when it has none. */
   @Nullable TextQuery phrase(String piece) {
     return phrase(piece, edits);
@@ -140,7 +131,16 @@ final class QueryWords {
       return phrase(piece);
     }
     if (found.size() == 1) {
-      return new TextQuery.Prefix(found.getFirst());
+      List<TextQuery> forms = new ArrayList<>(List.of(new TextQuery.Prefix(found.getFirst())));
+      if (analyzer != null && analyzer.language() == TextLanguage.ENGLISH) {
+        for (String stem : EnglishEndings.stemsOfCompletions(piece, analyzer)) {
+          if (!stem.startsWith(found.getFirst())) {
+            count(1);
+            forms.add(new TextQuery.Word(stem));
+          }
+        }
+      }
+      return TextQuery.any(forms);
     }
     // A stop word may begin others.
     String start = piece.toLowerCase(Locale.ROOT);

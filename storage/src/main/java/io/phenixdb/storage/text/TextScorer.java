@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,7 @@ public final class TextScorer {
     final Map<String, Integer> counts = new HashMap<>();
     final boolean[] starts = new boolean[prefixes.size()];
     final Map<TextQuery.Variants, Integer> variants = new HashMap<>();
-    ToDoubleFunction<String> classWeight = word -> 1;
+
     int lengthCode;
 
     void add(String word, int position) {
@@ -91,24 +90,6 @@ public final class TextScorer {
   public double score(@Nullable String... texts) {
     Found found = found(texts);
     return found != null && matches(query, found) ? add(0, query, found) : 0;
-  }
-
-  /** Whether the words of a {@link WordList} match. */
-  public boolean matchesLexemes(String words) {
-    return matches(query, lexemes(words));
-  }
-
-  /** The score of such words, each by its class; 0 when they do not match. */
-  public double scoreOfLexemes(String words) {
-    Found found = lexemes(words);
-    return matches(query, found) ? add(0, query, found) : 0;
-  }
-
-  private Found lexemes(String words) {
-    WordList list = WordList.read(words);
-    Found found = found(list::forEach);
-    found.classWeight = list::classWeight;
-    return found;
   }
 
   private @Nullable Found found(@Nullable String... texts) {
@@ -190,8 +171,7 @@ public final class TextScorer {
   }
 
   private double score(String word, Found found) {
-    double weight = weights.of(word) * found.classWeight.applyAsDouble(word);
-    return score(weight, found.counts.get(word), found);
+    return score(weights.of(word), found.counts.get(word), found);
   }
 
   private double score(double weight, @Nullable Integer count, Found found) {

@@ -3,6 +3,7 @@ package io.phenixdb.storage.text;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,9 +26,6 @@ public final class WordList {
 
   private static final char LEAST_CLASS = 'D';
 
-  /** What a word of the classes A to D counts. */
-  private static final double[] CLASS_WEIGHTS = {10, 4, 2, 1};
-
   /** So far apart are words without a position, and behind all that have one. */
   private static final int APART = 100;
 
@@ -43,6 +41,31 @@ public final class WordList {
     WordList list = new WordList();
     analyzer.analyze(
         text, (word, position, start, end) -> list.add(word, position + 1, LEAST_CLASS));
+    return list;
+  }
+
+  /**
+   * The words of several texts; one position stays free between two, so that no phrase spans them.
+   */
+  public static WordList of(TextAnalyzer analyzer, List<String> texts) {
+    WordList list = new WordList();
+    int[] next = {1};
+    for (String text : texts) {
+      int first = next[0];
+      analyzer.analyze(
+          text,
+          (word, position, start, end) -> {
+            list.add(word, first + position, LEAST_CLASS);
+            next[0] = first + position + 2;
+          });
+    }
+    return list;
+  }
+
+  /** Words without positions. */
+  public static WordList of(Collection<String> words) {
+    WordList list = new WordList();
+    words.forEach(word -> list.words.put(word, new TreeMap<>()));
     return list;
   }
 
@@ -88,7 +111,7 @@ public final class WordList {
     return at;
   }
 
-  private void add(String word, int position, char weightClass) {
+  void add(String word, int position, char weightClass) {
     words
         .computeIfAbsent(word, first -> new TreeMap<>())
         .merge(position, weightClass, (one, other) -> one < other ? one : other);
@@ -100,13 +123,24 @@ public final class WordList {
    * @throws DatabaseException 22023 when it is none of A, B, C and D
    */
   public WordList withClass(String weightClass) {
-    if (!weightClass.matches("[A-Da-d]")) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT, "the weight of words is A, B, C or D, not " + weightClass);
+    return withClass(weightClass, words.keySet());
+  }
+
+  /** The same for the positions of some words. */
+  public WordList withClass(String weightClass, Collection<String> chosen) {
+    char letter = weightClass(weightClass);
+    for (String word : chosen) {
+      find(word, false).values().forEach(places -> places.replaceAll((position, old) -> letter));
     }
-    char letter = weightClass.toUpperCase(Locale.ROOT).charAt(0);
-    words.values().forEach(places -> places.replaceAll((position, old) -> letter));
     return this;
+  }
+
+  private static char weightClass(String letter) {
+    if (!letter.matches("[A-Da-d]")) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "the weight of words is A, B, C or D, not " + letter);
+    }
+    return letter.toUpperCase(Locale.ROOT).charAt(0);
   }
 
   /** Adds the words of a text that follows this one. */
@@ -123,13 +157,38 @@ public final class WordList {
     return this;
   }
 
-  /** What a word counts by the best of its classes: 1 for D, and where it has no position. */
-  double classWeight(String word) {
-    char best = LEAST_CLASS;
-    for (char weightClass : words.getOrDefault(word, new TreeMap<>()).values()) {
-      best = weightClass < best ? weightClass : best;
-    }
-    return CLASS_WEIGHTS[best - 'A'];
+  /** The positions and classes of a word, or of all words that start with it, by word. */
+  SortedMap<String, SortedMap<Integer, Character>> find(String word, boolean prefix) {
+    return words.subMap(word, word + (prefix ? Character.MAX_VALUE : Character.MIN_VALUE));
+  }
+
+  /** The distinct words in their order. */
+  public List<String> words() {
+    return List.copyOf(words.keySet());
+  }
+
+  /** The number of distinct words. */
+  public int size() {
+    return words.size();
+  }
+
+  /** The number of occurrences; a word without positions counts once. */
+  int length() {
+    return words.values().stream().mapToInt(places -> Math.max(1, places.size())).sum();
+  }
+
+  /** Removes words. */
+  public WordList without(Collection<String> removed) {
+    removed.forEach(words::remove);
+    return this;
+  }
+
+  /** Keeps the positions of some classes only, and the words that have such a position. */
+  public WordList filtered(Collection<String> classes) {
+    List<Character> kept = classes.stream().map(WordList::weightClass).toList();
+    words.values().forEach(places -> places.values().retainAll(kept));
+    words.values().removeIf(Map::isEmpty);
+    return this;
   }
 
   private record Placed(String word, int position) {}

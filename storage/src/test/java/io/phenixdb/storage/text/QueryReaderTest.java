@@ -53,6 +53,10 @@ class QueryReaderTest {
         "WEB ; black cat or dog ; a white cat ; false",
         "WEB ; \"black cat\" -dog ; a black cat and a dog ; false",
         "WEB ; -dog ; a cat ; true",
+        "BOOLEAN ; runni* ; running shoes ; true",
+        "BOOLEAN ; runn* ; running shoes ; true",
+        "BOOLEAN ; universi* ; a university ; true",
+        "BOOLEAN ; carpe* ; a car ; false",
         "OPERATORS ; cat & !dog ; a cat ; true",
         "OPERATORS ; cat & !dog ; a cat, a dog ; false",
         "OPERATORS ; (cat | dog) & bird* ; a dog ; false",
@@ -90,44 +94,6 @@ class QueryReaderTest {
         assertTrue(mode == QueryMode.OPERATORS || mode == QueryMode.LEXEMES, query.toString());
       }
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"PLAIN", "PHRASE", "WEB", "OPERATORS"})
-  void aQueryAsTextMeansTheSame(QueryMode mode) {
-    Random random = new Random(6);
-    String[] words = {
-      "cat", "dogs", "the", "\"", "-", "or", "!", "&", "|", "(", ")", "<->", "x1:*"
-    };
-    int compared = 0;
-    for (int i = 0; i < 3_000; i++) {
-      StringBuilder query = new StringBuilder();
-      for (int length = random.nextInt(7); length > 0; length--) {
-        query.append(words[random.nextInt(words.length)]).append(random.nextBoolean() ? " " : "");
-      }
-      TextQuery read;
-      try {
-        read = QueryReader.read(mode, query.toString(), ENGLISH);
-      } catch (DatabaseException e) {
-        continue;
-      }
-      String written = Lexemes.of(read);
-      TextQuery again = QueryReader.read(QueryMode.LEXEMES, written, ENGLISH);
-      for (String text : new String[] {"a cat", "cats, the dogs", "x12 dog", ""}) {
-        assertEquals(matches(read, text), matches(again, text), query + " as " + written);
-        assertEquals(
-            matches(read, text),
-            new TextScorer(read, ENGLISH, QueryWeights.plain(read))
-                .matchesLexemes(WordList.of(ENGLISH, text).toString()),
-            query.toString());
-      }
-      compared++;
-    }
-    assertEquals(true, compared > 100);
-  }
-
-  private static boolean matches(TextQuery query, String text) {
-    return new TextScorer(query, ENGLISH, QueryWeights.plain(query)).matches(text);
   }
 
   @Test

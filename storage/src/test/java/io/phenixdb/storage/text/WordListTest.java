@@ -62,6 +62,6 @@ class WordListTest {
   void aQuotedWordOfAMegabyteIsAWord() {
     String word = "'" + "ab''".repeat(250_000) + "'";
     assertEquals(word, WordList.read(word).toString());
-    assertEquals(word, Lexemes.of(QueryReader.read(QueryMode.LEXEMES, word, ENGLISH)));
+    assertEquals(word, TsQueries.read(word).text());
   }
 }

@@ -1,14 +1,15 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.Errors;
-import java.util.function.IntPredicate;
-import java.util.Objects;
-import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.executor.value.ValueOrder;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+
 /** Compares a value with the elements of an array. */
 final class ArrayComparisons {
   private ArrayComparisons() {}
@@ -32,7 +33,9 @@ final class ArrayComparisons {
       for (int i = arrays.offsets()[array]; i < end; i++) {
         if (noValue || arrays.elements().isNull(i)) {
           unknown = true;
-        } else if (holds.test(order.compare(args.column(1), args.position(1, row), arrays.elements(), i)) != all) {
+        } else if (holds.test(
+                order.compare(args.column(1), args.position(1, row), arrays.elements(), i))
+            != all) {
           out.appendLong(all ? 0 : 1);
           return;
         }
@@ -66,9 +69,11 @@ final class ArrayComparisons {
       int bucket = 0;
       for (int i = arrays.offsets()[array]; i < arrays.offsets()[array + 1]; i++) {
         if (arrays.elements().isNull(i)) {
-          throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "a threshold of width_bucket is NULL");
+          throw new DatabaseException(
+              SqlState.NULL_VALUE_NOT_ALLOWED, "a threshold of width_bucket is NULL");
         }
-        bucket += order.compare(arrays.elements(), i, args.column(0), args.position(0, row)) <= 0 ? 1 : 0;
+        bucket +=
+            order.compare(arrays.elements(), i, args.column(0), args.position(0, row)) <= 0 ? 1 : 0;
       }
       out.appendLong(bucket);
     };

@@ -1,13 +1,13 @@
 package io.phenixdb.executor.function.array;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -80,62 +80,67 @@ final class ArrayDimensions {
     return lengths;
   }
 
-/** Arguments: array, dimension. Every dimension starts at 1. */
-static RowFunction lowerBound(Arguments args) {
- return (row, out) -> {
-   long dimension = args.longAt(1, row);
-   if (dimension < 1 || dimension > lengths(args, row).size()) {
-     out.appendNull();
-   } else {
-     out.appendLong(1);
-   }
- };
-}
+  /** Arguments: array, dimension. Every dimension starts at 1. */
+  static RowFunction lowerBound(Arguments args) {
+    return (row, out) -> {
+      long dimension = args.longAt(1, row);
+      if (dimension < 1 || dimension > lengths(args, row).size()) {
+        out.appendNull();
+      } else {
+        out.appendLong(1);
+      }
+    };
+  }
 
-/** Arguments: array, the number of elements to remove from the end of its first dimension. */
-static RowFunction trim(Arguments args) {
- ArrayColumn arrays = args.arrays(0);
- return (row, out) -> {
-   int start = arrays.offsets()[args.position(0, row)];
-   int end = arrays.offsets()[args.position(0, row) + 1];
-   int removed = args.intAt(1, row);
-   if (removed < 0 || removed > end - start) {
-     throw new DatabaseException(SqlState.ARRAY_ELEMENT_ERROR, "the number of elements to trim must be between 0 and " + (end - start));
-   }
-   for (int i = start; i < end - removed; i++) {
-     out.elements().appendFrom(arrays.elements(), i);
-   }
-   out.endArray();
- };
-}
+  /** Arguments: array, the number of elements to remove from the end of its first dimension. */
+  static RowFunction trim(Arguments args) {
+    ArrayColumn arrays = args.arrays(0);
+    return (row, out) -> {
+      int start = arrays.offsets()[args.position(0, row)];
+      int end = arrays.offsets()[args.position(0, row) + 1];
+      int removed = args.intAt(1, row);
+      if (removed < 0 || removed > end - start) {
+        throw new DatabaseException(
+            SqlState.ARRAY_ELEMENT_ERROR,
+            "the number of elements to trim must be between 0 and " + (end - start));
+      }
+      for (int i = start; i < end - removed; i++) {
+        out.elements().appendFrom(arrays.elements(), i);
+      }
+      out.endArray();
+    };
+  }
 
-/** Arguments: element, an array with the length of the result. */
-static RowFunction fill(Arguments args) {
- return (row, out) -> {
-   for (int i = filledLength(args, row); i > 0; i--) {
-     if (args.isNull(0, row)) {
-       out.elements().appendNull();
-     } else {
-       out.elements().appendFrom(args.column(0), args.position(0, row));
-     }
-   }
-   out.endArray();
- };
-}
+  /** Arguments: element, an array with the length of the result. */
+  static RowFunction fill(Arguments args) {
+    return (row, out) -> {
+      for (int i = filledLength(args, row); i > 0; i--) {
+        if (args.isNull(0, row)) {
+          out.elements().appendNull();
+        } else {
+          out.elements().appendFrom(args.column(0), args.position(0, row));
+        }
+      }
+      out.endArray();
+    };
+  }
 
-private static int filledLength(Arguments args, int row) {
- ArrayElements lengths = args.isNull(1, row) ? null : ArrayElements.of(args, 1, row);
- if (lengths == null || (lengths.count() > 0 && lengths.column().isNull(lengths.start()))) {
-   throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the length of array_fill is NULL");
- }
- if (lengths.count() > 1) {
-   throw Errors.notSupported("array_fill of several dimensions is not supported; nest its calls");
- }
- long length = lengths.count() == 0 ? 0 : ((LongColumn) lengths.column()).get(lengths.start());
- if (length < 0) {
-   throw new DatabaseException(SqlState.PROGRAM_LIMIT_EXCEEDED, "an array cannot have " + length + " elements");
- }
- HeapLimits.requireFew((int) length, "elements in the array");
- return (int) length;
-}
+  private static int filledLength(Arguments args, int row) {
+    ArrayElements lengths = args.isNull(1, row) ? null : ArrayElements.of(args, 1, row);
+    if (lengths == null || (lengths.count() > 0 && lengths.column().isNull(lengths.start()))) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "the length of array_fill is NULL");
+    }
+    if (lengths.count() > 1) {
+      throw Errors.notSupported(
+          "array_fill of several dimensions is not supported; nest its calls");
+    }
+    long length = lengths.count() == 0 ? 0 : ((LongColumn) lengths.column()).get(lengths.start());
+    if (length < 0) {
+      throw new DatabaseException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "an array cannot have " + length + " elements");
+    }
+    HeapLimits.requireFew(length, "elements in the array");
+    return (int) length;
+  }
 }

@@ -46,10 +46,14 @@ final class ArrayElementFunctions {
       ValueOrder order = order(arrays);
       int start = start(args, 0, row);
       if (args.count() > 2 && args.isNull(2, row)) {
- throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the start of the search in an array is NULL");
-}
-int skipped = args.count() > 2 ? Math.clamp(args.longAt(2, row) - 1, 0, end(args, 0, row) - start) : 0;
-for (int i = start + skipped; i < end(args, 0, row); i++) { if (equal(order, arrays.elements(), i, args.column(1), args.position(1, row))) { out.appendLong(i - start + 1L);
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "the start of the search in an array is NULL");
+      }
+      int skipped =
+          args.count() > 2 ? Math.clamp(args.longAt(2, row) - 1, 0, end(args, 0, row) - start) : 0;
+      for (int i = start + skipped; i < end(args, 0, row); i++) {
+        if (equal(order, arrays.elements(), i, args.column(1), args.position(1, row))) {
+          out.appendLong(i - start + 1L);
           return;
         }
       }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.array;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.ColumnVector;
+
 /** The elements of one array in all of its dimensions: the rows from start to before end. */
 record ArrayElements(ColumnVector column, int start, int end) {
   /** Those of an argument that is not NULL. */
@@ -10,7 +11,9 @@ record ArrayElements(ColumnVector column, int start, int end) {
     int position = args.position(argument, row);
     ArrayElements elements = new ArrayElements(args.column(argument), position, position + 1);
     while (elements.column instanceof ArrayColumn arrays) {
-      elements = new ArrayElements(arrays.elements(), arrays.offsets()[elements.start], arrays.offsets()[elements.end]);
+      elements =
+          new ArrayElements(
+              arrays.elements(), arrays.offsets()[elements.start], arrays.offsets()[elements.end]);
     }
     return elements;
   }

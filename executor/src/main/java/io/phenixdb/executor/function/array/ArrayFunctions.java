@@ -3,14 +3,11 @@ package io.phenixdb.executor.function.array;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import java.util.Objects;
 
 /** Functions of arrays. */
 public final class ArrayFunctions {
@@ -22,12 +19,13 @@ public final class ArrayFunctions {
       case ARRAY -> ArrayFunctions::array;
       case ARRAY_ELEMENT -> ArrayFunctions::element;
       case ARRAY_SLICE -> ArrayFunctions::slice;
-      case CARDINALITY -> args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
-case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
-case ARRAY_BUCKET -> ArrayComparisons::bucket;
-case ARRAY_LOWER -> ArrayDimensions::lowerBound;
-case TRIM_ARRAY -> ArrayDimensions::trim;
-case ARRAY_FILL -> ArrayDimensions::fill;
+      case CARDINALITY ->
+          args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
+      case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
+      case ARRAY_BUCKET -> ArrayComparisons::bucket;
+      case ARRAY_LOWER -> ArrayDimensions::lowerBound;
+      case TRIM_ARRAY -> ArrayDimensions::trim;
+      case ARRAY_FILL -> ArrayDimensions::fill;
       case ARRAY_CONCAT, ARRAY_PADDED -> ArrayFunctions::concat;
       case ARRAY_TO_STRING -> ArrayFunctions::toText;
       case ARRAY_OR_EMPTY -> ArrayFunctions::orEmpty;
@@ -109,14 +107,14 @@ case ARRAY_FILL -> ArrayDimensions::fill;
   private static RowFunction concat(Arguments args) {
     return (row, out) -> {
       if (args.isNull(0, row) && args.isNull(args.count() - 1, row)) {
- out.appendNull();
- return;
-}
-for (int i = 0; i < args.count(); i++) {
-if (args.isNull(i, row)) {
- continue;
-}
-ColumnBuilder elements = out.elements();
+        out.appendNull();
+        return;
+      }
+      for (int i = 0; i < args.count(); i++) {
+        if (args.isNull(i, row)) {
+          continue;
+        }
+        ColumnBuilder elements = out.elements();
         ColumnVector source = args.arrays(i).elements();
         for (int k = start(args, i, row); k < end(args, i, row); k++) {
           elements.appendFrom(source, k);
@@ -152,15 +150,16 @@ ColumnBuilder elements = out.elements();
 
   private static RowFunction toText(Arguments args) {
     return (row, out) -> {
-if (args.isNull(0, row) || args.isNull(1, row)) {
- out.appendNull();
- return;
-}
-ArrayElements elements = ArrayElements.of(args, 0, row);
-StringBuilder text = new StringBuilder();
+      if (args.isNull(0, row) || args.isNull(1, row)) {
+        out.appendNull();
+        return;
+      }
+      ArrayElements elements = ArrayElements.of(args, 0, row);
+      StringBuilder text = new StringBuilder();
       String separator = args.string(1, row);
       boolean first = true;
-      for (int i = elements.start(); i < elements.end(); i++) { String element = CastText.text(elements.column(), i, args.context().zone());
+      for (int i = elements.start(); i < elements.end(); i++) {
+        String element = CastText.text(elements.column(), i, args.context().zone());
         if (element == null && args.count() > 2 && !args.isNull(2, row)) {
           element = args.string(2, row);
         }

@@ -1,21 +1,23 @@
 package io.phenixdb.executor.function.json;
 
-import java.util.Collections;
-import io.phenixdb.storage.error.DatabaseException;
-import java.time.DateTimeException;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.phenixdb.storage.error.SqlState;
-import java.time.ZoneOffset;
+
 /**
- * Reads a string by the template of the path method {@code datetime()}. The fields that the template
- * has decide the type of the value, and its separators must match exactly. Used for one string.
+ * Reads a string by the template of the path method {@code datetime()}. The fields that the
+ * template has decide the type of the value, and its separators must match exactly. Used for one
+ * string.
  */
 final class DatetimeTemplate {
   private static final Pattern ISO =
@@ -60,7 +62,8 @@ final class DatetimeTemplate {
     Matcher parts = ISO.matcher(text);
     if (text.isEmpty() || !parts.matches()) {
       throw new DatabaseException(
-          SqlState.INVALID_JSON_DATETIME, "\"" + text + "\" is in no format of ISO 8601; give .datetime() a template");
+          SqlState.INVALID_JSON_DATETIME,
+          "\"" + text + "\" is in no format of ISO 8601; give .datetime() a template");
     }
     DatetimeTemplate reader = new DatetimeTemplate(text);
     for (Field field : Field.values()) {
@@ -93,7 +96,8 @@ final class DatetimeTemplate {
     for (Field field : Field.values()) {
       Matcher code = field.code.matcher(template).region(position, template.length());
       if (code.lookingAt()) {
-        boolean adjacent = code.end() < template.length() && Character.isLetter(template.charAt(code.end()));
+        boolean adjacent =
+            code.end() < template.length() && Character.isLetter(template.charAt(code.end()));
         number(field, adjacent ? field.digits : field.digits + 3);
         return code.end();
       }
@@ -101,7 +105,9 @@ final class DatetimeTemplate {
     char c = template.charAt(position);
     if (Character.isLetter(c)) {
       throw Errors.notSupported(
-          "the template \"" + template + "\" of .datetime() is not supported; use YYYY, MM, DD, HH24, MI,"
+          "the template \""
+              + template
+              + "\" of .datetime() is not supported; use YYYY, MM, DD, HH24, MI,"
               + " SS, MS, US, FF1 to FF6, TZH and TZM");
     }
     int quote = c == '"' ? template.indexOf('"', position + 1) : -1;
@@ -119,7 +125,10 @@ final class DatetimeTemplate {
       at++;
     }
     int first = at;
-    while (at < text.length() && at - first < maxDigits && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
+    while (at < text.length()
+        && at - first < maxDigits
+        && text.charAt(at) >= '0'
+        && text.charAt(at) <= '9') {
       at++;
     }
     if (at == first) {
@@ -140,10 +149,15 @@ final class DatetimeTemplate {
     try {
       return new PathDatetime(
           dated ? LocalDate.of(get(Field.YEAR, 1), get(Field.MONTH, 1), get(Field.DAY, 1)) : null,
-          timed ? LocalTime.of(get(Field.HOUR, 0), get(Field.MINUTE, 0), get(Field.SECOND, 0), nanos) : null,
-          zoned ? ZoneOffset.ofHoursMinutes(get(Field.ZONE_HOUR, 0), sign * get(Field.ZONE_MINUTE, 0)) : null);
+          timed
+              ? LocalTime.of(get(Field.HOUR, 0), get(Field.MINUTE, 0), get(Field.SECOND, 0), nanos)
+              : null,
+          zoned
+              ? ZoneOffset.ofHoursMinutes(get(Field.ZONE_HOUR, 0), sign * get(Field.ZONE_MINUTE, 0))
+              : null);
     } catch (DateTimeException e) {
-      throw new DatabaseException(SqlState.DATETIME_FIELD_OVERFLOW, "a field of \"" + text + "\" is out of range", e);
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, "a field of \"" + text + "\" is out of range", e);
     }
   }
 
@@ -158,6 +172,7 @@ final class DatetimeTemplate {
 
   private DatabaseException mismatch() {
     return new DatabaseException(
-        SqlState.INVALID_DATETIME_FORMAT, "\"" + text + "\" does not fit the template of .datetime()");
+        SqlState.INVALID_DATETIME_FORMAT,
+        "\"" + text + "\" does not fit the template of .datetime()");
   }
 }

@@ -191,11 +191,12 @@ final class JsonAccess {
   }
 
   static String typeOf(JsonText reader) {
-return typeOf(reader.at(0));
-}
+    return typeOf(reader.at(0));
+  }
 
-/** The type of a value by its first character. */
-static String typeOf(char first) { return switch (first) {
+  /** The type of a value by its first character. */
+  static String typeOf(char first) {
+    return switch (first) {
       case '{' -> "object";
       case '[' -> "array";
       case '"' -> "string";

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.CastText;
@@ -11,6 +10,7 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -81,9 +81,12 @@ final class JsonBuilding {
     StringBuilder text = new StringBuilder("{");
     for (int i = 0; i < args.count(); i += 2) {
       if (args.type(i).kind() == TypeKind.ARRAY || args.type(i).kind() == TypeKind.JSON) {
- throw Errors.invalidArgument("the name of a JSON member must be a scalar, not " + args.type(i) + "; jsonb_object takes arrays of names and values");
-}
-String name = CastText.text(args.column(i), args.position(i, row), args.context().zone());
+        throw Errors.invalidArgument(
+            "the name of a JSON member must be a scalar, not "
+                + args.type(i)
+                + "; jsonb_object takes arrays of names and values");
+      }
+      String name = CastText.text(args.column(i), args.position(i, row), args.context().zone());
       if (name == null) {
         throw Errors.invalidArgument("the name of a JSON member is NULL");
       }
@@ -151,17 +154,21 @@ String name = CastText.text(args.column(i), args.position(i, row), args.context(
     return WHOLE_HOURS.matcher(text.replaceFirst(" ", "T")).replaceFirst("$1:00");
   }
 
-/** Arguments: an array [, whether its elements stand on separate lines]. */
-static RowFunction ofArray(Arguments args) {
- return (row, out) -> {
-   ArrayColumn values = args.arrays(0);
-   int position = args.position(0, row);
-   String separator = args.count() > 1 && args.longAt(1, row) != 0 ? ",\n " : ",";
-   StringBuilder text = new StringBuilder("[");
-   for (int i = values.offsets()[position]; i < values.offsets()[position + 1]; i++) {
-     value(text.append(text.length() == 1 ? "" : separator), values.elements(), i, args.context().zone());
-   }
-   out.appendString(text.append(']').toString());
- };
-}
+  /** Arguments: an array [, whether its elements stand on separate lines]. */
+  static RowFunction ofArray(Arguments args) {
+    return (row, out) -> {
+      ArrayColumn values = args.arrays(0);
+      int position = args.position(0, row);
+      String separator = args.count() > 1 && args.longAt(1, row) != 0 ? ",\n " : ",";
+      StringBuilder text = new StringBuilder("[");
+      for (int i = values.offsets()[position]; i < values.offsets()[position + 1]; i++) {
+        value(
+            text.append(text.length() == 1 ? "" : separator),
+            values.elements(),
+            i,
+            args.context().zone());
+      }
+      out.appendString(text.append(']').toString());
+    };
+  }
 }

@@ -119,17 +119,22 @@ final class JsonEditing {
 
   /** A value with another one at the end of a path; itself where the path leads nowhere. */
   private static String withNull(Arguments args, int row, String treatment, boolean create) {
- String json = args.string(0, row);
- return switch (treatment) {
-   case "use_json_null" -> set(json, steps(args, row), 0, "null", create);
-   case "delete_key" -> JsonRemoval.withoutPath(json, steps(args, row), 0);
-   case "return_target" -> json;
-   case "raise_exception" -> throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the new JSON value is NULL");
-   default -> throw Errors.invalidArgument("null_value_treatment must be 'delete_key', 'return_target', 'use_json_null' or 'raise_exception'");
- };
-}
+    String json = args.string(0, row);
+    return switch (treatment) {
+      case "use_json_null" -> set(json, steps(args, row), 0, "null", create);
+      case "delete_key" -> JsonRemoval.withoutPath(json, steps(args, row), 0);
+      case "return_target" -> json;
+      case "raise_exception" ->
+          throw new DatabaseException(
+              SqlState.NULL_VALUE_NOT_ALLOWED, "the new JSON value is NULL");
+      default ->
+          throw Errors.invalidArgument(
+              "null_value_treatment must be 'delete_key', 'return_target', 'use_json_null' or 'raise_exception'");
+    };
+  }
 
-private static String set( String json, List<String> path, int step, String value, boolean create) {
+  private static String set(
+      String json, List<String> path, int step, String value, boolean create) {
     JsonText reader = new JsonText(json.strip());
     if (step == path.size()) {
       return step == 0 ? reader.text() : value;
@@ -230,20 +235,21 @@ private static String set( String json, List<String> path, int step, String valu
     out.append('\n').append(indent).append(item.isObject() ? '}' : ']');
   }
 
-/** Arguments: those of {@link #set(Arguments)}, then what a new value that is NULL means. */
-static RowFunction setLax(Arguments args) {
- RowFunction plain = set(args);
- return (row, out) -> {
-   if (args.isNull(0, row) || args.isNull(1, row) || (args.count() > 3 && args.isNull(3, row))) {
-     out.appendNull();
-   } else if (args.count() > 4 && args.isNull(4, row)) {
-     throw Errors.invalidArgument("null_value_treatment is NULL");
-   } else if (args.isNull(2, row)) {
-     String treatment = args.count() > 4 ? args.string(4, row) : "use_json_null";
-     out.appendString(withNull(args, row, treatment, args.count() < 4 || args.longAt(3, row) != 0));
-   } else {
-     plain.apply(row, out);
-   }
- };
-}
+  /** Arguments: those of {@link #set(Arguments)}, then what a new value that is NULL means. */
+  static RowFunction setLax(Arguments args) {
+    RowFunction plain = set(args);
+    return (row, out) -> {
+      if (args.isNull(0, row) || args.isNull(1, row) || (args.count() > 3 && args.isNull(3, row))) {
+        out.appendNull();
+      } else if (args.count() > 4 && args.isNull(4, row)) {
+        throw Errors.invalidArgument("null_value_treatment is NULL");
+      } else if (args.isNull(2, row)) {
+        String treatment = args.count() > 4 ? args.string(4, row) : "use_json_null";
+        out.appendString(
+            withNull(args, row, treatment, args.count() < 4 || args.longAt(3, row) != 0));
+      } else {
+        plain.apply(row, out);
+      }
+    };
+  }
 }

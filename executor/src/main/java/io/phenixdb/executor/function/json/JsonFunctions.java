@@ -1,12 +1,7 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Functions of JSON; JSON_VALUE, JSON_QUERY and JSON_EXISTS give NULL where a path leads nowhere
@@ -34,13 +29,17 @@ public final class JsonFunctions {
           args -> (row, out) -> JsonBuilding.array(args, row, false, out);
       case JSON_ARRAY_OF -> args -> (row, out) -> JsonBuilding.arrayOf(args, row, out);
       case JSON_OBJECT_OF -> args -> (row, out) -> JsonBuilding.objectOf(args, row, out);
-case JSON_PATH_ROWS -> args -> new PathFunctions(args, false)::rows;
-case JSON_CONTAINED -> args -> (row, out) -> out.appendLong(JsonContainment.contains(args.string(1, row), args.string(0, row)) ? 1 : 0);
-case JSON_SUBSCRIPT -> JsonSubscripts::read;
-case JSON_ASSIGN -> JsonSubscripts::assign;
-case JSON_SET_LAX -> JsonEditing::setLax;
-case ARRAY_TO_JSON -> JsonBuilding::ofArray;
-case JSON_OBJECT_OF_TEXTS -> TextArrayObjects::of;
+      case JSON_PATH_ROWS -> args -> new PathFunctions(args, false)::rows;
+      case JSON_CONTAINED ->
+          args ->
+              (row, out) ->
+                  out.appendLong(
+                      JsonContainment.contains(args.string(1, row), args.string(0, row)) ? 1 : 0);
+      case JSON_SUBSCRIPT -> JsonSubscripts::read;
+      case JSON_ASSIGN -> JsonSubscripts::assign;
+      case JSON_SET_LAX -> JsonEditing::setLax;
+      case ARRAY_TO_JSON -> JsonBuilding::ofArray;
+      case JSON_OBJECT_OF_TEXTS -> TextArrayObjects::of;
       case JSON_MERGE ->
           args ->
               (row, out) ->
@@ -58,23 +57,24 @@ case JSON_OBJECT_OF_TEXTS -> TextArrayObjects::of;
                   out.appendLong(JsonAccess.names(args, row).contains(args.string(1, row)) ? 1 : 0);
       case JSON_HAS_ANY_KEY -> JsonAccess::hasAnyKey;
       case JSON_HAS_ALL_KEYS -> JsonAccess::hasAllKeys;
-case JSON_PATH_QUERY -> args -> new PathFunctions(args, false)::query;
-case JSONB_PATH_ELEMENTS_TZ -> args -> new PathFunctions(args, true)::query;
-case JSON_PATH_QUERY_ARRAY -> args -> new PathFunctions(args, false)::queryArray;
-case JSONB_PATH_QUERY_ARRAY_TZ -> args -> new PathFunctions(args, true)::queryArray;
-case JSON_PATH_QUERY_FIRST -> args -> new PathFunctions(args, false)::queryFirst;
-case JSONB_PATH_QUERY_FIRST_TZ -> args -> new PathFunctions(args, true)::queryFirst;
-case JSON_PATH_EXISTS -> args -> new PathFunctions(args, false)::exists;
-case JSONB_PATH_EXISTS_TZ -> args -> new PathFunctions(args, true)::exists;
-case JSON_PATH_MATCH -> args -> new PathFunctions(args, false)::match;
-case JSONB_PATH_MATCH_TZ -> args -> new PathFunctions(args, true)::match;
+      case JSON_PATH_QUERY -> args -> new PathFunctions(args, false)::query;
+      case JSONB_PATH_ELEMENTS_TZ -> args -> new PathFunctions(args, true)::query;
+      case JSON_PATH_QUERY_ARRAY -> args -> new PathFunctions(args, false)::queryArray;
+      case JSONB_PATH_QUERY_ARRAY_TZ -> args -> new PathFunctions(args, true)::queryArray;
+      case JSON_PATH_QUERY_FIRST -> args -> new PathFunctions(args, false)::queryFirst;
+      case JSONB_PATH_QUERY_FIRST_TZ -> args -> new PathFunctions(args, true)::queryFirst;
+      case JSON_PATH_EXISTS -> args -> new PathFunctions(args, false)::exists;
+      case JSONB_PATH_EXISTS_TZ -> args -> new PathFunctions(args, true)::exists;
+      case JSON_PATH_MATCH -> args -> new PathFunctions(args, false)::match;
+      case JSONB_PATH_MATCH_TZ -> args -> new PathFunctions(args, true)::match;
+      case JSON_PATH_MATCHED -> args -> new PathFunctions(args, false)::matchSilently;
       case JSON_ELEMENTS -> args -> (row, out) -> JsonAccess.elements(args, row, false, out);
       case JSON_ELEMENTS_TEXT -> args -> (row, out) -> JsonAccess.elements(args, row, true, out);
       case JSON_KEYS -> JsonAccess::keys;
       case JSON_SORTED_KEYS -> JsonAccess::sortedKeys;
-case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;
-case JSON_QUERY -> args -> new PathFunctions(args, false)::container;
-case JSON_EXISTS -> args -> new PathFunctions(args, false)::found;
-};
-}
+      case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;
+      case JSON_QUERY -> args -> new PathFunctions(args, false)::container;
+      case JSON_EXISTS -> args -> new PathFunctions(args, false)::found;
+    };
+  }
 }

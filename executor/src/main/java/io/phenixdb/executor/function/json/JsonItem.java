@@ -1,9 +1,9 @@
 package io.phenixdb.executor.function.json;
 
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.executor.value.JsonText;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value within a JSON document, by the position where its text starts.
@@ -11,14 +11,13 @@ import java.util.List;
  * @param datetime what the path method {@code datetime()} has read; null for other values
  */
 record JsonItem(JsonText document, int start, @Nullable PathDatetime datetime) {
-JsonItem(JsonText document, int start) {
- this(document, start, null);
-}
+  JsonItem(JsonText document, int start) {
+    this(document, start, null);
+  }
 
-static JsonItem of(PathDatetime datetime) {
- return new JsonItem(new JsonText('"' + datetime.toString() + '"'), 0, datetime);
-}
-
+  static JsonItem of(PathDatetime datetime) {
+    return new JsonItem(new JsonText('"' + datetime.toString() + '"'), 0, datetime);
+  }
 
   /** The value that a text holds. */
   static JsonItem of(String json) {
@@ -45,27 +44,28 @@ static JsonItem of(PathDatetime datetime) {
   }
 
   boolean isString() {
- return first() == '"' && datetime == null;
-}
+    return first() == '"' && datetime == null;
+  }
 
-/** The value of an object's member, or null; of equal names the last one counts. */
-@Nullable JsonItem member(String name) {
- int[] found = {-1};
- JsonPath.members(document, start, (key, value) -> found[0] = key.equals(name) ? value : found[0]);
- return found[0] < 0 ? null : new JsonItem(document, found[0]);
-}
+  /** The value of an object's member, or null; of equal names the last one counts. */
+  @Nullable JsonItem member(String name) {
+    int[] found = {-1};
+    JsonPath.members(
+        document, start, (key, value) -> found[0] = key.equals(name) ? value : found[0]);
+    return found[0] < 0 ? null : new JsonItem(document, found[0]);
+  }
 
-/** The elements of an array or the values of an object; none for a scalar. */
-List<JsonItem> children() {
- if (!isObject()) {
-   return isArray() ? elements() : List.of();
- }
- List<JsonItem> values = new ArrayList<>();
- JsonPath.members(document, start, (key, value) -> values.add(new JsonItem(document, value)));
- return values;
-}
+  /** The elements of an array or the values of an object; none for a scalar. */
+  List<JsonItem> children() {
+    if (!isObject()) {
+      return isArray() ? elements() : List.of();
+    }
+    List<JsonItem> values = new ArrayList<>();
+    JsonPath.members(document, start, (key, value) -> values.add(new JsonItem(document, value)));
+    return values;
+  }
 
-boolean isArray() {
+  boolean isArray() {
     return first() == '[';
   }
 

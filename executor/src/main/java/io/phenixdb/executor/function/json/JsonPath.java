@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
@@ -19,7 +18,7 @@ record JsonPath(PathExpression expression, boolean strict) {
       case JSON_MEMBER_NOT_FOUND, JSON_ARRAY_NOT_FOUND, JSON_OBJECT_NOT_FOUND -> true;
       case INVALID_JSON_SUBSCRIPT, NON_NUMERIC_JSON_ITEM, SINGLE_JSON_ITEM_REQUIRED -> true;
       case DIVISION_BY_ZERO, NUMERIC_VALUE_OUT_OF_RANGE, JSON_NUMBER_NOT_FOUND -> true;
-case INVALID_JSON_DATETIME, INVALID_DATETIME_FORMAT, DATETIME_FIELD_OVERFLOW -> true;
+      case INVALID_JSON_DATETIME, INVALID_DATETIME_FORMAT, DATETIME_FIELD_OVERFLOW -> true;
       default -> false;
     };
   }

@@ -1,16 +1,19 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.storage.error.SqlState;
-/** Reads and assigns {@code json[key]}. A key is a name or a position from 0, negative from the end. */
+
+/**
+ * Reads and assigns {@code json[key]}. A key is a name or a position from 0, negative from the end.
+ */
 final class JsonSubscripts {
   /** How many nulls an assignment past the end of an array may add. */
   private static final int MAX_PADDING = 1_000_000;
@@ -39,7 +42,8 @@ final class JsonSubscripts {
   static RowFunction assign(Arguments args) {
     return (row, out) -> {
       if (args.isNull(1, row)) {
-        throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the subscript of a JSON value that is set is NULL");
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "the subscript of a JSON value that is set is NULL");
       }
       String empty = args.type(1).isCharacter() ? "{}" : "[]";
       JsonText container = new JsonText(args.isNull(0, row) ? empty : args.string(0, row).strip());
@@ -55,12 +59,14 @@ final class JsonSubscripts {
       return JsonEditing.object(members);
     }
     if (container.at(0) != '[') {
-      throw Errors.invalidArgument("the subscript " + key + " cannot be set in a JSON " + JsonAccess.typeOf(container));
+      throw Errors.invalidArgument(
+          "the subscript " + key + " cannot be set in a JSON " + JsonAccess.typeOf(container));
     }
     List<String> elements = JsonEditing.elements(container);
     int at = JsonEditing.position(key, 0, elements.size());
     if (at < 0 || at > elements.size() + MAX_PADDING) {
-      throw Errors.invalidArgument("position " + key + " cannot be set in a JSON array of " + elements.size() + " elements");
+      throw Errors.invalidArgument(
+          "position " + key + " cannot be set in a JSON array of " + elements.size() + " elements");
     }
     while (elements.size() <= at) {
       elements.add("null");
@@ -70,6 +76,7 @@ final class JsonSubscripts {
   }
 
   private static String key(Arguments args, int row) {
-    return Objects.requireNonNull(CastText.text(args.column(1), args.position(1, row), args.context().zone()));
+    return Objects.requireNonNull(
+        CastText.text(args.column(1), args.position(1, row), args.context().zone()));
   }
 }

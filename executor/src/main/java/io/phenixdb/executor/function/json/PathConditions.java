@@ -1,9 +1,10 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.JsonOrder;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Evaluates the conditions of a JSON path in three-valued logic. Null stands for unknown, which is
  * also the result if an operand raises an error of its values. Confined to one thread.
@@ -18,7 +19,8 @@ final class PathConditions {
     @Nullable Boolean test(JsonItem left, JsonItem right);
   }
 
-  PathConditions(PathEvaluation evaluation, boolean strict, PathEvaluation.Environment environment) {
+  PathConditions(
+      PathEvaluation evaluation, boolean strict, PathEvaluation.Environment environment) {
     this.evaluation = evaluation;
     this.strict = strict;
     this.environment = environment;
@@ -35,7 +37,8 @@ final class PathConditions {
     }
   }
 
-  private @Nullable Boolean evaluate(PathExpression.Condition condition, PathEvaluation.Place place) {
+  private @Nullable Boolean evaluate(
+      PathExpression.Condition condition, PathEvaluation.Place place) {
     return switch (condition) {
       case PathExpression.Junction junction -> {
         Boolean left = test(junction.left(), place);
@@ -52,13 +55,29 @@ final class PathConditions {
       case PathExpression.IsUnknown unknown -> test(unknown.of(), place) == null;
       case PathExpression.Exists exists -> exists(exists.of(), place);
       case PathExpression.Comparison comparison ->
-          any(comparison.left(), comparison.right(), place, (left, right) -> compare(comparison.operator(), left, right));
+          any(
+              comparison.left(),
+              comparison.right(),
+              place,
+              (left, right) -> compare(comparison.operator(), left, right));
       case PathExpression.StartsWith starts ->
-          any(starts.of(), starts.prefix(), place,
-              (left, right) -> left.isString() && right.isString() ? left.string().startsWith(right.string()) : null);
+          any(
+              starts.of(),
+              starts.prefix(),
+              place,
+              (left, right) ->
+                  left.isString() && right.isString()
+                      ? left.string().startsWith(right.string())
+                      : null);
       case PathExpression.Matches matches ->
-          any(matches.of(), new PathExpression.Literal(JsonItem.of(true)), place,
-              (left, _) -> left.isString() ? matches.pattern().isFoundIn(left.string(), environment.cancellation()) : null);
+          any(
+              matches.of(),
+              new PathExpression.Literal(JsonItem.of(true)),
+              place,
+              (left, _) ->
+                  left.isString()
+                      ? matches.pattern().isFoundIn(left.string(), environment.cancellation())
+                      : null);
     };
   }
 
@@ -76,7 +95,8 @@ final class PathConditions {
   }
 
   /** Whether a test holds for any pair of values; in strict mode one unknown pair decides. */
-  private @Nullable Boolean any(PathExpression left, PathExpression right, PathEvaluation.Place place, PairTest test) {
+  private @Nullable Boolean any(
+      PathExpression left, PathExpression right, PathEvaluation.Place place, PairTest test) {
     List<JsonItem> lefts = evaluation.unwrapped(left, place);
     List<JsonItem> rights = evaluation.unwrapped(right, place);
     boolean found = false;

@@ -1,26 +1,30 @@
 package io.phenixdb.executor.function.json;
 
-import java.time.format.DateTimeFormatter;
 import io.phenixdb.executor.value.Errors;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A date, a time or a timestamp in a JSON path. It has a date or a time or both; only values with a
  * time have an offset.
  */
-record PathDatetime(@Nullable LocalDate date, @Nullable LocalTime time, @Nullable ZoneOffset offset) {
+record PathDatetime(
+    @Nullable LocalDate date, @Nullable LocalTime time, @Nullable ZoneOffset offset) {
   String typeName() {
     if (time == null) {
       return "date";
     }
-    return (date == null ? "time" : "timestamp") + (offset == null ? " without" : " with") + " time zone";
+    return (date == null ? "time" : "timestamp")
+        + (offset == null ? " without" : " with")
+        + " time zone";
   }
 
   /**
@@ -45,7 +49,8 @@ record PathDatetime(@Nullable LocalDate date, @Nullable LocalTime time, @Nullabl
 
   private LocalDateTime local() {
     return LocalDateTime.of(
-        Objects.requireNonNullElse(date, LocalDate.EPOCH), Objects.requireNonNullElse(time, LocalTime.MIDNIGHT));
+        Objects.requireNonNullElse(date, LocalDate.EPOCH),
+        Objects.requireNonNullElse(time, LocalTime.MIDNIGHT));
   }
 
   private OffsetDateTime zoned(@Nullable ZoneId zone) {
@@ -54,7 +59,9 @@ record PathDatetime(@Nullable LocalDate date, @Nullable LocalTime time, @Nullabl
     }
     if (zone == null) {
       throw Errors.notSupported(
-          "a " + typeName() + " cannot be compared with a value that has a time zone; use the"
+          "a "
+              + typeName()
+              + " cannot be compared with a value that has a time zone; use the"
               + " functions whose names end in _tz");
     }
     return date == null

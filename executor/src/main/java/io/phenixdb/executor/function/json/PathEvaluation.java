@@ -1,19 +1,20 @@
 package io.phenixdb.executor.function.json;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.error.SqlState;
-import java.time.ZoneId;
+
 /**
  * Evaluates a JSON path over one document. Each step pushes its values to the next one, so that a
- * caller can stop at the first. In lax mode arrays are unwrapped where a single value is wanted, and
- * structural errors select nothing; in strict mode they are raised. Confined to one thread.
+ * caller can stop at the first. In lax mode arrays are unwrapped where a single value is wanted,
+ * and structural errors select nothing; in strict mode they are raised. Confined to one thread.
  */
 final class PathEvaluation {
   private static final int CHECK_MASK = 1_023;
@@ -57,10 +58,11 @@ final class PathEvaluation {
 
   void run(PathExpression path, Sink sink) {
     try {
- run(path, new Place(root, -1), sink);
-} catch (StackOverflowError e) { // each operator and step of a chain takes a few frames
- throw new DatabaseException(SqlState.STATEMENT_TOO_COMPLEX, "the JSON path has too many operators or steps", e);
-}
+      run(path, new Place(root, -1), sink);
+    } catch (StackOverflowError e) { // each operator and step of a chain takes a few frames
+      throw new DatabaseException(
+          SqlState.STATEMENT_TOO_COMPLEX, "the JSON path has too many operators or steps", e);
+    }
   }
 
   /** Gives the values of a path to a sink; returns false if the sink stopped it. */
@@ -71,20 +73,32 @@ final class PathEvaluation {
       case PathExpression.Last _ -> sink.accept(JsonItem.of(Integer.toString(place.last())));
       case PathExpression.Literal literal -> sink.accept(literal.value());
       case PathExpression.Variable variable -> sink.accept(variable(variable.name()));
-      case PathExpression.Member step -> run(step.of(), place, unwrapping(item -> member(item, step.name(), sink)));
-      case PathExpression.AllMembers step -> run(step.of(), place, unwrapping(item -> members(item, sink)));
-      case PathExpression.Descendants step -> run(step.of(), place, item -> descendants(item, step, sink));
-      case PathExpression.AllElements step -> run(step.of(), place, item -> each(elementsOf(item), sink));
-      case PathExpression.Elements step -> run(step.of(), place, item -> elements(item, step, place, sink));
-      case PathExpression.Filter step -> run(step.of(), place, unwrapping(item -> filter(item, step, place, sink)));
+      case PathExpression.Member step ->
+          run(step.of(), place, unwrapping(item -> member(item, step.name(), sink)));
+      case PathExpression.AllMembers step ->
+          run(step.of(), place, unwrapping(item -> members(item, sink)));
+      case PathExpression.Descendants step ->
+          run(step.of(), place, item -> descendants(item, step, sink));
+      case PathExpression.AllElements step ->
+          run(step.of(), place, item -> each(elementsOf(item), sink));
+      case PathExpression.Elements step ->
+          run(step.of(), place, item -> elements(item, step, place, sink));
+      case PathExpression.Filter step ->
+          run(step.of(), place, unwrapping(item -> filter(item, step, place, sink)));
       case PathExpression.Method step -> run(step.of(), place, method(step.name(), sink));
-      case PathExpression.Datetime step -> run(step.of(), place, unwrapping(item -> sink.accept(datetime(item, step.template()))));
-      case PathExpression.Signed step -> run(step.of(), place, unwrapping(item -> sink.accept(signed(item, step.negative()))));
+      case PathExpression.Datetime step ->
+          run(step.of(), place, unwrapping(item -> sink.accept(datetime(item, step.template()))));
+      case PathExpression.Signed step ->
+          run(step.of(), place, unwrapping(item -> sink.accept(signed(item, step.negative()))));
       case PathExpression.Arithmetic operation ->
           sink.accept(
               PathNumbers.item(
-                  PathNumbers.apply(operation.operator(), operand(operation.left(), place), operand(operation.right(), place))));
-      case PathExpression.Condition condition -> sink.accept(JsonItem.of(String.valueOf(conditions.test(condition, place))));
+                  PathNumbers.apply(
+                      operation.operator(),
+                      operand(operation.left(), place),
+                      operand(operation.right(), place))));
+      case PathExpression.Condition condition ->
+          sink.accept(JsonItem.of(String.valueOf(conditions.test(condition, place))));
     };
   }
 
@@ -132,7 +146,8 @@ final class PathEvaluation {
     JsonItem value = environment.variables().member(name);
     if (value == null) {
       throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT, "the JSON path wants a variable $" + name + "; give it in the third argument");
+          SqlState.UNDEFINED_OBJECT,
+          "the JSON path wants a variable $" + name + "; give it in the third argument");
     }
     return value;
   }
@@ -140,7 +155,8 @@ final class PathEvaluation {
   private boolean member(JsonItem item, String name, Sink sink) {
     JsonItem value = item.isObject() ? item.member(name) : null;
     if (value == null && !lenient) {
-      throw new DatabaseException(SqlState.JSON_MEMBER_NOT_FOUND, "the JSON value has no member \"" + name + "\"");
+      throw new DatabaseException(
+          SqlState.JSON_MEMBER_NOT_FOUND, "the JSON value has no member \"" + name + "\"");
     }
     return value == null || sink.accept(value);
   }
@@ -169,7 +185,8 @@ final class PathEvaluation {
             ? level > 0 && !item.isArray() && !item.isObject()
             : level >= step.minLevel();
     return (!selected || sink.accept(item))
-        && (level >= step.maxLevel() || each(item.children(), child -> descend(child, level + 1, step, sink)));
+        && (level >= step.maxLevel()
+            || each(item.children(), child -> descend(child, level + 1, step, sink)));
   }
 
   /** In lax mode any other value counts as an array of one element. */
@@ -188,7 +205,9 @@ final class PathEvaluation {
       int from = position(range.from(), inside);
       int to = range.to() == null ? from : position(range.to(), inside);
       if (from < 0 || from > to || to >= all.size()) {
-        structuralError(SqlState.INVALID_JSON_SUBSCRIPT, "the JSON array has no elements from " + from + " to " + to);
+        structuralError(
+            SqlState.INVALID_JSON_SUBSCRIPT,
+            "the JSON array has no elements from " + from + " to " + to);
       }
       int first = Math.clamp(from, 0, all.size());
       if (!each(all.subList(first, Math.clamp(to + 1L, first, all.size())), sink)) {
@@ -208,11 +227,13 @@ final class PathEvaluation {
       }
     }
     throw new DatabaseException(
-        SqlState.INVALID_JSON_SUBSCRIPT, "a position in a JSON path is not a single number in the range of INTEGER");
+        SqlState.INVALID_JSON_SUBSCRIPT,
+        "a position in a JSON path is not a single number in the range of INTEGER");
   }
 
   private boolean filter(JsonItem item, PathExpression.Filter step, Place place, Sink sink) {
-    return !Boolean.TRUE.equals(conditions.test(step.condition(), new Place(item, place.last()))) || sink.accept(item);
+    return !Boolean.TRUE.equals(conditions.test(step.condition(), new Place(item, place.last())))
+        || sink.accept(item);
   }
 
   private Sink method(String name, Sink sink) {
@@ -221,7 +242,8 @@ final class PathEvaluation {
       case "size" ->
           item -> {
             int size = elementsOf(item).size();
-            return (size == 0 && !item.isArray()) || sink.accept(JsonItem.of(Integer.toString(size)));
+            return (size == 0 && !item.isArray())
+                || sink.accept(JsonItem.of(Integer.toString(size)));
           };
       case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
       default -> unwrapping(item -> sink.accept(PathNumbers.method(name, item)));
@@ -236,7 +258,8 @@ final class PathEvaluation {
   /** The id of an object is the position of its text in the document. */
   private static List<JsonItem> pairs(JsonItem item) {
     if (!item.isObject()) {
-      throw new DatabaseException(SqlState.JSON_OBJECT_NOT_FOUND, ".keyvalue() in a JSON path wants an object");
+      throw new DatabaseException(
+          SqlState.JSON_OBJECT_NOT_FOUND, ".keyvalue() in a JSON path wants an object");
     }
     List<JsonItem> pairs = new ArrayList<>();
     JsonPath.members(
@@ -253,15 +276,19 @@ final class PathEvaluation {
 
   private static JsonItem datetime(JsonItem item, @Nullable String template) {
     if (!item.isString()) {
-      throw new DatabaseException(SqlState.INVALID_JSON_DATETIME, ".datetime() in a JSON path wants a string");
+      throw new DatabaseException(
+          SqlState.INVALID_JSON_DATETIME, ".datetime() in a JSON path wants a string");
     }
     return JsonItem.of(
-        template == null ? DatetimeTemplate.readIso(item.string()) : DatetimeTemplate.read(item.string(), template));
+        template == null
+            ? DatetimeTemplate.readIso(item.string())
+            : DatetimeTemplate.read(item.string(), template));
   }
 
   private static JsonItem signed(JsonItem item, boolean negative) {
     if (!item.isNumber()) {
-      throw new DatabaseException(SqlState.JSON_NUMBER_NOT_FOUND, "a sign in a JSON path wants a number");
+      throw new DatabaseException(
+          SqlState.JSON_NUMBER_NOT_FOUND, "a sign in a JSON path wants a number");
     }
     return negative ? PathNumbers.item(PathNumbers.parse(item.text()).negate()) : item;
   }
@@ -270,7 +297,8 @@ final class PathEvaluation {
     List<JsonItem> items = unwrapped(path, place);
     if (items.size() != 1 || !items.getFirst().isNumber()) {
       throw new DatabaseException(
-          SqlState.SINGLE_JSON_ITEM_REQUIRED, "an operand of arithmetic in a JSON path is not a single number");
+          SqlState.SINGLE_JSON_ITEM_REQUIRED,
+          "an operand of arithmetic in a JSON path is not a single number");
     }
     return PathNumbers.parse(items.getFirst().text());
   }

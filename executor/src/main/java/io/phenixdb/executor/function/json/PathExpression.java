@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.regex.Regex;
-
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +29,10 @@ sealed interface PathExpression {
   record AllMembers(PathExpression of) implements PathExpression {}
 
   /** {@code .**{1 to 2}}: the values at these levels, of which the value itself is 0. */
-record Descendants(PathExpression of, int minLevel, int maxLevel) implements PathExpression {
- /** The level {@code last}; by itself it selects the scalars at any level. */
- static final int LAST = Integer.MAX_VALUE;
-}
+  record Descendants(PathExpression of, int minLevel, int maxLevel) implements PathExpression {
+    /** The level {@code last}; by itself it selects the scalars at any level. */
+    static final int LAST = Integer.MAX_VALUE;
+  }
 
   /** {@code [*]}. */
   record AllElements(PathExpression of) implements PathExpression {}
@@ -55,10 +54,10 @@ record Descendants(PathExpression of, int minLevel, int maxLevel) implements Pat
       implements PathExpression {}
 
   /** {@code -x} or {@code +x}. */
-record Signed(PathExpression of, boolean negative) implements PathExpression {}
+  record Signed(PathExpression of, boolean negative) implements PathExpression {}
 
-/** {@code .datetime("template")}; without a template it reads the forms of ISO 8601. */
-record Datetime(PathExpression of, @Nullable String template) implements PathExpression {}
+  /** {@code .datetime("template")}; without a template it reads the forms of ISO 8601. */
+  record Datetime(PathExpression of, @Nullable String template) implements PathExpression {}
 
   /** What is true, false or unknown. */
   sealed interface Condition extends PathExpression {}

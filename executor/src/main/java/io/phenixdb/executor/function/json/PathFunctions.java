@@ -1,15 +1,16 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.ArrayList;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.executor.function.LastValue;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.error.SqlState;
+
 /**
  * The functions of a JSON value and a path over one batch. PostgreSQL's take an object of variables
  * as third argument, and as fourth whether errors of the values are suppressed. The standard's
@@ -61,7 +62,11 @@ final class PathFunctions {
     match(row, isSilent(row), out);
   }
 
-  void match(int row, boolean silent, ColumnBuilder out) {
+  void matchSilently(int row, ColumnBuilder out) {
+    match(row, true, out);
+  }
+
+  private void match(int row, boolean silent, ColumnBuilder out) {
     List<String> values = evaluate(row, silent, false).values();
     String result = values.size() == 1 ? values.getFirst() : "";
     if (result.equals("true") || result.equals("false")) {

@@ -1,10 +1,11 @@
 package io.phenixdb.executor.function.json;
 
-import java.math.BigDecimal;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.Errors;
-import java.math.RoundingMode;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
 /** The numbers of JSON paths, which are exact and of any scale. Stateless. */
 final class PathNumbers {
   /** Beyond these digits a number of a few characters would fill the memory. */
@@ -36,7 +37,8 @@ final class PathNumbers {
 
   private static DatabaseException tooLong() {
     return new DatabaseException(
-        SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "a number in a JSON path has more than " + MAX_DIGITS + " digits");
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        "a number in a JSON path has more than " + MAX_DIGITS + " digits");
   }
 
   /** The result of {@code abs}, {@code floor}, {@code ceiling} or {@code double}. */
@@ -45,7 +47,8 @@ final class PathNumbers {
       return item(finite(item.string()));
     }
     if (!item.isNumber()) {
-      throw new DatabaseException(SqlState.NON_NUMERIC_JSON_ITEM, "." + name + "() in a JSON path wants a number");
+      throw new DatabaseException(
+          SqlState.NON_NUMERIC_JSON_ITEM, "." + name + "() in a JSON path wants a number");
     }
     BigDecimal number = parse(item.text());
     return switch (name) {
@@ -64,7 +67,9 @@ final class PathNumbers {
       return BigDecimal.valueOf(new BigDecimal(text.strip()).doubleValue()).stripTrailingZeros();
     } catch (NumberFormatException e) {
       throw new DatabaseException(
-          SqlState.NON_NUMERIC_JSON_ITEM, "\"" + text + "\" is no finite double precision number", e);
+          SqlState.NON_NUMERIC_JSON_ITEM,
+          "\"" + text + "\" is no finite double precision number",
+          e);
     }
   }
 

@@ -1,11 +1,8 @@
 package io.phenixdb.executor.function.json;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.phenixdb.executor.function.json.PathExpression.Condition;
 import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexOptions;
-
-import io.phenixdb.executor.function.json.PathExpression.Condition;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
@@ -13,6 +10,8 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +28,13 @@ final class PathParser {
   private static final Set<String> METHODS =
       Set.of("size", "type", "double", "ceiling", "floor", "abs", "keyvalue");
 
-  private static final Pattern NUMBER = Pattern.compile("(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?");
+  private static final Pattern NUMBER =
+      Pattern.compile("(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?");
 
-private final String text;
+  private final String text;
   private final JsonText reader;
   private int at;
   private int depth;
-
 
   private PathParser(String text) {
     this.text = text;
@@ -140,7 +139,8 @@ private final String text;
 
   private PathExpression signed() {
     boolean signed = ahead("-") || ahead("+");
-boolean negative = false; while (ahead("-") || ahead("+")) {
+    boolean negative = false;
+    while (ahead("-") || ahead("+")) {
       negative ^= text.charAt(at++) == '-';
     }
     PathExpression value = steps(primary());
@@ -182,11 +182,11 @@ boolean negative = false; while (ahead("-") || ahead("+")) {
       return new PathExpression.Member(of, name);
     }
     if (name.equals("datetime")) {
- String template = ahead("\"") ? quoted() : null;
- require(")");
- return new PathExpression.Datetime(of, template);
-}
-if (!METHODS.contains(name)) {
+      String template = ahead("\"") ? quoted() : null;
+      require(")");
+      return new PathExpression.Datetime(of, template);
+    }
+    if (!METHODS.contains(name)) {
       throw Errors.notSupported(
           "the method ." + name + "() of JSON paths is not supported; use " + METHODS);
     }
@@ -195,27 +195,27 @@ if (!METHODS.contains(name)) {
   }
 
   private PathExpression descendants(PathExpression of) {
- if (!take("{")) {
-   return new PathExpression.Descendants(of, 0, PathExpression.Descendants.LAST);
- }
- int min = level();
- int max = takeWord("to") ? level() : min;
- require("}");
- return new PathExpression.Descendants(of, min, max);
-}
+    if (!take("{")) {
+      return new PathExpression.Descendants(of, 0, PathExpression.Descendants.LAST);
+    }
+    int min = level();
+    int max = takeWord("to") ? level() : min;
+    require("}");
+    return new PathExpression.Descendants(of, min, max);
+  }
 
-private int level() {
- if (takeWord("last")) {
-   return PathExpression.Descendants.LAST;
- }
- String digits = word();
- if (!digits.matches("[0-9]{1,9}")) {
-   throw error("a level of .** is a number or last");
- }
- return Integer.parseInt(digits);
-}
+  private int level() {
+    if (takeWord("last")) {
+      return PathExpression.Descendants.LAST;
+    }
+    String digits = word();
+    if (!digits.matches("[0-9]{1,9}")) {
+      throw error("a level of .** is a number or last");
+    }
+    return Integer.parseInt(digits);
+  }
 
-private PathExpression elements(PathExpression of) {
+  private PathExpression elements(PathExpression of) {
     if (take("*")) {
       require("]");
       return new PathExpression.AllElements(of);
@@ -223,7 +223,7 @@ private PathExpression elements(PathExpression of) {
     List<PathExpression.Range> ranges = new ArrayList<>();
     do {
       PathExpression from = either();
-ranges.add(new PathExpression.Range(from, takeWord("to") ? either() : null));
+      ranges.add(new PathExpression.Range(from, takeWord("to") ? either() : null));
     } while (take(","));
     require("]");
     return new PathExpression.Elements(of, ranges);
@@ -236,7 +236,7 @@ ranges.add(new PathExpression.Range(from, takeWord("to") ? either() : null));
       case '$' -> {
         at++;
         String name = text.startsWith("\"", at) ? quoted() : word();
-return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(name);
+        return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(name);
       }
       case '@' -> {
         at++;
@@ -256,10 +256,10 @@ return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(
       default -> {}
     }
     Matcher number = NUMBER.matcher(text).region(at, text.length());
-if (number.lookingAt()) {
- at = number.end();
- return new PathExpression.Literal(PathNumbers.item(PathNumbers.parse(number.group())));
-}
+    if (number.lookingAt()) {
+      at = number.end();
+      return new PathExpression.Literal(PathNumbers.item(PathNumbers.parse(number.group())));
+    }
     String word = word();
     return switch (word) {
       case "true", "false", "null" -> literal(word);
@@ -281,17 +281,20 @@ if (number.lookingAt()) {
     return new PathExpression.Literal(JsonItem.of(json));
   }
 
-/** The flags are those of XQuery. */
-private Regex pattern(String pattern, String flags) {
- if (!flags.matches("[imqsx]*")) {
-   throw error("\"" + flags + "\" are no flags of like_regex: use i, m, q, s");
- }
- boolean literal = flags.contains("q");
- if (flags.contains("x") && !literal) {
-   throw Errors.notSupported("the flag x of like_regex is not supported");
- }
- return Regex.compile(pattern, new RegexOptions(flags.contains("i"), flags.contains("s"), flags.contains("m"), false, literal));
-}
+  /** The flags are those of XQuery. */
+  private Regex pattern(String pattern, String flags) {
+    if (!flags.matches("[imqsx]*")) {
+      throw error("\"" + flags + "\" are no flags of like_regex: use i, m, q, s");
+    }
+    boolean literal = flags.contains("q");
+    if (flags.contains("x") && !literal) {
+      throw Errors.notSupported("the flag x of like_regex is not supported");
+    }
+    return Regex.compile(
+        pattern,
+        new RegexOptions(
+            flags.contains("i"), flags.contains("s"), flags.contains("m"), false, literal));
+  }
 
   private void skipBlanks() {
     while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
@@ -307,7 +310,7 @@ private Regex pattern(String pattern, String flags) {
   private boolean take(String symbol) {
     boolean found = ahead(symbol);
     at += found ? symbol.length() : 0;
-return found;
+    return found;
   }
 
   private void require(String symbol) {

@@ -1,20 +1,21 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.ArrayList;
-import io.phenixdb.planner.type.ArrayShapes;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.ArrayText;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.planner.builtin.Parameters;
+import io.phenixdb.planner.type.ArrayShapes;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.phenixdb.planner.builtin.Parameters;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
+
 /** {@code jsonb_object}: an object whose names and string values come from arrays. */
 final class TextArrayObjects {
   private TextArrayObjects() {}
@@ -44,7 +45,8 @@ final class TextArrayObjects {
       String name = names.get(i);
       String value = values.get(i);
       if (name == null) {
-        throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the name of a JSON member is NULL");
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "the name of a JSON member is NULL");
       }
       StringBuilder json = new StringBuilder();
       if (value != null) {
@@ -56,9 +58,12 @@ final class TextArrayObjects {
   }
 
   /** The elements of an array or of its text; if {@code pairs}, it may have two columns. */
-  private static List<@Nullable String> elements(Arguments args, int argument, int row, boolean pairs) {
+  private static List<@Nullable String> elements(
+      Arguments args, int argument, int row, boolean pairs) {
     String text =
-        Objects.requireNonNull(CastText.text(args.column(argument), args.position(argument, row), args.context().zone()));
+        Objects.requireNonNull(
+            CastText.text(
+                args.column(argument), args.position(argument, row), args.context().zone()));
     List<@Nullable String> outer = ArrayText.split(text, Parameters.TEXTS);
     if (ArrayShapes.depthOfText(text) == 1) {
       return outer;

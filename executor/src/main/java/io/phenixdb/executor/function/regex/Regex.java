@@ -1,11 +1,11 @@
 package io.phenixdb.executor.function.regex;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.Errors;
-import java.util.function.Function;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.parser.WatchedText;
 import com.google.re2j.Pattern;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.WatchedText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.function.Function;
 
 /**
  * A compiled regular expression. RE2/J matches it in time linear in the text and, as POSIX asks,
@@ -37,7 +37,10 @@ public final class Regex {
   public static Regex compile(String pattern, RegexOptions options) {
     if (pattern.length() > MAX_PATTERN_LENGTH) {
       throw Errors.invalidArgument(
-          "a regular expression of " + pattern.length() + " characters; the limit is " + MAX_PATTERN_LENGTH);
+          "a regular expression of "
+              + pattern.length()
+              + " characters; the limit is "
+              + MAX_PATTERN_LENGTH);
     }
     RegexTranslator.Translation translation = RegexTranslator.translate(pattern, options);
     try {
@@ -61,7 +64,8 @@ public final class Regex {
     return new Regex(
         text -> {
           com.google.re2j.Matcher matcher = compiled.matcher(text);
-          return new RegexSearch.Engine(matcher::find, matcher::start, matcher::end, matcher.groupCount());
+          return new RegexSearch.Engine(
+              matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
         false);
   }
@@ -79,7 +83,8 @@ public final class Regex {
     return new Regex(
         text -> {
           java.util.regex.Matcher matcher = compiled.matcher(text).useTransparentBounds(true);
-          return new RegexSearch.Engine(matcher::find, matcher::start, matcher::end, matcher.groupCount());
+          return new RegexSearch.Engine(
+              matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
         true);
   }
@@ -90,8 +95,9 @@ public final class Regex {
    * @param cancellation throws when the statement is cancelled
    */
   public RegexSearch search(String text, Runnable cancellation) {
-    CharSequence watched = backtracks ? new MeteredText(text, cancellation) : new WatchedText(text, cancellation);
-return new RegexSearch(text, engines.apply(watched));
+    CharSequence watched =
+        backtracks ? new MeteredText(text, cancellation) : new WatchedText(text, cancellation);
+    return new RegexSearch(text, engines.apply(watched));
   }
 
   /** Whether the expression matches anywhere in a text. */
@@ -101,7 +107,7 @@ return new RegexSearch(text, engines.apply(watched));
 
   static DatabaseException invalid(String pattern, String reason) {
     return new DatabaseException(
-        SqlState.INVALID_REGULAR_EXPRESSION, "'" + pattern + "' is no regular expression: " + reason);
+        SqlState.INVALID_REGULAR_EXPRESSION,
+        "'" + pattern + "' is no regular expression: " + reason);
   }
-
 }

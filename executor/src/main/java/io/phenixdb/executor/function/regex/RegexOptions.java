@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.value.Errors;
+
 /**
  * The flags of a regular expression.
  *
@@ -41,7 +42,9 @@ public record RegexOptions(
                 "the flag '" + flag + "' for POSIX basic or extended syntax is not supported");
         default ->
             throw Errors.invalidArgument(
-                "'" + flag + "' is no flag of a regular expression: use c, g, i, m, n, p, q, s, t, w, x");
+                "'"
+                    + flag
+                    + "' is no flag of a regular expression: use c, g, i, m, n, p, q, s, t, w, x");
       }
     }
     return new RegexOptions(newIgnoreCase, newDotAll, newMultiline, newExpanded, newLiteral);

@@ -1,10 +1,11 @@
 package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.error.SqlState;
+
 /**
  * The matches of a regular expression in one text, from left to right. Offsets count UTF-16 units
  * from 0. Confined to one thread.

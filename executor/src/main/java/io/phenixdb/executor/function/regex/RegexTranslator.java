@@ -1,9 +1,10 @@
 package io.phenixdb.executor.function.regex;
 
-import java.util.ArrayDeque;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+
 /**
  * Translates PostgreSQL's advanced regular expressions into the syntax that RE2/J and {@code
  * java.util.regex} share. RE2's {@code \b}, {@code \B}, {@code \z}, {@code \p{...}}, {@code \Q},
@@ -19,6 +20,7 @@ final class RegexTranslator {
 
   /** What {@link #openGroups} holds for groups without a number. */
   private static final int PLAIN_GROUP = 0;
+
   private static final int LOOKAROUND = -1;
 
   /**
@@ -32,9 +34,8 @@ final class RegexTranslator {
 
   private final String pattern;
 
-/** Written at each point where the matcher may branch; see {@link MeteredText}. */
-private final String tick;
-
+  /** Written at each point where the matcher may branch; see {@link MeteredText}. */
+  private final String tick;
 
   private final StringBuilder out = new StringBuilder();
   private final Deque<Integer> openGroups = new ArrayDeque<>();
@@ -46,7 +47,7 @@ private final String tick;
   private boolean innerFlags;
 
   private RegexTranslator(String pattern, RegexOptions options, String tick) {
-this.tick = tick;
+    this.tick = tick;
     this.pattern = pattern;
     this.options = options;
   }
@@ -54,11 +55,11 @@ this.tick = tick;
   /** Translates a pattern; 2201B if it is malformed. The engines find the remaining faults. */
   static Translation translate(String pattern, RegexOptions options) {
     Translation plain = translate(pattern, options, "");
- return plain.backtracks() ? translate(pattern, options, MeteredText.TICK) : plain;
-}
+    return plain.backtracks() ? translate(pattern, options, MeteredText.TICK) : plain;
+  }
 
-private static Translation translate(String pattern, RegexOptions options, String tick) {
-RegexTranslator translator = new RegexTranslator(pattern, options, tick);
+  private static Translation translate(String pattern, RegexOptions options, String tick) {
+    RegexTranslator translator = new RegexTranslator(pattern, options, tick);
     if (!options.literal()) {
       translator.prefix();
     }
@@ -138,8 +139,9 @@ RegexTranslator translator = new RegexTranslator(pattern, options, tick);
       lazy = true;
     }
     if (at < pattern.length() && "*+?".indexOf(pattern.charAt(at)) >= 0) {
-      throw invalid("a quantifier follows a quantifier"); }
-out.append(tick);
+      throw invalid("a quantifier follows a quantifier");
+    }
+    out.append(tick);
   }
 
   private void openGroup() {
@@ -185,7 +187,7 @@ out.append(tick);
 
   private void open(String text, int group) {
     out.append(text).append(pattern.startsWith(")", at) && group == PLAIN_GROUP ? "" : tick);
-openGroups.push(group);
+    openGroups.push(group);
   }
 
   private void closeGroup() {
@@ -280,7 +282,8 @@ openGroups.push(group);
     while (at < pattern.length() && at - start < maxDigits && isDigit(pattern.charAt(at), radix)) {
       at++;
     }
-    long value = at - start < minDigits ? Long.MAX_VALUE : Long.parseLong(pattern, start, at, radix);
+    long value =
+        at - start < minDigits ? Long.MAX_VALUE : Long.parseLong(pattern, start, at, radix);
     if (value > Character.MAX_CODE_POINT) {
       throw invalid("the number at position " + (start + 1) + " is not valid");
     }

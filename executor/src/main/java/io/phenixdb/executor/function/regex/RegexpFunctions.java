@@ -1,11 +1,12 @@
 package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.function.LastValue;
-import org.jspecify.annotations.Nullable;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.batch.ColumnBuilder;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The REGEXP_* functions of one batch. The first argument is the text and the second the pattern.
  * Positions count characters from 1.
@@ -62,7 +63,9 @@ public final class RegexpFunctions {
   public void count(int row, ColumnBuilder out) {
     RegexSearch search = search(row, flags(3, row));
     long count = 0;
-    for (boolean found = search.find(number(2, row, 1, "start", 1), 1); found; found = search.next()) {
+    for (boolean found = search.find(number(2, row, 1, "start", 1), 1);
+        found;
+        found = search.next()) {
       count++;
     }
     out.appendLong(count);
@@ -155,7 +158,9 @@ public final class RegexpFunctions {
   }
 
   private RegexSearch search(String text, int row, String flags) {
-    return patterns.of(new Source(args.string(1, row), flags)).search(text, args.context()::checkCancelled);
+    return patterns
+        .of(new Source(args.string(1, row), flags))
+        .search(text, args.context()::checkCancelled);
   }
 
   private String flags(int argument, int row) {

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.regex;
 
 import org.jspecify.annotations.Nullable;
+
 /** Translates an SQL regular expression, the pattern of SIMILAR TO. Stateless. */
 public final class SimilarPattern {
   private SimilarPattern() {}

@@ -1,12 +1,13 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.BitSet;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.storage.error.SqlState;
+
 /** Functions of the bytes and bits of binary values. */
 final class BinaryFunctions {
   private BinaryFunctions() {}
@@ -45,7 +46,8 @@ final class BinaryFunctions {
     long index = args.longAt(1, row);
     if (index < 0 || index >= count) {
       throw new DatabaseException(
-          SqlState.ARRAY_ELEMENT_ERROR, "index " + index + " is outside the range 0 to " + (count - 1));
+          SqlState.ARRAY_ELEMENT_ERROR,
+          "index " + index + " is outside the range 0 to " + (count - 1));
     }
     return index * widthBits;
   }

@@ -1,15 +1,14 @@
 package io.phenixdb.executor.function.text;
 
-import io.phenixdb.executor.value.BinaryText;
-import io.phenixdb.parser.UnicodeEscapes;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BinaryText;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.UnicodeEscapes;
 import io.phenixdb.planner.builtin.EncodingFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -72,15 +71,15 @@ public final class EncodingFunctions {
       case NORMALIZE -> CharacterFunctions::normalize;
       case IS_NORMALIZED -> CharacterFunctions::isNormalized;
       case UNACCENT -> args -> (row, out) -> out.appendString(Unaccent.of(args.string(0, row)));
-case UNISTR -> args -> (row, out) -> out.appendString(unescaped(args.string(0, row)));
-case GET_BYTE -> args -> BinaryFunctions.get(args, Byte.SIZE);
-case GET_BIT -> args -> BinaryFunctions.get(args, 1);
-case SET_BYTE -> args -> BinaryFunctions.set(args, Byte.SIZE);
-case SET_BIT -> args -> BinaryFunctions.set(args, 1);
-case TRIM_BYTES -> args -> BinaryFunctions.trim(args, true, true);
-case TRIM_LEADING_BYTES -> args -> BinaryFunctions.trim(args, true, false);
-case TRIM_TRAILING_BYTES -> args -> BinaryFunctions.trim(args, false, true);
-case QUOTE_LITERAL -> args -> (row, out) -> out.appendString(literal(args.string(0, row)));
+      case UNISTR -> args -> (row, out) -> out.appendString(unescaped(args.string(0, row)));
+      case GET_BYTE -> args -> BinaryFunctions.get(args, Byte.SIZE);
+      case GET_BIT -> args -> BinaryFunctions.get(args, 1);
+      case SET_BYTE -> args -> BinaryFunctions.set(args, Byte.SIZE);
+      case SET_BIT -> args -> BinaryFunctions.set(args, 1);
+      case TRIM_BYTES -> args -> BinaryFunctions.trim(args, true, true);
+      case TRIM_LEADING_BYTES -> args -> BinaryFunctions.trim(args, true, false);
+      case TRIM_TRAILING_BYTES -> args -> BinaryFunctions.trim(args, false, true);
+      case QUOTE_LITERAL -> args -> (row, out) -> out.appendString(literal(args.string(0, row)));
       case QUOTE_IDENT -> args -> (row, out) -> out.appendString(identifier(args.string(0, row)));
     };
   }
@@ -153,14 +152,15 @@ case QUOTE_LITERAL -> args -> (row, out) -> out.appendString(literal(args.string
   }
 
   private static String unescaped(String text) {
- try {
-   return UnicodeEscapes.decode(text, '\\', true);
- } catch (IllegalArgumentException e) {
-   throw new DatabaseException(SqlState.SYNTAX_ERROR, "unistr cannot read its argument: " + e.getMessage(), e);
- }
-}
+    try {
+      return UnicodeEscapes.decode(text, '\\', true);
+    } catch (IllegalArgumentException e) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR, "unistr cannot read its argument: " + e.getMessage(), e);
+    }
+  }
 
-static String literal(String text) {
+  static String literal(String text) {
     String quoted = "'" + text.replace("'", "''") + "'";
     return text.indexOf('\\') < 0 ? quoted : "E" + quoted.replace("\\", "\\\\");
   }

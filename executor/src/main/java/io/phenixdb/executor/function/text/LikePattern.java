@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class LikePattern {
   private static final int ANY_ONE = -1;
 
-/** A search costs the length of a piece at each position: longer pieces check for cancellation. */
-private static final int LONG_PIECE = 64;
-
+  /**
+   * A search costs the length of a piece at each position: longer pieces check for cancellation.
+   */
+  private static final int LONG_PIECE = 64;
 
   private final int[][] pieces;
 
@@ -28,10 +29,10 @@ private static final int LONG_PIECE = 64;
 
   private final boolean openStart;
   private final boolean openEnd;
-private final Runnable cancellation;
+  private final Runnable cancellation;
 
   private LikePattern(int[][] pieces, boolean openStart, boolean openEnd, Runnable cancellation) {
-this.cancellation = cancellation;
+    this.cancellation = cancellation;
     this.pieces = pieces;
     this.literals = new ByteSearch[pieces.length];
     for (int i = 0; i < pieces.length; i++) {
@@ -141,9 +142,9 @@ this.cancellation = cancellation;
 
   /** The end of the piece at a position, or -1. */
   private int match(int[] piece, byte[] text, int start, int end) {
- if (piece.length >= LONG_PIECE) {
- cancellation.run();
- }
+    if (piece.length >= LONG_PIECE) {
+      cancellation.run();
+    }
     int at = start;
     for (int wanted : piece) {
       if (at >= end) {

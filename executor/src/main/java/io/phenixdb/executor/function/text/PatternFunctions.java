@@ -1,17 +1,18 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.value.Errors;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import io.phenixdb.executor.function.LastValue;
-import java.util.Locale;
-import io.phenixdb.planner.builtin.PatternFunction;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexpFunctions;
-import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.regex.SimilarPattern;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.builtin.PatternFunction;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
 /**
  * LIKE, SIMILAR TO and regular expressions. A pattern is compiled when it changes. The blanks that
  * fill up a CHAR belong to the text, as in PostgreSQL, but not to the pattern.
@@ -69,14 +70,16 @@ public final class PatternFunctions {
     IntFunction<Regex> patterns = similarPatterns(args);
     Runnable cancellation = args.context()::checkCancelled;
     return (row, out) ->
-        out.appendLong(patterns.apply(row).isFoundIn(args.filledString(0, row), cancellation) ? 1 : 0);
+        out.appendLong(
+            patterns.apply(row).isFoundIn(args.filledString(0, row), cancellation) ? 1 : 0);
   }
 
   private static RowFunction similarSubstring(Arguments args) {
     IntFunction<Regex> patterns = similarPatterns(args);
     Runnable cancellation = args.context()::checkCancelled;
     return (row, out) -> {
-      String part = SimilarPattern.substring(patterns.apply(row), args.string(0, row), cancellation);
+      String part =
+          SimilarPattern.substring(patterns.apply(row), args.string(0, row), cancellation);
       if (part == null) {
         out.appendNull();
       } else {

@@ -1,10 +1,9 @@
 package io.phenixdb.executor.function.text;
 
-import io.phenixdb.executor.function.regex.Regex;
-import io.phenixdb.executor.function.regex.SimilarPattern;
-import com.google.re2j.Pattern;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.regex.Regex;
+import io.phenixdb.executor.function.regex.SimilarPattern;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -104,7 +103,7 @@ final class QuantifiedPatterns {
     };
   }
 
-private Predicate<String> search(Regex regex) {
- return text -> regex.isFoundIn(text, args.context()::checkCancelled);
-}
+  private Predicate<String> search(Regex regex) {
+    return text -> regex.isFoundIn(text, args.context()::checkCancelled);
+  }
 }

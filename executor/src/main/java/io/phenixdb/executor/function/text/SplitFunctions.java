@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.text;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import org.jspecify.annotations.Nullable;

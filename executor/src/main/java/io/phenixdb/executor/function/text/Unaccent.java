@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.text;
 
 import java.text.Normalizer;
+
 /**
  * Removes diacritical marks from Latin and Greek letters, and spells out ligatures and typographic
  * punctuation in ASCII. Other scripts stay as they are, since their marks make other letters.
@@ -26,7 +27,10 @@ final class Unaccent {
           case GREEK -> Normalizer.normalize(letter, Normalizer.Form.NFD);
           default -> letter;
         };
-    decomposed.codePoints().filter(part -> !isMark(part)).forEach(part -> out.append(spelled(part)));
+    decomposed
+        .codePoints()
+        .filter(part -> !isMark(part))
+        .forEach(part -> out.append(spelled(part)));
   }
 
   private static boolean isMark(int c) {

@@ -1,17 +1,16 @@
 package io.phenixdb.executor.function.json;
 
-import java.util.ArrayList;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.JsonText;
-import java.util.List;
-import io.phenixdb.storage.error.SqlState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-
 
 class JsonPathTest {
   private static final String DOCUMENT = "{\"a\": [1, \"2024-01-31\", null, {\"a\": 2.5}]}";
@@ -19,7 +18,10 @@ class JsonPathTest {
   private static List<String> values(String path, String json, Runnable cancellation) {
     JsonPath parsed = PathParser.parse(path);
     List<String> values = new ArrayList<>();
-    new PathEvaluation(JsonItem.of(json), parsed.strict(), new PathEvaluation.Environment(JsonItem.of("{}"), null, cancellation))
+    new PathEvaluation(
+            JsonItem.of(json),
+            parsed.strict(),
+            new PathEvaluation.Environment(JsonItem.of("{}"), null, cancellation))
         .run(parsed.expression(), item -> values.add(item.text()));
     return values;
   }
@@ -27,7 +29,31 @@ class JsonPathTest {
   @Test
   void anyPathGivesValidJsonOrAnErrorOfTheUser() {
     String[] parts = {
-      ".a", "[*]", "[last]", "[0 to 9]", ".*", ".**", "{1}", " ? (@", ")", " > 1", " + ", "-", "1e", ".5", "$", "\"", "\\", ".size()", ".double()", ".keyvalue()", ".datetime()", ".datetime(\"YYYY-MM\")", " like_regex \"2\"", "[", "]"
+      ".a",
+      "[*]",
+      "[last]",
+      "[0 to 9]",
+      ".*",
+      ".**",
+      "{1}",
+      " ? (@",
+      ")",
+      " > 1",
+      " + ",
+      "-",
+      "1e",
+      ".5",
+      "$",
+      "\"",
+      "\\",
+      ".size()",
+      ".double()",
+      ".keyvalue()",
+      ".datetime()",
+      ".datetime(\"YYYY-MM\")",
+      " like_regex \"2\"",
+      "[",
+      "]"
     };
     Random random = new Random(3);
     int found = 0;
@@ -52,18 +78,22 @@ class JsonPathTest {
   void longChainsAreEvaluatedUpToALimit() {
     assertEquals(List.of("200"), values("0" + "+1".repeat(200), "1", () -> {}));
     assertEquals(List.of(), values("$" + ".a".repeat(200), "1", () -> {}));
-    DatabaseException error = assertThrows(DatabaseException.class, () -> values("0" + "+1".repeat(100_000), "1", () -> {}));
+    DatabaseException error =
+        assertThrows(
+            DatabaseException.class, () -> values("0" + "+1".repeat(100_000), "1", () -> {}));
     assertEquals(SqlState.STATEMENT_TOO_COMPLEX, error.state());
   }
 
   @Test
   void stepsAndRegularExpressionsCanBeCancelled() {
-    Runnable cancelled = () -> {
-      throw new IllegalStateException("cancelled");
-    };
+    Runnable cancelled =
+        () -> {
+          throw new IllegalStateException("cancelled");
+        };
     String deep = "[".repeat(100) + "]".repeat(100);
     assertThrows(IllegalStateException.class, () -> values("$.**.**.**.**.**.x", deep, cancelled));
     String text = '"' + "a".repeat(200_000) + '"';
-    assertThrows(IllegalStateException.class, () -> values("$ like_regex \"[ab]*[cd]\"", text, cancelled));
+    assertThrows(
+        IllegalStateException.class, () -> values("$ like_regex \"[ab]*[cd]\"", text, cancelled));
   }
 }

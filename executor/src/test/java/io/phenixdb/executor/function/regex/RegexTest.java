@@ -1,14 +1,13 @@
 package io.phenixdb.executor.function.regex;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-
 
 class RegexTest {
   private static final Runnable NEVER = () -> {};
@@ -26,7 +25,9 @@ class RegexTest {
     Random random = new Random(1);
     for (int i = 0; i < 4_000; i++) {
       String pattern =
-          random(random, 7, "a", "\\", "(", ")", "[", "]", "[:", "^", "$", "{", "}", "1", ",", "*", "?", "|", "(?", "=", "<", "-", "x", "u", "p", "\\Q", "#", "\"", "😀");
+          random(
+              random, 7, "a", "\\", "(", ")", "[", "]", "[:", "^", "$", "{", "}", "1", ",", "*",
+              "?", "|", "(?", "=", "<", "-", "x", "u", "p", "\\Q", "#", "\"", "😀");
       try {
         Regex.compile(pattern, i % 2 == 0 ? "" : "xi").isFoundIn("a1-😀", NEVER);
         SimilarPattern.compile(pattern, '#').isFoundIn("a1-😀", NEVER);
@@ -41,7 +42,21 @@ class RegexTest {
     Random random = new Random(2);
     for (int i = 0; i < 2_000; i++) {
       String pattern =
-          random(random, 4, "a", "É", "a*", "(b|é)+", ".", "[^a]", "\\w{2}", "[[:upper:]]?", "^", "$", "\\n", "[a-c&]");
+          random(
+              random,
+              4,
+              "a",
+              "É",
+              "a*",
+              "(b|é)+",
+              ".",
+              "[^a]",
+              "\\w{2}",
+              "[[:upper:]]?",
+              "^",
+              "$",
+              "\\n",
+              "[a-c&]");
       String text = "a" + random(random, 5, "a", "b", "é", "É", "\na", "&");
       String flags = random(random, 1, "i", "n", "p", "w");
       if (!(flags.equals("i") && pattern.contains("upper"))) {
@@ -56,16 +71,18 @@ class RegexTest {
   @Test
   void backtrackingThatReadsNoCharacterCanBeCancelled() {
     Regex regex = Regex.compile("(|)".repeat(60) + "\\1(?!)", "");
-    Runnable cancelled = () -> {
-      throw new IllegalStateException("cancelled");
-    };
+    Runnable cancelled =
+        () -> {
+          throw new IllegalStateException("cancelled");
+        };
     assertThrows(IllegalStateException.class, () -> regex.isFoundIn("", cancelled));
   }
 
   @Test
   void aRepeatedGroupThatExhaustsTheStackIsAnError() {
     Regex regex = Regex.compile("(a|bc)*\\1x", "");
-    DatabaseException error = assertThrows(DatabaseException.class, () -> regex.isFoundIn("a".repeat(1_000_000), NEVER));
+    DatabaseException error =
+        assertThrows(DatabaseException.class, () -> regex.isFoundIn("a".repeat(1_000_000), NEVER));
     assertEquals(SqlState.STATEMENT_TOO_COMPLEX, error.state());
     assertTrue(regex.isFoundIn("aax", NEVER));
   }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.adapter.text;
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.function.NativeFunction;
+import io.phenixdb.planner.function.OverloadedFunction;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.text.QueryMode;
@@ -15,6 +16,7 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +64,39 @@ record MatchCall(
   }
 
   private static boolean isCall(RexNode node, SearchFunction function) {
-    return node instanceof RexCall call
-        && call.getOperator() instanceof NativeFunction operator
-        && operator.function() == function;
+    if (!(node instanceof RexCall call)) {
+      return false;
+    }
+    SqlOperator resolved =
+        call.getOperator() instanceof OverloadedFunction overloads
+            ? overloads.resolve(call)
+            : call.getOperator();
+    return resolved instanceof NativeFunction operator && operator.function() == function;
+  }
+
+  /**
+   * Whether the index finds exactly the matches of a query; see {@link
+   * io.phenixdb.storage.text.IndexQueries}. Weight classes and all but plain phrases need a colon
+   * or a phrase operator.
+   */
+  private static boolean isExact(RexNode query) {
+    if (isCall(query, SearchFunction.TO_TSQUERY) || isCall(query, SearchFunction.AS_TSQUERY)) {
+      return isExact(((RexCall) query).getOperands().getLast());
+    }
+    String literal = text(query);
+    return literal != null
+        ? !literal.contains(":") && !literal.contains("<")
+        : isCall(query, SearchFunction.PLAINTO_TSQUERY)
+            || isCall(query, SearchFunction.PHRASETO_TSQUERY)
+            || isCall(query, SearchFunction.WEBSEARCH_TO_TSQUERY);
+  }
+
+  private static boolean isTextMatch(RexNode node) {
+    String literal =
+        isCall(node, SearchFunction.UNTYPED_MATCHES)
+            ? text(((RexCall) node).getOperands().get(1))
+            : null;
+    return isCall(node, SearchFunction.TS_MATCHES) || (literal != null && !literal.contains("$"));
   }
 
   /**
@@ -74,7 +106,7 @@ record MatchCall(
    * @param node over the fields of the table in the plan
    */
   private static @Nullable MatchCall ofWords(RexNode node, AccessPath path, Catalog catalog) {
-    if (!isCall(node, SearchFunction.TS_MATCHES)) {
+    if (!isTextMatch(node)) {
       return null;
     }
     RexNode words = ((RexCall) node).getOperands().get(0);
@@ -116,12 +148,13 @@ record MatchCall(
    *
    * @param least what the score must exceed, at least 0: with 0 the condition is that the row
    *     matches
+   * @param recheck whether the index may find rows that do not match
    */
-  record Demanded(MatchCall call, BigDecimal least) {
+  record Demanded(MatchCall call, BigDecimal least, boolean recheck) {
     static @Nullable Demanded of(RexNode condition, AccessPath path, Catalog catalog) {
       MatchCall words = ofWords(condition, path, catalog);
       if (words != null) {
-        return new Demanded(words, BigDecimal.ZERO);
+        return new Demanded(words, BigDecimal.ZERO, !isExact(words.query()));
       }
       if (condition.getKind() != SqlKind.GREATER_THAN) {
         return null;
@@ -129,7 +162,9 @@ record MatchCall(
       RexCall comparison = (RexCall) condition;
       MatchCall call = MatchCall.of(comparison.getOperands().get(0), path, catalog);
       BigDecimal least = call == null ? null : number(comparison.getOperands().get(1));
-      return call == null || least == null || least.signum() < 0 ? null : new Demanded(call, least);
+      return call == null || least == null || least.signum() < 0
+          ? null
+          : new Demanded(call, least, false);
     }
   }
 }

@@ -41,7 +41,9 @@ record MatchedRows(AccessPath path, MatchCall match, @Nullable BigDecimal least)
       MatchCall.Demanded demanded = MatchCall.Demanded.of(condition, path, catalog);
       if (demanded != null) {
         return new MatchedRows(
-            without(path, condition, rel.getCluster()), demanded.call(), demanded.least());
+            demanded.recheck() ? path : without(path, condition, rel.getCluster()),
+            demanded.call(),
+            demanded.least());
       }
     }
     return null;

@@ -71,7 +71,9 @@ public final class ArrayLiterals {
         List.of(text.substring(1, text.length() - 1).split(",", -1)).stream()
             .map(String::strip)
             .toList();
-    boolean numbers = elements.stream().allMatch(each -> NUMBER.matcher(each).matches() || each.equalsIgnoreCase("null"));
+    boolean numbers =
+        elements.stream()
+            .allMatch(each -> NUMBER.matcher(each).matches() || each.equalsIgnoreCase("null"));
     List<SqlNode> values = new ArrayList<>();
     for (String element : elements) {
       values.add(

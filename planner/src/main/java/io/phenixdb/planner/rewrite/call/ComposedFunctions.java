@@ -85,7 +85,7 @@ final class ComposedFunctions {
       case "json_path_matched" ->
           TextOperators.isOne(first, second)
               ? TextOperators.matches(position, first, second)
-              : silent("jsonb_path_match", first, second, position);
+              : null;
       case "substring" ->
           second instanceof SqlCharStringLiteral
               ? (SqlCall)

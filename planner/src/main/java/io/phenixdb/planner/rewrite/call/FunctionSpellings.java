@@ -1,6 +1,5 @@
 package io.phenixdb.planner.rewrite.call;
 
-import org.apache.calcite.sql.SqlNumericLiteral;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
@@ -25,6 +24,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -153,21 +153,28 @@ public final class FunctionSpellings {
         .createCall(position, value);
   }
 
-/** {@code x < ANY (array)} and its kin; comparisons with a query or a list stay. */
-private static SqlCall inArray(SqlCall call, SqlQuantifyOperator quantified) {
- if (!(call.operand(1) instanceof SqlNodeList list) || list.size() != 1 || list.get(0).isA(SqlKind.QUERY) || list.get(0) instanceof SqlNumericLiteral) {
-   return call;
- }
- SqlParserPos position = call.getParserPosition();
- SqlNode array = ArrayLiterals.read(list.get(0));
- boolean all = quantified.kind == SqlKind.ALL;
- if (quantified.comparisonKind != (all ? SqlKind.NOT_EQUALS : SqlKind.EQUALS)) {
-   SqlNode symbol = SqlLiteral.createCharString(quantified.comparisonKind.sql, position);
-   return FunctionOperator.call("array_comparison", position, List.of(array, call.operand(0), symbol, SqlLiteral.createBoolean(all, position)));
- }
- SqlCall contains = FunctionOperator.call("array_contains", position, List.of(array, call.operand(0)));
- return all ? (SqlCall) SqlStdOperatorTable.NOT.createCall(position, contains) : contains;
-}
+  /** {@code x < ANY (array)} and its kin; comparisons with a query or a list stay. */
+  private static SqlCall inArray(SqlCall call, SqlQuantifyOperator quantified) {
+    if (!(call.operand(1) instanceof SqlNodeList list)
+        || list.size() != 1
+        || list.get(0).isA(SqlKind.QUERY)
+        || list.get(0) instanceof SqlNumericLiteral) {
+      return call;
+    }
+    SqlParserPos position = call.getParserPosition();
+    SqlNode array = ArrayLiterals.read(list.get(0));
+    boolean all = quantified.kind == SqlKind.ALL;
+    if (quantified.comparisonKind != (all ? SqlKind.NOT_EQUALS : SqlKind.EQUALS)) {
+      SqlNode symbol = SqlLiteral.createCharString(quantified.comparisonKind.sql, position);
+      return FunctionOperator.call(
+          "array_comparison",
+          position,
+          List.of(array, call.operand(0), symbol, SqlLiteral.createBoolean(all, position)));
+    }
+    SqlCall contains =
+        FunctionOperator.call("array_contains", position, List.of(array, call.operand(0)));
+    return all ? (SqlCall) SqlStdOperatorTable.NOT.createCall(position, contains) : contains;
+  }
 
   private static SqlCall extraction(String field, SqlCall call, SqlNode moment) {
     if (moment instanceof SqlCall age && age.getOperator().getName().equalsIgnoreCase("age")) {

@@ -2,14 +2,18 @@ package io.phenixdb.planner.rewrite.call;
 
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
+import io.phenixdb.planner.builtin.SearchFunction;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +27,20 @@ public final class TextOperators {
   private static final String AS_QUERY = "$as_tsquery";
   private static final String JOINED = "$ts_joined";
   private static final String EITHER = "$ts_either";
-  private static final Set<String> QUERIES =
-      Set.of(
-          "to_tsquery",
-          "plainto_tsquery",
-          "phraseto_tsquery",
-          "websearch_to_tsquery",
-          AS_QUERY,
-          EITHER);
-  private static final Set<String> WORDS = Set.of("to_tsvector", "setweight", AS_WORDS, JOINED);
+  private static final Set<String> QUERIES = names(SearchFunction::givesQuery);
+  private static final Set<String> WORDS = names(SearchFunction::givesWords);
 
   private TextOperators() {}
 
-  /** The function that a cast or {@code ||} stands for, or null where it is not about words. */
+  private static Set<String> names(Predicate<SearchFunction> filter) {
+    return Arrays.stream(SearchFunction.values())
+        .filter(filter)
+        .flatMap(function -> function.declaration().names().stream())
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The function that a cast or an operator stands for, or null where it is not about words. */
   public static @Nullable SqlCall of(SqlCall call) {
     SqlParserPos position = call.getParserPosition();
     if (call.getKind() == SqlKind.CAST
@@ -44,16 +49,28 @@ public final class TextOperators {
       return FunctionOperator.call(
           type.isQuery() ? AS_QUERY : AS_WORDS, position, call.getOperandList().subList(0, 1));
     }
-    if (call.getOperator() != FunctionOperator.JOINED
-        && call.getOperator() != SqlStdOperatorTable.CONCAT) {
-      return null;
-    }
-    if (call.getOperandList().stream().allMatch(TextOperators::isQuery)) {
-      return FunctionOperator.call(EITHER, position, call.getOperandList());
-    }
-    return call.getOperandList().stream().anyMatch(TextOperators::isWords)
-        ? FunctionOperator.call(JOINED, position, call.getOperandList())
-        : null;
+    String function =
+        switch (name(call)) {
+          case "||" ->
+              has(call, TextOperators::isWords) ? JOINED : isOfQueries(call) ? EITHER : null;
+          case "arrays_overlap" -> has(call, TextOperators::isQuery) ? "tsquery_and" : null;
+          case "<->" -> has(call, TextOperators::isQuery) ? "tsquery_phrase" : null;
+          case "length" -> has(call, TextOperators::isWords) ? "$ts_length" : null;
+          default -> null;
+        };
+    return function == null
+        ? null
+        : FunctionOperator.call(function, position, call.getOperandList());
+  }
+
+  private static boolean has(SqlCall call, Predicate<SqlNode> operand) {
+    return call.getOperandList().stream().anyMatch(operand);
+  }
+
+  /** A string literal beside a query is a query too. */
+  private static boolean isOfQueries(SqlCall call) {
+    return has(call, TextOperators::isQuery)
+        && !has(call, operand -> !isQuery(operand) && !(operand instanceof SqlCharStringLiteral));
   }
 
   static boolean isOne(SqlNode first, SqlNode second) {

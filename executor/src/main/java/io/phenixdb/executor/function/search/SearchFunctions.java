@@ -1,4 +1,4 @@
-package io.phenixdb.executor.function.text;
+package io.phenixdb.executor.function.search;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
@@ -8,6 +8,9 @@ import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.TextScorer;
+import io.phenixdb.storage.text.TsQueries;
+import io.phenixdb.storage.text.TsQuery;
+import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of full-text search. */
@@ -22,19 +25,36 @@ public final class SearchFunctions {
       case MATCH_SCORE -> SearchFunctions::score;
       case EMBED -> SearchFunctions::embed;
       case EMBED_LATER -> SearchFunctions::embedLater;
-      case TO_TSVECTOR -> PostgresTexts::words;
-      case TO_TSQUERY -> PostgresTexts.query(QueryMode.OPERATORS);
-      case PLAINTO_TSQUERY -> PostgresTexts.query(QueryMode.PLAIN);
-      case PHRASETO_TSQUERY -> PostgresTexts.query(QueryMode.PHRASE);
-      case WEBSEARCH_TO_TSQUERY -> PostgresTexts.query(QueryMode.WEB);
-      case SETWEIGHT -> PostgresTexts::weighted;
-      case AS_TSVECTOR -> PostgresTexts::asWords;
-      case AS_TSQUERY -> PostgresTexts::asQuery;
-      case TS_JOINED -> PostgresTexts::joined;
-      case TS_EITHER -> PostgresTexts::either;
-      case TS_MATCHES -> PostgresTexts::matches;
-      case TS_RANK -> PostgresTexts::rank;
-      case TS_HEADLINE -> PostgresTexts::headline;
+      case TO_TSVECTOR -> TsVectorFunctions::ofText;
+      case JSON_WORDS, JSON_WORDS_IN_LANGUAGE -> TsVectorFunctions::ofJsonStrings;
+      case JSON_TO_TSVECTOR -> args -> TsVectorFunctions.ofJson(args, DataType.JSON);
+      case JSONB_TO_TSVECTOR -> args -> TsVectorFunctions.ofJson(args, DataType.JSONB);
+      case ARRAY_TO_TSVECTOR -> TsVectorFunctions::ofArray;
+      case TSVECTOR_TO_ARRAY -> TsVectorFunctions::toArray;
+      case AS_TSVECTOR -> TsVectorFunctions::cast;
+      case SETWEIGHT -> TsVectorFunctions::weighted;
+      case STRIP -> TsVectorFunctions::stripped;
+      case TS_DELETE, TS_DELETE_ALL -> TsVectorFunctions::without;
+      case TS_FILTER -> TsVectorFunctions::filtered;
+      case TS_JOINED -> TsVectorFunctions::joined;
+      case TS_LENGTH -> TsVectorFunctions::length;
+      case TO_TSQUERY -> args -> TsQueryFunctions.ofText(args, TsQueries::withOperators);
+      case PLAINTO_TSQUERY -> args -> TsQueryFunctions.ofText(args, TsQueries::plain);
+      case PHRASETO_TSQUERY -> args -> TsQueryFunctions.ofText(args, TsQueries::phrase);
+      case WEBSEARCH_TO_TSQUERY -> args -> TsQueryFunctions.ofText(args, TsQueries::web);
+      case AS_TSQUERY -> args -> TsQueryFunctions.unary(args, query -> query);
+      case TSQUERY_NOT -> args -> TsQueryFunctions.unary(args, TsQuery::negated);
+      case TS_EITHER -> args -> TsQueryFunctions.binary(args, TsQuery.Or::new);
+      case TSQUERY_AND -> args -> TsQueryFunctions.binary(args, TsQuery.And::new);
+      case TSQUERY_PHRASE -> TsQueryFunctions::phrase;
+      case NUMNODE -> TsQueryFunctions::nodeCount;
+      case TS_MATCHES -> TsQueryFunctions::matches;
+      case UNTYPED_MATCHES -> TsQueryFunctions::untypedMatches;
+      case TS_RANK -> args -> TsQueryFunctions.rank(args, false, false);
+      case TS_RANK_CD -> args -> TsQueryFunctions.rank(args, false, true);
+      case WEIGHTED_RANK -> args -> TsQueryFunctions.rank(args, true, false);
+      case WEIGHTED_RANK_CD -> args -> TsQueryFunctions.rank(args, true, true);
+      case TS_HEADLINE -> Headlines::of;
     };
   }
 

@@ -1,0 +1,129 @@
+package io.phenixdb.executor.function.search;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.json.JsonFunctions;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.text.TextAnalyzer;
+import io.phenixdb.storage.text.TsMatcher;
+import io.phenixdb.storage.text.TsQueries;
+import io.phenixdb.storage.text.TsQuery;
+import io.phenixdb.storage.text.TsRanking;
+import io.phenixdb.storage.text.WordList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+
+/** Functions that make a {@code tsquery}, and that match and rank a {@code tsvector} by one. */
+final class TsQueryFunctions {
+  private TsQueryFunctions() {}
+
+  /** Arguments: a language, which may be missing; a text. */
+  static RowFunction ofText(Arguments args, BiFunction<String, TextAnalyzer, TsQuery> parser) {
+    IntFunction<TextAnalyzer> language = TsVectorFunctions.language(args, 1);
+    return (row, out) ->
+        out.appendString(
+            parser.apply(args.string(args.count() - 1, row), language.apply(row)).text());
+  }
+
+  private static TsQuery query(Arguments args, int argument, int row) {
+    return TsQueries.read(args.string(argument, row));
+  }
+
+  static RowFunction unary(Arguments args, UnaryOperator<TsQuery> operator) {
+    return (row, out) -> out.appendString(operator.apply(query(args, 0, row)).text());
+  }
+
+  static RowFunction binary(Arguments args, BiFunction<TsQuery, TsQuery, TsQuery.Binary> operator) {
+    return (row, out) ->
+        out.appendString(
+            TsQuery.simplified(operator.apply(query(args, 0, row), query(args, 1, row))).text());
+  }
+
+  /** Arguments: two queries [, their distance]. */
+  static RowFunction phrase(Arguments args) {
+    return (row, out) -> {
+      int distance = args.count() > 2 ? TsQueries.requireDistance(args.intAt(2, row)) : 1;
+      binary(args, (left, right) -> new TsQuery.Follows(left, right, distance)).apply(row, out);
+    };
+  }
+
+  static RowFunction nodeCount(Arguments args) {
+    return (row, out) -> out.appendLong(query(args, 0, row).nodeCount());
+  }
+
+  static RowFunction matches(Arguments args) {
+    IntFunction<TsQuery> queries = args.meaning(1, TsQueries::read);
+    return (row, out) ->
+        out.appendLong(
+            TsMatcher.matches(queries.apply(row), WordList.read(args.string(0, row))) ? 1 : 0);
+  }
+
+  /**
+   * {@code @@} of two strings. Columns of {@code tsvector} are strings, so the values have to tell
+   * what is meant: a path has a {@code $}, a query has operators, and lexemes are quoted.
+   */
+  static RowFunction untypedMatches(Arguments args) {
+    RowFunction words = matches(args);
+    RowFunction path = JsonFunctions.of(JsonFunction.JSON_PATH_MATCHED).open(args);
+    return (row, out) -> {
+      String document = args.string(0, row);
+      String query = args.string(1, row);
+      if (query.contains("$")) {
+        JsonText.validate(document);
+        path.apply(row, out);
+      } else if (document.isEmpty()
+          || document.startsWith("'")
+          || query.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
+        words.apply(row, out);
+      } else {
+        throw Errors.notSupported(
+            "@@ of two plain texts is not supported; write to_tsvector(text) @@ plainto_tsquery(words), or cast the query to tsquery");
+      }
+    };
+  }
+
+  /** Arguments: weights if {@code weighted}; words; query [; normalization]. */
+  static RowFunction rank(Arguments args, boolean weighted, boolean coverDensity) {
+    int first = weighted ? 1 : 0;
+    IntFunction<TsQuery> queries = args.meaning(first + 1, TsQueries::read);
+    return (row, out) -> {
+      TsRanking ranking =
+          new TsRanking(
+              weighted ? weights(args, row) : TsRanking.DEFAULT_WEIGHTS,
+              args.count() > first + 2 ? args.intAt(first + 2, row) : 0,
+              args.context()::checkCancelled);
+      WordList words = WordList.read(args.string(first, row));
+      TsQuery query = queries.apply(row);
+      out.appendDouble(
+          coverDensity ? (float) ranking.coverDensity(query, words) : ranking.rank(query, words));
+    };
+  }
+
+  /** A negative weight stands for the default. */
+  private static List<Double> weights(Arguments args, int row) {
+    ArrayColumn arrays = args.arrays(0);
+    int start = arrays.offsets()[args.position(0, row)];
+    List<Double> weights = new ArrayList<>(TsRanking.DEFAULT_WEIGHTS);
+    if (arrays.offsets()[args.position(0, row) + 1] - start < weights.size()) {
+      throw new DatabaseException(
+          SqlState.ARRAY_ELEMENT_ERROR, "a rank needs four weights, for D, C, B and A");
+    }
+    for (int i = 0; i < weights.size(); i++) {
+      double weight = ((DoubleColumn) arrays.elements()).get(start + i);
+      if (arrays.elements().isNull(start + i) || weight > 1 || Double.isNaN(weight)) {
+        throw Errors.invalidArgument("the weights of a rank must be numbers from 0 to 1");
+      }
+      weights.set(i, weight < 0 ? weights.get(i) : weight);
+    }
+    return weights;
+  }
+}
