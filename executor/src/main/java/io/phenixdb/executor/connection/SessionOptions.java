@@ -14,6 +14,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,9 +94,7 @@ final class SessionOptions {
       case SettingDefinition.TIME_ZONE ->
           posixOffsets ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
       case SettingDefinition.INTERVAL_STYLE ->
-          posixOffsets && settings.own(setting) == null
-              ? IntervalStyle.POSTGRES.settingValue()
-              : settings.get(setting);
+          Objects.requireNonNullElse(settings.own(setting), defaultOf(setting));
       default -> settings.get(setting);
     };
   }
@@ -217,7 +216,9 @@ final class SessionOptions {
   }
 
   private String defaultOf(SettingDefinition setting) {
-    return services.defaults().get(setting);
+    return posixOffsets && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
+        ? IntervalStyle.POSTGRES.settingValue()
+        : services.defaults().get(setting);
   }
 
   /** A setting that no session has of its own, or null. */

@@ -51,15 +51,28 @@ public record DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
         default -> throw new IllegalArgumentException("no date or time: " + type);
       };
     } catch (DatetimeSyntaxException e) {
-      SqlState state =
-          switch (e.problem()) {
-            case FORMAT -> SqlState.INVALID_DATETIME_FORMAT;
-            case FIELD_RANGE -> SqlState.DATETIME_FIELD_OVERFLOW;
-            case OFFSET_RANGE -> SqlState.INVALID_TIME_ZONE_DISPLACEMENT;
-            case INTERVAL_RANGE -> SqlState.INTERVAL_FIELD_OVERFLOW;
-          };
-      throw Errors.badDatetime(state, text, type, String.valueOf(e.getMessage()));
+      throw failure(e, text, type);
     }
+  }
+
+  /** The fields of an interval's text, in which a number without a unit counts days. */
+  public static IntervalText intervalFields(String text) {
+    try {
+      return IntervalText.parse(text, IntervalField.DAY, IntervalField.DAY);
+    } catch (DatetimeSyntaxException e) {
+      throw failure(e, text, DataType.INTERVAL_MICROS);
+    }
+  }
+
+  private static DatabaseException failure(DatetimeSyntaxException e, String text, DataType type) {
+    SqlState state =
+        switch (e.problem()) {
+          case FORMAT -> SqlState.INVALID_DATETIME_FORMAT;
+          case FIELD_RANGE -> SqlState.DATETIME_FIELD_OVERFLOW;
+          case OFFSET_RANGE -> SqlState.INVALID_TIME_ZONE_DISPLACEMENT;
+          case INTERVAL_RANGE -> SqlState.INTERVAL_FIELD_OVERFLOW;
+        };
+    return Errors.badDatetime(state, text, type, String.valueOf(e.getMessage()));
   }
 
   private long date(String text) {

@@ -77,6 +77,18 @@ class ParquetCopyTest {
   }
 
   @Test
+  void infiniteValuesAndTheEndOfTheDayComeBack() {
+    String file = "'" + file("ends.parquet") + "'";
+    run(
+        session,
+        "COPY (SELECT DATE 'infinity' AS d, TIMESTAMP '-infinity' AS t, TIMESTAMPTZ 'infinity' AS z, TIME '24:00' AS c) TO "
+            + file);
+    assertEquals(
+        "infinity -infinity infinity 24:00:00",
+        value(session, "SELECT CONCAT_WS(' ', d, t, z, c) FROM " + file));
+  }
+
+  @Test
   void aColumnMayHaveADotInItsName() {
     run(
         session,

@@ -35,6 +35,11 @@ public enum DatetimeFunction implements ScalarFunction {
   DATETIME_PLUS(operator()),
   /** The same for a TIMESTAMP_TZ and an interval whose days keep the time that clocks show. */
   DAYS_PLUS(operator()),
+  /**
+   * Arguments: a timestamp, the text of an interval, 1 to add it or -1 to subtract it. The text may
+   * have months and days together, which no interval value has.
+   */
+  INTERVAL_TEXT_PLUS(operator()),
   DATETIME_MINUS(operator()),
   /** As {@link #DAYS_PLUS}. */
   DAYS_MINUS(operator()),

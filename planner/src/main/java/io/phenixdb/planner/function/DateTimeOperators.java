@@ -89,6 +89,19 @@ public final class DateTimeOperators {
         .createTypeWithNullability(type, left.isNullable() || right.isNullable());
   }
 
+  /** A string literal that is added to a time or timestamp is an interval. */
+  static void readInterval(SqlValidator validator, SqlValidatorScope scope, SqlCall sum, int text) {
+    if (sum.operand(text) instanceof SqlCharStringLiteral literal) {
+      RelDataType other = validator.deriveType(scope, sum.operand(1 - text));
+      if (isDateTime(other) && other.getSqlTypeName() != SqlTypeName.DATE) {
+        sum.setOperand(
+            text,
+            ConversionCall.assignment(DataType.INTERVAL_MICROS)
+                .createCall(literal.getParserPosition(), literal));
+      }
+    }
+  }
+
   /** Whether the second is a number of days beside a date. */
   static boolean isDays(RelDataType date, RelDataType days) {
     return date.getSqlTypeName() == SqlTypeName.DATE
@@ -169,9 +182,11 @@ public final class DateTimeOperators {
 
     private static RelDataType resultType(SqlOperatorBinding binding) {
       String field =
-          java.util.Objects.requireNonNull(binding.getOperandLiteralValue(0, String.class));
-      DataType type =
-          DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, DatetimeField.of(field).scale());
+          binding.isOperandLiteral(0, false)
+              ? binding.getOperandLiteralValue(0, String.class)
+              : null;
+      int scale = field == null ? DatetimeField.MAX_SCALE : DatetimeField.of(field).scale();
+      DataType type = DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, scale);
       return ((PhenixTypeFactory) binding.getTypeFactory()).of(type, true);
     }
 

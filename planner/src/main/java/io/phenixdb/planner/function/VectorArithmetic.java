@@ -120,6 +120,10 @@ public final class VectorArithmetic extends SqlBinaryOperator {
 
   @Override
   public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
+    if (getKind() == SqlKind.PLUS) {
+      DateTimeOperators.readInterval(validator, scope, call, 0);
+      DateTimeOperators.readInterval(validator, scope, call, 1);
+    }
     return DateTimeOperators.typeOf(this, validator, scope, call);
   }
 

@@ -65,7 +65,7 @@ final class DatetimeLowering {
   Expression shifted(ScalarFunction function, RexNode left, RexNode right, DataType type) {
     DataType first = TypeMapping.expressionType(left.getType());
     boolean intervalFirst =
-        isInterval(first) || first.kind() == TypeKind.TIME && type.kind() == TypeKind.TIMESTAMP;
+        isInterval(first) || (first.kind() == TypeKind.TIME && type.kind() == TypeKind.TIMESTAMP);
     Expression moment =
         RexLowering.cast(expressions.lower(intervalFirst ? right : left), type, false);
     Expression interval = expressions.lower(intervalFirst ? left : right);
@@ -75,6 +75,16 @@ final class DatetimeLowering {
       interval = days(interval);
     }
     boolean plus = function == ArithmeticOperator.ADD;
+    if (interval instanceof Expression.Cast(Expression text, DataType target, boolean safe)
+        && text.type().isCharacter()
+        && !safe
+        && target.kind() == TypeKind.INTERVAL_MICROS
+        && countsDays((intervalFirst ? left : right).getType())
+        && (type.kind() == TypeKind.TIMESTAMP || type.kind() == TypeKind.TIMESTAMP_TZ)) {
+      Expression sign = new Expression.Constant(plus ? 1L : -1L, DataType.INTEGER);
+      return new Expression.Call(
+          DatetimeFunction.INTERVAL_TEXT_PLUS, List.of(moment, text, sign), type);
+    }
     boolean days =
         type.kind() == TypeKind.TIMESTAMP_TZ
             && interval.type().kind() == TypeKind.INTERVAL_MICROS

@@ -32,6 +32,9 @@ public enum DatetimeField {
   TIMEZONE_HOUR(""),
   TIMEZONE_MINUTE("");
 
+  /** The fractional digits of a second. */
+  public static final int MAX_SCALE = 6;
+
   private static final Map<String, DatetimeField> BY_NAME = byName();
 
   private final String aliases;
@@ -59,11 +62,10 @@ public enum DatetimeField {
     return field;
   }
 
-  /** The fractional digits of the number that EXTRACT returns. */
+  /** The scale of the DECIMAL that EXTRACT returns. Stored views depend on it. */
   public int scale() {
     return switch (this) {
-      case SECOND, EPOCH, JULIAN -> 6;
-      case MILLISECOND -> 3;
+      case MICROSECOND, MILLISECOND, SECOND, MILLENNIUM, ISOYEAR, JULIAN, EPOCH -> MAX_SCALE;
       default -> 0;
     };
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.validate;
 
+import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.type.EnumSqlType;
@@ -45,7 +46,7 @@ final class ImplicitConversions extends TypeCoercionImpl {
       }
       return changed;
     }
-    if (asReferences(binding)) {
+    if (asReferences(binding) || asLengths(binding)) {
       return true;
     }
     if (binding.getOperandCount() == 2) {
@@ -94,6 +95,23 @@ final class ImplicitConversions extends TypeCoercionImpl {
     return factory.createTypeWithNullability(
         factory.createSqlType(SqlTypeName.DECIMAL, common.getPrecision(), scale),
         common.isNullable());
+  }
+
+  /** Intervals of months and of days are compared by their lengths, with 30 days to a month. */
+  private boolean asLengths(SqlCallBinding binding) {
+    List<RelDataType> types = binding.collectOperandTypes();
+    if (!types.stream().allMatch(SqlTypeUtil::isInterval)
+        || types.stream().map(RelDataType::getFamily).distinct().count() == 1) {
+      return false;
+    }
+    for (int i = 0; i < types.size(); i++) {
+      SqlNode interval = binding.operand(i);
+      SqlNode length =
+          FunctionOperator.call("interval_length", interval.getParserPosition(), List.of(interval));
+      validator.deriveType(binding.getScope(), length);
+      binding.getCall().setOperand(i, length);
+    }
+    return true;
   }
 
   /** {@code REAL} values and exact numbers as {@code DOUBLE}, or literals as a {@code REAL}. */

@@ -78,8 +78,10 @@ class DatetimeFormsTest {
           connection.prepareStatement("SELECT took FROM job WHERE day = ?")) {
         query.setString(1, "3/4/25");
         assertEquals("PT1H30M", text(query.executeQuery()));
-        statement.execute("RESET intervalstyle");
-        assertEquals("01:30:00", text(query.executeQuery()));
+        statement.execute("SET intervalstyle = sql_standard");
+        assertEquals("1:30:00", text(query.executeQuery()));
+        statement.execute("RESET ALL");
+        assertEquals("01:30:00", text(statement.executeQuery("SELECT MIN(took) FROM job")));
       }
     }
   }

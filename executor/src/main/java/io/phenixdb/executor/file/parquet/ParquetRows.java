@@ -1,5 +1,6 @@
 package io.phenixdb.executor.file.parquet;
 
+import dev.hardwood.metadata.LogicalType;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
 import dev.hardwood.schema.ColumnProjection;
@@ -8,6 +9,7 @@ import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -103,12 +105,23 @@ final class ParquetRows implements FileRows {
   private @Nullable Object value(int field, DataType type) {
     SchemaNode node = fields.get(field);
     try {
-      return node == null || rows.isNull(node.name())
-          ? null
+      if (node == null || rows.isNull(node.name())) {
+        return null;
+      }
+      return isEndOfDay(node)
+          ? "24:00:00"
           : ParquetValues.of(node, rows.getValue(node.name()), type);
     } catch (RuntimeException e) {
       throw ParquetFormat.damaged(file, e);
     }
+  }
+
+  /** The library reads times as LocalTime, which ends before 24:00. */
+  private boolean isEndOfDay(SchemaNode node) {
+    return node instanceof SchemaNode.PrimitiveNode column
+        && column.logicalType() instanceof LogicalType.TimeType time
+        && time.unit() == LogicalType.TimeUnit.MICROS
+        && rows.getLong(node.name()) == DateTimes.MICROS_PER_DAY;
   }
 
   @Override

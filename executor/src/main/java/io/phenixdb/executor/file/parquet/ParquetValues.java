@@ -7,12 +7,18 @@ import dev.hardwood.row.PqList;
 import dev.hardwood.row.PqMap;
 import dev.hardwood.row.PqStruct;
 import dev.hardwood.schema.SchemaNode;
+import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Infinity;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +51,21 @@ public final class ParquetValues {
     }
     return switch (value) {
       case PqInterval span -> text(span);
+      case LocalDate date when Math.abs(date.toEpochDay()) == Infinity.DATE ->
+          Infinity.text(date.getYear());
+      case Instant instant when isInfinite(instant.getEpochSecond()) ->
+          Infinity.text(instant.getEpochSecond());
+      case LocalDateTime local when isInfinite(local.toEpochSecond(ZoneOffset.UTC)) ->
+          Infinity.text(local.getYear());
       default -> node instanceof SchemaNode.GroupNode ? json(node, value) : number(node, value);
     };
+  }
+
+  /**
+   * Parquet has no infinity. Writers use a number at the end of the range, as this database does.
+   */
+  private static boolean isInfinite(long epochSeconds) {
+    return Math.abs(epochSeconds) >= Infinity.TIMESTAMP / DateTimes.MICROS_PER_SECOND;
   }
 
   /** An interval of months, days and time, which no type of ours holds together, as its text. */

@@ -81,7 +81,7 @@ public final class FunctionSpellings {
                   && operands.get(0) instanceof SqlLiteral field
                   && field.getTypeName() == SqlTypeName.CHAR
               ? extraction(field.getValueAs(String.class), call, operands.get(1))
-              : call;
+              : (SqlCall) DateTimeOperators.EXTRACTION.createCall(position, operands);
       case "time_bucket" -> TimeBucketFunction.arranged(call);
       case "date_trunc" ->
           operands.size() == 3

@@ -6,10 +6,12 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIntervalLiteral;
+import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUnknownLiteral;
@@ -32,6 +34,8 @@ public final class PreciseLiterals {
 
   private static final int MAX_CHARACTERS = 1_000;
 
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
+
   private PreciseLiterals() {}
 
   /** How many digits the seconds in a text have behind the point, without zeros at the end. */
@@ -51,7 +55,7 @@ public final class PreciseLiterals {
       Matcher rest = BELOW_MILLISECOND.matcher(interval.getIntervalLiteral());
       return rest.find()
           ? cast(
-              micros(interval, rest.group(1)) + " microseconds",
+              words(micros(interval, rest.group(1)), interval.getIntervalQualifier()),
               interval.getIntervalQualifier(),
               position)
           : literal;
@@ -80,6 +84,12 @@ public final class PreciseLiterals {
       return cast(moment.toFormattedString(), literal.getTypeName(), position);
     }
     return literal;
+  }
+
+  /** Days stay days, because they are not always 24 hours long. */
+  private static String words(long micros, SqlIntervalQualifier qualifier) {
+    long days = qualifier.getStartUnit() == TimeUnit.DAY ? micros / MICROS_PER_DAY : 0;
+    return (days == 0 ? "" : days + " days ") + (micros - days * MICROS_PER_DAY) + " microseconds";
   }
 
   /** The length of an interval whose fraction of a millisecond has some digits. */
