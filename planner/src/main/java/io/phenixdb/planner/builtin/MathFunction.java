@@ -1,6 +1,8 @@
 package io.phenixdb.planner.builtin;
 
 import static io.phenixdb.planner.builtin.Declaration.standard;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
 
 /** Functions from one or two DOUBLEs to a DOUBLE. */
 public enum MathFunction implements ScalarFunction {
@@ -23,7 +25,18 @@ public enum MathFunction implements ScalarFunction {
   SINH(standard()),
   COSH(standard()),
   TANH(standard()),
-  DEGREES(standard()),
+  ASINH(standard()),
+ACOSH(standard()),
+ATANH(standard()),
+SIND(standard()),
+COSD(standard()),
+TAND(standard()),
+COTD(takes(DOUBLE).gives(DOUBLE)),
+ASIND(standard()),
+ACOSD(standard()),
+ATAND(standard()),
+ATAN2D(takes(DOUBLE, DOUBLE).gives(DOUBLE)),
+DEGREES(standard()),
   RADIANS(standard());
 
   private final Declaration declaration;

@@ -115,8 +115,8 @@ final class Conversions {
     if (type.kind() != TypeKind.ARRAY) {
       return null;
     }
-    boolean left = parts.get(0).type().kind() == TypeKind.ARRAY;
-    boolean right = parts.get(1).type().kind() == TypeKind.ARRAY;
+    boolean left = isArrayOrUntyped(parts.get(0).type());
+boolean right = isArrayOrUntyped(parts.get(1).type());
     if (left && right) {
       List<Expression> alike =
           parts.stream().map(part -> RexLowering.cast(part, type, false)).toList();
@@ -202,4 +202,9 @@ final class Conversions {
         ? DataType.VARCHAR
         : type;
   }
+
+/** An untyped NULL beside an array is an array too. */
+private static boolean isArrayOrUntyped(DataType type) {
+ return type.kind() == TypeKind.ARRAY || type.kind() == TypeKind.NULL;
+}
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.postgres;
 
+import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import java.util.Locale;
@@ -22,7 +23,8 @@ final class TypeText {
   private static String of(SqlTypeNameSpec type, ObjectNaming naming) {
     return switch (type) {
       case SqlCollectionTypeNameSpec array -> of(array.getElementTypeName(), naming) + "[]";
-      case SqlBasicTypeNameSpec basic -> basic(basic);
+      case SearchTypeNameSpec search -> search.isQuery() ? "tsquery" : "tsvector";
+case SqlBasicTypeNameSpec basic -> basic(basic);
       case VectorTypeNameSpec vector -> vector(vector);
       case SqlUserDefinedTypeNameSpec user ->
           user.getTypeName().names.stream().map(naming::quoted).collect(Collectors.joining("."));

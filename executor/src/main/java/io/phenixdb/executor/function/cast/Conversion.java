@@ -105,8 +105,10 @@ interface Conversion {
     if (to.isCharacter()) {
       return toText(column, to, context);
     }
-    if (from.isCharacter()) {
-      BytesColumn text = (BytesColumn) column;
+    if (from.equals(DataType.JSONB) && NumericCasts.isInteger(to.kind())) {
+ return NumberConversions.fromJson((BytesColumn) column, to);
+}
+if (from.isCharacter()) { BytesColumn text = (BytesColumn) column;
       DatetimeInput datetimes = context.datetimeInput();
       return (row, out) -> BoxedValues.append(out, CastText.parse(text.string(row), to, datetimes));
     }

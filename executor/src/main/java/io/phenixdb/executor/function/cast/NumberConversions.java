@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.cast;
 
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
@@ -44,15 +46,7 @@ final class NumberConversions {
       };
     }
     if (column.type().kind() == TypeKind.DECIMAL) {
-      return (row, out) -> {
-        BigInteger value =
-            Decimals.get(column, row).setScale(0, RoundingMode.HALF_UP).unscaledValue();
-        if (value.bitLength() > 63) {
-          throw Errors.outOfRange(value, to);
-        }
-        Integers.check(value.longValue(), to);
-        out.appendLong(value.longValue());
-      };
+      return (row, out) -> out.appendLong(rounded(Decimals.get(column, row), to));
     }
     LongColumn longs = (LongColumn) column;
     return (row, out) -> {
@@ -61,7 +55,21 @@ final class NumberConversions {
     };
   }
 
-  private static Conversion toFloating(ColumnVector column, DataType to) {
+  /** JSON numbers as integers, rounded as decimals are; 22P02 for other values. */
+static Conversion fromJson(BytesColumn json, DataType to) {
+ return (row, out) -> out.appendLong(rounded(CastText.parseDecimal(json.string(row), to), to));
+}
+
+private static long rounded(BigDecimal number, DataType to) {
+ BigInteger value = number.setScale(0, RoundingMode.HALF_UP).unscaledValue();
+ if (value.bitLength() > 63) {
+   throw Errors.outOfRange(value, to);
+ }
+ Integers.check(value.longValue(), to);
+ return value.longValue();
+}
+
+private static Conversion toFloating(ColumnVector column, DataType to) {
     boolean real = to.kind() == TypeKind.REAL;
     if (column instanceof DoubleColumn doubles) {
       return (row, out) -> {

@@ -20,7 +20,10 @@ final class LikePattern {
   /**
    * A search costs the length of a piece at each position: longer pieces check for cancellation.
    */
-  private static final int LONG_PIECE = 64;
+  private static final int LONG_PIECE = 256;
+
+/** Selects four adjacent offsets in 256, of which one starts a character. */
+private static final int CHECK_MASK = 0xfc;
 
   private final int[][] pieces;
 
@@ -142,7 +145,7 @@ final class LikePattern {
 
   /** The end of the piece at a position, or -1. */
   private int match(int[] piece, byte[] text, int start, int end) {
-    if (piece.length >= LONG_PIECE) {
+    if (piece.length >= LONG_PIECE && (start & CHECK_MASK) == 0) {
       cancellation.run();
     }
     int at = start;

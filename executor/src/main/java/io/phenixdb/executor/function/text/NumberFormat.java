@@ -28,8 +28,12 @@ final class NumberFormat {
     "M", "CM", "D", "CD", "C", "XC", "L", "XL", "X", "IX", "V", "IV", "I"
   };
 
-  /** A part in capitals, or, with an empty name, text. */
-  private record Part(String name, String written) {}
+  /**
+ * A part in capitals, or, with an empty name, text.
+ *
+ * @param length its characters in the format, with quotes and backslashes
+ */
+private record Part(String name, String written, int length) {}
 
   private final String format;
   private final List<Part> parts = new ArrayList<>();
@@ -45,7 +49,7 @@ final class NumberFormat {
     int at = 0;
     while (at < format.length()) {
       Part part = partAt(at);
-      at += part.written().length() + (part.name().equals("\"") ? 2 : 0);
+at += part.length();
       switch (part.name()) {
         case "FM" -> filled = false;
         case "." -> {
@@ -74,18 +78,30 @@ final class NumberFormat {
   }
 
   private Part partAt(int at) {
-    if (format.charAt(at) == '"') {
-      int end = format.indexOf('"', at + 1);
-      return new Part("\"", format.substring(at + 1, end < 0 ? format.length() : end));
-    }
+if (format.startsWith("\\\"", at)) {
+ return new Part("", "\"", 2);
+}
+if (format.charAt(at) == '"') {
+ return quotedAt(at);
+}
     for (String name : PARTS) {
       if (format.regionMatches(true, at, name, 0, name.length())) {
         String canonical = name.equals("D") ? "." : name.equals("G") ? "," : name;
-        return new Part(canonical, format.substring(at, at + name.length()));
+        return new Part(canonical, format.substring(at, at + name.length()), name.length());
       }
     }
-    return new Part("", format.substring(at, at + 1));
-  }
+    return new Part("", format.substring(at, at + 1), 1); }
+
+/** Text between double quotes, in which a backslash quotes the next character. */
+private Part quotedAt(int start) {
+ StringBuilder text = new StringBuilder();
+ int at = start + 1;
+ while (at < format.length() && format.charAt(at) != '"') {
+   at += format.charAt(at) == '\\' && at + 1 < format.length() ? 1 : 0;
+   text.append(format.charAt(at++));
+ }
+ return new Part("", text.toString(), at + 1 - start);
+}
 
   private boolean has(String name) {
     return parts.stream().anyMatch(part -> part.name().equals(name));
@@ -128,9 +144,10 @@ final class NumberFormat {
     private int begin = -1;
 
     Writing(String whole, String fraction, boolean negative) {
-      this.whole = whole;
       this.fraction = fraction;
-      this.negative = negative;
+this.negative = negative;
+// A zero keeps one digit where FM would leave the point alone.
+this.whole = whole.isEmpty() && wholePlaces > 0 && keptFraction() == 0 ? "0" : whole;
     }
 
     String text() {
@@ -147,8 +164,7 @@ final class NumberFormat {
             }
           }
           case "." -> {
-            begin();
-            out.append('.');
+            begin(); out.append(fractionPlaces > 0 ? "." : "");
           }
           case "," -> out.append(begin >= 0 ? "," : filled ? " " : "");
           case "S" -> {
@@ -176,7 +192,7 @@ final class NumberFormat {
             String suffix = negative || fractionPlaces > 0 ? "" : TimestampText.ordinal(whole);
             out.append(part.written().equals("th") ? suffix : suffix.toUpperCase(Locale.ROOT));
           }
-          case "", "\"" -> out.append(part.written());
+          case "" -> out.append(part.written());
           default -> {}
         }
       }
@@ -226,7 +242,8 @@ final class NumberFormat {
   }
 
   private String exponential(BigDecimal value) {
-    String text = String.format(Locale.ROOT, "%." + fractionPlaces + "e", value.abs());
+    BigDecimal size = value.signum() == 0 ? BigDecimal.ZERO : value.abs();
+String text = String.format(Locale.ROOT, "%." + fractionPlaces + "e", size);
     return (value.signum() < 0 ? "-" : filled ? " " : "") + text;
   }
 
@@ -281,7 +298,7 @@ final class NumberFormat {
         }
         case "," -> at += next == ',' ? 1 : 0;
         case "L" -> at += digit || next == '.' ? 0 : 1;
-        case "", "\"" -> at += digit ? 0 : part.written().length();
+        case "" -> at += digit || part.written().isBlank() ? 0 : part.written().length();
         default -> {}
       }
     }

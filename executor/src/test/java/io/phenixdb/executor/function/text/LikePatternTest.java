@@ -14,7 +14,7 @@ class LikePatternTest {
         () -> {
           throw new IllegalStateException("cancelled");
         };
-    for (String piece : List.of("a_".repeat(100), "aa".repeat(100))) {
+    for (String piece : List.of("a_".repeat(200), "aa".repeat(200))) {
       LikePattern pattern = LikePattern.compile("%" + piece + "b%", -1, cancelled);
       assertThrows(IllegalStateException.class, () -> pattern.matches(text, 0, text.length));
     }
