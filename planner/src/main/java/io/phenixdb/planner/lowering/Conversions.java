@@ -116,7 +116,7 @@ final class Conversions {
       return null;
     }
     boolean left = isArrayOrUntyped(parts.get(0).type());
-boolean right = isArrayOrUntyped(parts.get(1).type());
+    boolean right = isArrayOrUntyped(parts.get(1).type());
     if (left && right) {
       List<Expression> alike =
           parts.stream().map(part -> RexLowering.cast(part, type, false)).toList();
@@ -203,8 +203,8 @@ boolean right = isArrayOrUntyped(parts.get(1).type());
         : type;
   }
 
-/** An untyped NULL beside an array is an array too. */
-private static boolean isArrayOrUntyped(DataType type) {
- return type.kind() == TypeKind.ARRAY || type.kind() == TypeKind.NULL;
-}
+  /** An untyped NULL beside an array is an array too. */
+  private static boolean isArrayOrUntyped(DataType type) {
+    return type.kind() == TypeKind.ARRAY || type.kind() == TypeKind.NULL;
+  }
 }

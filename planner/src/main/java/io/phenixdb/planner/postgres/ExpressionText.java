@@ -44,7 +44,7 @@ final class ExpressionText {
           Map.entry("json_path_text", "#>>"),
           Map.entry("json_remove_path", "#-"),
           Map.entry("json_path_matched", "@@"),
-Map.entry("contains_all", "@>"),
+          Map.entry("contains_all", "@>"),
           Map.entry("arrays_overlap", "&&"),
           Map.entry("bitor", "|"),
           Map.entry("bitxor", "#"),

@@ -24,7 +24,7 @@ final class TypeText {
     return switch (type) {
       case SqlCollectionTypeNameSpec array -> of(array.getElementTypeName(), naming) + "[]";
       case SearchTypeNameSpec search -> search.isQuery() ? "tsquery" : "tsvector";
-case SqlBasicTypeNameSpec basic -> basic(basic);
+      case SqlBasicTypeNameSpec basic -> basic(basic);
       case VectorTypeNameSpec vector -> vector(vector);
       case SqlUserDefinedTypeNameSpec user ->
           user.getTypeName().names.stream().map(naming::quoted).collect(Collectors.joining("."));

@@ -106,9 +106,10 @@ interface Conversion {
       return toText(column, to, context);
     }
     if (from.equals(DataType.JSONB) && NumericCasts.isInteger(to.kind())) {
- return NumberConversions.fromJson((BytesColumn) column, to);
-}
-if (from.isCharacter()) { BytesColumn text = (BytesColumn) column;
+      return NumberConversions.fromJson((BytesColumn) column, to);
+    }
+    if (from.isCharacter()) {
+      BytesColumn text = (BytesColumn) column;
       DatetimeInput datetimes = context.datetimeInput();
       return (row, out) -> BoxedValues.append(out, CastText.parse(text.string(row), to, datetimes));
     }

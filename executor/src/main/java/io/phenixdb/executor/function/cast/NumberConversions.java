@@ -1,10 +1,10 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
@@ -56,20 +56,20 @@ final class NumberConversions {
   }
 
   /** JSON numbers as integers, rounded as decimals are; 22P02 for other values. */
-static Conversion fromJson(BytesColumn json, DataType to) {
- return (row, out) -> out.appendLong(rounded(CastText.parseDecimal(json.string(row), to), to));
-}
+  static Conversion fromJson(BytesColumn json, DataType to) {
+    return (row, out) -> out.appendLong(rounded(CastText.parseDecimal(json.string(row), to), to));
+  }
 
-private static long rounded(BigDecimal number, DataType to) {
- BigInteger value = number.setScale(0, RoundingMode.HALF_UP).unscaledValue();
- if (value.bitLength() > 63) {
-   throw Errors.outOfRange(value, to);
- }
- Integers.check(value.longValue(), to);
- return value.longValue();
-}
+  private static long rounded(BigDecimal number, DataType to) {
+    BigInteger value = number.setScale(0, RoundingMode.HALF_UP).unscaledValue();
+    if (value.bitLength() > 63) {
+      throw Errors.outOfRange(value, to);
+    }
+    Integers.check(value.longValue(), to);
+    return value.longValue();
+  }
 
-private static Conversion toFloating(ColumnVector column, DataType to) {
+  private static Conversion toFloating(ColumnVector column, DataType to) {
     boolean real = to.kind() == TypeKind.REAL;
     if (column instanceof DoubleColumn doubles) {
       return (row, out) -> {

@@ -50,17 +50,17 @@ public final class DoubleFunction implements Evaluator {
       case COSH -> unary(Math::cosh, arguments);
       case TANH -> unary(Math::tanh, arguments);
       case ASINH -> unary(Trigonometry::asinh, arguments);
-case ACOSH -> unary(Trigonometry::acosh, arguments);
-case ATANH -> unary(Trigonometry::atanh, arguments);
-case SIND -> unary(Trigonometry::sind, arguments);
-case COSD -> unary(Trigonometry::cosd, arguments);
-case TAND -> unary(x -> Trigonometry.sind(x) / Trigonometry.cosd(x) + 0.0, arguments);
-case COTD -> unary(x -> Trigonometry.cosd(x) / Trigonometry.sind(x) + 0.0, arguments);
-case ASIND -> unary(x -> Trigonometry.asind(unit(x, "ASIND")), arguments);
-case ACOSD -> unary(x -> Trigonometry.acosd(unit(x, "ACOSD")), arguments);
-case ATAND -> unary(x -> Math.toDegrees(Math.atan(x)), arguments);
-case ATAN2D -> binary((y, x) -> Math.toDegrees(Math.atan2(y, x)), arguments);
-case DEGREES -> unary(Math::toDegrees, arguments);
+      case ACOSH -> unary(Trigonometry::acosh, arguments);
+      case ATANH -> unary(Trigonometry::atanh, arguments);
+      case SIND -> unary(Trigonometry::sind, arguments);
+      case COSD -> unary(Trigonometry::cosd, arguments);
+      case TAND -> unary(x -> Trigonometry.sind(x) / Trigonometry.cosd(x) + 0.0, arguments);
+      case COTD -> unary(x -> Trigonometry.cosd(x) / Trigonometry.sind(x) + 0.0, arguments);
+      case ASIND -> unary(x -> Trigonometry.asind(unit(x, "ASIND")), arguments);
+      case ACOSD -> unary(x -> Trigonometry.acosd(unit(x, "ACOSD")), arguments);
+      case ATAND -> unary(x -> Math.toDegrees(Math.atan(x)), arguments);
+      case ATAN2D -> binary((y, x) -> Math.toDegrees(Math.atan2(y, x)), arguments);
+      case DEGREES -> unary(Math::toDegrees, arguments);
       case RADIANS -> unary(Math::toRadians, arguments);
     };
   }

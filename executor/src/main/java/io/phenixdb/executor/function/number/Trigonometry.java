@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.number;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+
 /**
  * The trigonometric functions that {@link Math} lacks. Those in degrees are exact where the result
  * is 0, ½ or 1. Stateless.
@@ -37,7 +38,10 @@ final class Trigonometry {
   static double asinh(double x) {
     double size = Math.abs(x);
     return Math.copySign(
-        size > LARGE ? Math.log(size) + Math.log(2) : Math.log1p(size + size * size / (1 + Math.hypot(size, 1))), x);
+        size > LARGE
+            ? Math.log(size) + Math.log(2)
+            : Math.log1p(size + size * size / (1 + Math.hypot(size, 1))),
+        x);
   }
 
   static double acosh(double x) {
@@ -55,6 +59,8 @@ final class Trigonometry {
   }
 
   private static DatabaseException outOfDomain(String function, double x, String domain) {
-    return new DatabaseException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, function + " of " + x + ": the argument must be " + domain);
+    return new DatabaseException(
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        function + " of " + x + ": the argument must be " + domain);
   }
 }

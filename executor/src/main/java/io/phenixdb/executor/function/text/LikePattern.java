@@ -22,8 +22,8 @@ final class LikePattern {
    */
   private static final int LONG_PIECE = 256;
 
-/** Selects four adjacent offsets in 256, of which one starts a character. */
-private static final int CHECK_MASK = 0xfc;
+  /** Selects four adjacent offsets in 256, of which one starts a character. */
+  private static final int CHECK_MASK = 0xfc;
 
   private final int[][] pieces;
 

@@ -29,11 +29,11 @@ final class NumberFormat {
   };
 
   /**
- * A part in capitals, or, with an empty name, text.
- *
- * @param length its characters in the format, with quotes and backslashes
- */
-private record Part(String name, String written, int length) {}
+   * A part in capitals, or, with an empty name, text.
+   *
+   * @param length its characters in the format, with quotes and backslashes
+   */
+  private record Part(String name, String written, int length) {}
 
   private final String format;
   private final List<Part> parts = new ArrayList<>();
@@ -49,7 +49,7 @@ private record Part(String name, String written, int length) {}
     int at = 0;
     while (at < format.length()) {
       Part part = partAt(at);
-at += part.length();
+      at += part.length();
       switch (part.name()) {
         case "FM" -> filled = false;
         case "." -> {
@@ -78,30 +78,31 @@ at += part.length();
   }
 
   private Part partAt(int at) {
-if (format.startsWith("\\\"", at)) {
- return new Part("", "\"", 2);
-}
-if (format.charAt(at) == '"') {
- return quotedAt(at);
-}
+    if (format.startsWith("\\\"", at)) {
+      return new Part("", "\"", 2);
+    }
+    if (format.charAt(at) == '"') {
+      return quotedAt(at);
+    }
     for (String name : PARTS) {
       if (format.regionMatches(true, at, name, 0, name.length())) {
         String canonical = name.equals("D") ? "." : name.equals("G") ? "," : name;
         return new Part(canonical, format.substring(at, at + name.length()), name.length());
       }
     }
-    return new Part("", format.substring(at, at + 1), 1); }
+    return new Part("", format.substring(at, at + 1), 1);
+  }
 
-/** Text between double quotes, in which a backslash quotes the next character. */
-private Part quotedAt(int start) {
- StringBuilder text = new StringBuilder();
- int at = start + 1;
- while (at < format.length() && format.charAt(at) != '"') {
-   at += format.charAt(at) == '\\' && at + 1 < format.length() ? 1 : 0;
-   text.append(format.charAt(at++));
- }
- return new Part("", text.toString(), at + 1 - start);
-}
+  /** Text between double quotes, in which a backslash quotes the next character. */
+  private Part quotedAt(int start) {
+    StringBuilder text = new StringBuilder();
+    int at = start + 1;
+    while (at < format.length() && format.charAt(at) != '"') {
+      at += format.charAt(at) == '\\' && at + 1 < format.length() ? 1 : 0;
+      text.append(format.charAt(at++));
+    }
+    return new Part("", text.toString(), at + 1 - start);
+  }
 
   private boolean has(String name) {
     return parts.stream().anyMatch(part -> part.name().equals(name));
@@ -145,9 +146,9 @@ private Part quotedAt(int start) {
 
     Writing(String whole, String fraction, boolean negative) {
       this.fraction = fraction;
-this.negative = negative;
-// A zero keeps one digit where FM would leave the point alone.
-this.whole = whole.isEmpty() && wholePlaces > 0 && keptFraction() == 0 ? "0" : whole;
+      this.negative = negative;
+      // A zero keeps one digit where FM would leave the point alone.
+      this.whole = whole.isEmpty() && wholePlaces > 0 && keptFraction() == 0 ? "0" : whole;
     }
 
     String text() {
@@ -164,7 +165,8 @@ this.whole = whole.isEmpty() && wholePlaces > 0 && keptFraction() == 0 ? "0" : w
             }
           }
           case "." -> {
-            begin(); out.append(fractionPlaces > 0 ? "." : "");
+            begin();
+            out.append(fractionPlaces > 0 ? "." : "");
           }
           case "," -> out.append(begin >= 0 ? "," : filled ? " " : "");
           case "S" -> {
@@ -243,7 +245,7 @@ this.whole = whole.isEmpty() && wholePlaces > 0 && keptFraction() == 0 ? "0" : w
 
   private String exponential(BigDecimal value) {
     BigDecimal size = value.signum() == 0 ? BigDecimal.ZERO : value.abs();
-String text = String.format(Locale.ROOT, "%." + fractionPlaces + "e", size);
+    String text = String.format(Locale.ROOT, "%." + fractionPlaces + "e", size);
     return (value.signum() < 0 ? "-" : filled ? " " : "") + text;
   }
 

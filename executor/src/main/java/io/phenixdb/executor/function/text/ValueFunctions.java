@@ -1,11 +1,10 @@
 package io.phenixdb.executor.function.text;
 
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
-import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.CastText;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -34,7 +33,7 @@ public final class ValueFunctions {
       case NUM_NULLS -> args -> (row, out) -> out.appendLong(nulls(args, row));
       case NUM_NONNULLS -> args -> (row, out) -> out.appendLong(args.count() - nulls(args, row));
       case SCALE -> args -> (row, out) -> out.appendLong(Math.max(0, args.type(0).scale()));
-case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
+      case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case RECORD_TEXT -> args -> (row, out) -> out.appendString(record(args, row));
       case RAISE ->
@@ -115,9 +114,9 @@ case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
     return Math.round(size) + " " + SIZE_UNITS[unit];
   }
 
-/** The digits after the point that a number of any type needs. */
-private static int minScale(Arguments args, int row) {
- String text = Objects.requireNonNull(EncodingFunctions.text(args, 0, row));
- return Math.max(0, CastText.parseDecimal(text, args.type(0)).stripTrailingZeros().scale());
-}
+  /** The digits after the point that a number of any type needs. */
+  private static int minScale(Arguments args, int row) {
+    String text = Objects.requireNonNull(EncodingFunctions.text(args, 0, row));
+    return Math.max(0, CastText.parseDecimal(text, args.type(0)).stripTrailingZeros().scale());
+  }
 }
