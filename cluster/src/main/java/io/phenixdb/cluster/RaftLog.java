@@ -52,6 +52,9 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   /** Whether the others have removed this node while it ran. */
   private volatile boolean left;
 
+  /** Whether this node has been a member since its log was opened. */
+  private volatile boolean admitted;
+
   private volatile boolean closed;
   private volatile NodeList knownNodes;
 
@@ -105,6 +108,9 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     server
         .service()
         .serve(new NodeSource(membership, opened, machine.inUse(), reader, () -> left, fate::left));
+    if (isMember()) {
+      fate.admitted();
+    }
     recovery.opened();
     tellNodes();
     if (reservation == null && !isMember()) {
@@ -153,7 +159,21 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     }
 
     @Override
-    public synchronized void left() {
+    public void admitted() {
+      admitted = true;
+    }
+
+    @Override
+    public void notListed() {
+      if (admitted) {
+        left();
+      } else {
+        recovery.copyAnew("its addition to the cluster was interrupted");
+      }
+    }
+
+    /** The others have removed this node. */
+    synchronized void left() {
       if (left) {
         return;
       }

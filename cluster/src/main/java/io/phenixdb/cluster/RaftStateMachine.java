@@ -8,11 +8,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -86,8 +86,11 @@ final class RaftStateMachine extends BaseStateMachine {
     /** An entry was applied. */
     void follows();
 
-    /** The others have removed it. */
-    void left();
+    /** A list of nodes with this one has been committed. */
+    void admitted();
+
+    /** Ratis has closed the log, because this node is not in the list of nodes. */
+    void notListed();
   }
 
   /** A machine that has been given nothing yet. */
@@ -262,10 +265,14 @@ final class RaftStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto changed) {
-    String now =
+    List<String> ids =
         Stream.concat(changed.getPeersList().stream(), changed.getListenersList().stream())
             .map(peer -> peer.getId().toStringUtf8())
-            .collect(Collectors.joining(", "));
+            .toList();
+    if (ids.contains(membership.options().nodeId())) {
+      fate.admitted();
+    }
+    String now = String.join(", ", ids);
     if (!now.equals(nodes)) {
       nodes = now;
       LOGGER.info("the cluster has the nodes {}", now);
@@ -275,7 +282,7 @@ final class RaftStateMachine extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allLogs) {
     if (!allLogs) {
-      fate.left();
+      fate.notListed();
     }
   }
 

@@ -101,13 +101,17 @@ final class Recovery implements NodeRecovery {
 
   /** The others have let go of entries that this node lacks. */
   void tooFarBehind(long firstIndex) {
+    copyAnew(
+        "it was away for longer than the others keep their log, which begins with entry "
+            + firstIndex);
+  }
+
+  /** Stops this node, which then replaces its database and its log by a copy. */
+  void copyAnew(String reason) {
     behind = true;
     halt(
         new DatabaseException(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-            "it was away for longer than the others keep their log, which begins with entry "
-                + firstIndex
-                + "; it copies the database anew"));
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, reason + "; it copies the database anew"));
   }
 
   private List<Node> others() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog.Member;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.error.DatabaseException;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +130,24 @@ class NodeListTest {
     }
     nodes.close(3);
     nodes.open(3, 3, 0);
+    nodes.write("INSERT INTO t VALUES (1)");
+    nodes.waitForCount(3, "t", 1);
+  }
+
+  /** Ratis shuts the log of a new node down if the leader falls silent while it adds that node. */
+  @Test
+  void aNodeWhoseAdditionWasInterruptedCanBeAddedWithoutARestart() throws IOException {
+    nodes.open(3, 3, 0);
+    RaftServer.Division division = nodes.log(3).client().division();
+    RoleInfoProto role = division.getInfo().getRoleInfoProto();
+    division.close();
+    division.getStateMachine().event().notifyServerShutdown(role, false);
+
+    LocalNodes.waitUntil(() -> {
+      NodeRecovery.Health health = nodes.database(3).engine().health();
+      return health.renewals() > 0 && health.standstill() == null;
+    });
+    nodes.write(add(3));
     nodes.write("INSERT INTO t VALUES (1)");
     nodes.waitForCount(3, "t", 1);
   }
