@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   private final Membership membership;
   private final Recovery recovery;
   private final RaftMetadataBackup spare;
+  private final CommitWatchdog watchdog;
   private volatile @Nullable LogClient log;
   private volatile @Nullable RaftStateMachine reading;
 
@@ -65,6 +68,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   RaftLog(Membership membership, Recovery.Past past) {
     this.recovery = new Recovery(membership.options(), past, this);
     this.spare = new RaftMetadataBackup(membership.logFolder());
+    this.watchdog = new CommitWatchdog(membership.options().electionMillis(), System::nanoTime);
     this.knownNodes = membership.nodes();
     this.membership = membership;
     this.reservation = membership.reservation();
@@ -269,8 +273,30 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     spare.keep();
     if (!log().isClosed()) {
       aliveNanos = System.nanoTime();
+      watchCommits();
     } else if (System.nanoTime() - aliveNanos > DYING_NANOS && !left) {
       throw new IOException("it has closed itself");
+    }
+  }
+
+  private void watchCommits() {
+    CommitWatchdog.Remedy remedy;
+    try {
+      RaftServer.Division division = log().division();
+      DivisionInfo info = division.getInfo();
+      long oldest = division.getRaftLog().getLastCommittedIndex() + 1;
+      boolean waits = info.isLeader() && oldest < division.getRaftLog().getNextIndex();
+      remedy = watchdog.check(waits ? oldest : -1, info.isLeaderReady());
+    } catch (IOException | IllegalStateException e) {
+      return; // The log is being closed.
+    }
+    switch (remedy) {
+      case NONE -> {}
+      case APPEND_EMPTY_ENTRY -> {
+        ByteString empty = ByteString.copyFrom(Objects.requireNonNull(reading).emptyEntry());
+        var unused = log().ask(Message.valueOf(empty), RaftClientRequest.writeRequestType());
+      }
+      case STEP_DOWN -> stepDown();
     }
   }
 

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.DiskFailure;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
@@ -141,6 +142,10 @@ final class RaftStateMachine extends BaseStateMachine {
   /** What other nodes need of the log. */
   EntriesInUse inUse() {
     return inUse;
+  }
+
+  ByteBuffer emptyEntry() {
+    return reader.emptyEntry();
   }
 
   AppliedTimes times() {

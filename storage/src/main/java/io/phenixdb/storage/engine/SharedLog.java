@@ -156,6 +156,9 @@ public interface SharedLog extends AutoCloseable {
     /** This machine does not lead any more. */
     void follow();
 
+    /** An entry that every reader ignores, wherever it stands in the log. */
+    ByteBuffer emptyEntry();
+
     /** The index of the last entry that the database has applied; -1 for none. */
     long appliedIndex();
 

@@ -222,6 +222,11 @@ public final class Replica implements SharedLog.Reader {
   }
 
   @Override
+  public ByteBuffer emptyEntry() {
+    return log.emptyEntry();
+  }
+
+  @Override
   public long appliedIndex() {
     return applied.logId() == shared.id() ? applied.index() : -1;
   }

@@ -236,6 +236,12 @@ public final class ReplicatedLog implements CommitLog {
     return sealing.open(entry);
   }
 
+  /** An entry without records. It claims term 0, which no leader has, so readers ignore it. */
+  ByteBuffer emptyEntry() {
+    return sealing.seal(
+        ByteBuffer.allocate(EntryWriter.HEADER_BYTES).put(0, EntryWriter.FORMAT_VERSION));
+  }
+
   /** This machine may append from now on. */
   void lead(long newTerm) {
     tell(Role.LEADER, newTerm);

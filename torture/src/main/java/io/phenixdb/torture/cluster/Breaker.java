@@ -49,6 +49,12 @@ final class Breaker {
         stall(others);
         yield separate(alone, others);
       }
+      case REPLIES_LOST -> {
+        var unused = cut(others, alone);
+        Thread.sleep(STALL_MILLIS / 2);
+        laboratory.network().heal(false);
+        yield () -> {};
+      }
       case STOPPED -> {
         process.stop();
         yield () -> laboratory.restart(node);

@@ -38,17 +38,28 @@ enum Fault {
    * The others stand still until its lease is over and a read has to be confirmed; then it is cut
    * off, with no commit in between.
    */
-  DEPOSED;
+  DEPOSED,
+  /**
+   * The replies to it are lost, and its connections are reset before it would step down as the
+   * leader.
+   */
+  REPLIES_LOST;
 
   /** Whether most nodes are well and reach each other, so that they must go on committing. */
   boolean leavesMajority() {
     return this != SEVERAL_KILLED && this != ALL_CUT_OFF && this != POWER_CUT;
   }
 
+  /** Whether only the leader can have it. */
+  boolean needsLeader() {
+    return this == DEPOSED || this == REPLIES_LOST;
+  }
+
   /** Whether it ends after some seconds, whatever the other nodes do. */
   boolean isBrief() {
     return switch (this) {
-      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED, POWER_CUT, DEPOSED -> false;
+      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED, POWER_CUT, DEPOSED, REPLIES_LOST ->
+          false;
       default -> true;
     };
   }

@@ -78,7 +78,7 @@ public final class NodeFaultsCampaign implements Campaign {
     Random random = trial.random();
     Client client = trial.client();
     int any = random.nextInt(Laboratory.NODES);
-    int node = random.nextBoolean() || fault == Fault.DEPOSED ? client.leader() : any;
+    int node = random.nextBoolean() || fault.needsLeader() ? client.leader() : any;
     long waits = trial.laboratory().timesLogged(WAITS_FOR_ROOM);
     client.moveRows(random);
     trial.history().holdWriters(fault == Fault.DEPOSED);

@@ -20,7 +20,13 @@ class NodeFaultsTest {
     assumeTrue(Network.isPossible(), "this machine has one loopback address only");
     Tally tally = new Tally();
     List<Fault> faults =
-        List.of(Fault.CLOCK_SKEW, Fault.DEAF, Fault.FULL_DISK, Fault.KILLED, Fault.POWER_CUT);
+        List.of(
+            Fault.CLOCK_SKEW,
+            Fault.DEAF,
+            Fault.FULL_DISK,
+            Fault.KILLED,
+            Fault.REPLIES_LOST,
+            Fault.POWER_CUT);
     new NodeFaultsCampaign(() -> false).run(2, faults, work, tally);
     assertEquals(List.of(), tally.failures());
     assertEquals(1, tally.counts().get("equal hashes"));
