@@ -14,10 +14,17 @@ final class CommitWatchdog {
   /** A new leader accepts no entry before its first is committed, so it can only step down. */
   private static final int TIMEOUTS_UNTIL_STEP_DOWN = 10;
 
+  /**
+   * Ratis checks its quorum only after two timeouts without an event, and each entry is an event.
+   * With shorter pauses, a leader that has lost its quorum would never step down.
+   */
+  private static final int TIMEOUTS_BETWEEN_ENTRIES = 5;
+
   private final long timeoutNanos;
   private final LongSupplier nanoClock;
   private long watchedIndex = -1;
   private long sinceNanos;
+  private boolean appended;
 
   /** What the leader has to do. */
   enum Remedy {
@@ -43,11 +50,14 @@ final class CommitWatchdog {
     if (oldestUncommitted < 0 || oldestUncommitted != watchedIndex) {
       watchedIndex = oldestUncommitted;
       sinceNanos = now;
+      appended = false;
     }
-    if (now - sinceNanos < (ready ? 1 : TIMEOUTS_UNTIL_STEP_DOWN) * timeoutNanos) {
+    int timeouts = !ready ? TIMEOUTS_UNTIL_STEP_DOWN : appended ? TIMEOUTS_BETWEEN_ENTRIES : 1;
+    if (now - sinceNanos < timeouts * timeoutNanos) {
       return Remedy.NONE;
     }
     sinceNanos = now;
+    appended = ready;
     return ready ? Remedy.APPEND_EMPTY_ENTRY : Remedy.STEP_DOWN;
   }
 }

@@ -25,6 +25,8 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A change of the nodes of a cluster, made where one leads:
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one thread.
  */
 final class NodeListChange {
+  private static final Logger LOGGER = LoggerFactory.getLogger(NodeListChange.class);
+
   private static final long PAUSE_NANOS = 200_000_000;
   private static final int HAND_OVER_MILLIS = 10_000;
   private static final TimeDuration PATIENCE = TimeDuration.valueOf(60, TimeUnit.SECONDS);
@@ -216,6 +220,7 @@ final class NodeListChange {
 
   /** The leader has lost its office: the log of the next one tells whether the change is in it. */
   private void lookUp(Throwable refusal) throws IOException {
+    LOGGER.warn("the change of the nodes was interrupted: {}", refusal.toString());
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HAND_OVER_MILLIS);
     while (System.nanoTime() - end < 0) {
       try {

@@ -15,11 +15,11 @@ class CommitWatchdogTest {
   }
 
   @Test
-  void anEntryThatStaysUncommittedIsFollowedByOneEmptyEntryPerTimeout() {
+  void anEntryThatStaysUncommittedIsFollowedByEmptyEntriesWithLongPauses() {
     assertEquals(Remedy.NONE, after(0, 7, true));
     assertEquals(Remedy.NONE, after(900, 7, true));
     assertEquals(Remedy.APPEND_EMPTY_ENTRY, after(100, 7, true));
-    assertEquals(Remedy.NONE, after(900, 7, true));
+    assertEquals(Remedy.NONE, after(4_900, 7, true));
     assertEquals(Remedy.APPEND_EMPTY_ENTRY, after(100, 7, true));
   }
 
