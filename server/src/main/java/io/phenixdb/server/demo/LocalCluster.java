@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Three nodes in processes of their own on the loopback address, for demos, measurements and
@@ -19,6 +20,9 @@ import java.util.List;
  */
 public final class LocalCluster implements AutoCloseable {
   private static final int NODES = 3;
+  private static final int FIRST_PORT = 10_000;
+  private static final int FIRST_EPHEMERAL_PORT = 32_768;
+  private static final int PORT_ATTEMPTS = 1_000;
 
   private final List<NodeProcess> nodes = new ArrayList<>();
 
@@ -83,22 +87,31 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Ports of the loopback address that nobody listens on at the moment. */
+  /**
+   * Distinct free ports of the loopback address. They lie below the ephemeral range, so that no
+   * outgoing connection takes one while its node starts or is down.
+   */
   public static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> taken = new ArrayList<>();
-    List<Integer> ports = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        taken.add(socket);
-        ports.add(socket.getLocalPort());
-      }
-    } finally {
-      for (ServerSocket socket : taken) {
-        socket.close();
-      }
+    List<Integer> ports =
+        ThreadLocalRandom.current()
+            .ints(PORT_ATTEMPTS, FIRST_PORT, FIRST_EPHEMERAL_PORT)
+            .distinct()
+            .filter(LocalCluster::isFree)
+            .limit(count)
+            .boxed()
+            .toList();
+    if (ports.size() < count) {
+      throw new IOException("cannot find " + count + " free ports on the loopback address");
     }
     return ports;
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** For connections to the leader. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +100,12 @@ public final class NodeProcess {
   /** Returns once it accepts connections. */
   public void awaitServing() throws IOException {
     if (serving.join().isEmpty()) {
-      throw new IOException("node " + id + " has ended; " + log + " says why");
+      // The log may be deleted with its folder before anyone reads it.
+      List<String> lines =
+          new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
+      List<String> last = lines.subList(Math.max(0, lines.size() - 10), lines.size());
+      throw new IOException(
+          "node " + id + " exited; its log ends with:\n" + String.join("\n", last));
     }
   }
 

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
@@ -18,9 +19,7 @@ import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -82,14 +81,8 @@ class ClusterConnectionTest {
 
   @BeforeEach
   void start() throws IOException {
-    List<ServerSocket> taken = new ArrayList<>();
-    for (int i = 1; i <= 3; i++) {
-      ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      taken.add(socket);
-      nodes.add(new Node("n" + i, "127.0.0.1", socket.getLocalPort()));
-    }
-    for (ServerSocket socket : taken) {
-      socket.close();
+    for (int port : LocalCluster.freePorts(3)) {
+      nodes.add(new Node("n" + (nodes.size() + 1), "127.0.0.1", port));
     }
     List<CompletableFuture<Database>> opening = new ArrayList<>();
     for (Node node : nodes) {
