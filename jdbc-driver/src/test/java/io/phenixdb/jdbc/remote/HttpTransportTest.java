@@ -40,6 +40,7 @@ class HttpTransportTest {
   private static final class Echo implements AutoCloseable {
     private final ServerSocket socket;
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
+    private final List<Thread> handlers = new CopyOnWriteArrayList<>();
     private final List<byte[]> requests = new CopyOnWriteArrayList<>();
     private volatile Reaction reaction = Reaction.ANSWER;
 
@@ -60,6 +61,7 @@ class HttpTransportTest {
           Socket connection = socket.accept();
           connections.add(connection);
           Thread thread = new Thread(() -> serve(connection), "echo connection");
+          handlers.add(thread);
           thread.setDaemon(true);
           thread.start();
         }
@@ -198,6 +200,7 @@ class HttpTransportTest {
   void aConnectionThatWasClosedWhileIdleIsReplacedBeforeTheNextRequest() throws Exception {
     server.reaction = Reaction.ANSWER_AND_CLOSE_SILENTLY;
     transport.post("frames", MESSAGE);
+    server.handlers.getFirst().join();
     nanos.addAndGet(60_000_000_000L);
     assertArrayEquals(MESSAGE, transport.post("frames", MESSAGE));
     assertEquals(2, server.connections.size());
