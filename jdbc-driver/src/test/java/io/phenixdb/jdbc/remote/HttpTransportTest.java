@@ -200,7 +200,7 @@ class HttpTransportTest {
   void aConnectionThatWasClosedWhileIdleIsReplacedBeforeTheNextRequest() throws Exception {
     server.reaction = Reaction.ANSWER_AND_CLOSE_SILENTLY;
     transport.post("frames", MESSAGE);
-    server.handlers.getFirst().join();
+    server.handlers.get(0).join();
     nanos.addAndGet(60_000_000_000L);
     assertArrayEquals(MESSAGE, transport.post("frames", MESSAGE));
     assertEquals(2, server.connections.size());
