@@ -5,11 +5,12 @@ package io.phenixdb.parser;
  * reading characters is all that it lets its caller see. Confined to one thread.
  */
 public final class WatchedText implements CharSequence {
-  private static final int CHECK_MASK = (1 << 16) - 1;
+  /** How many calls of {@link #charAt} and {@link #length} lie between two checks. */
+  public static final int ACCESSES_PER_CHECK = 1 << 16;
 
   private final String text;
   private final Runnable check;
-  private int reads;
+  private int accesses;
 
   /**
    * Watches a text.
@@ -21,16 +22,21 @@ public final class WatchedText implements CharSequence {
     this.check = check;
   }
 
-  @Override
-  public char charAt(int index) {
-    if ((++reads & CHECK_MASK) == 0) {
+  private void countAccess() {
+    if ((++accesses & (ACCESSES_PER_CHECK - 1)) == 0) {
       check.run();
     }
+  }
+
+  @Override
+  public char charAt(int index) {
+    countAccess();
     return text.charAt(index);
   }
 
   @Override
   public int length() {
+    countAccess();
     return text.length();
   }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The fields of dates and times that EXTRACT, DATE_TRUNC and TIMESTAMPDIFF name. */
 public enum DatetimeField {
@@ -60,6 +61,19 @@ public enum DatetimeField {
           SqlState.INVALID_ARGUMENT, "'" + name + "' is no field of a date or time");
     }
     return field;
+  }
+
+  /** The length of the field's unit in microseconds if that is at most a day; else 0. */
+  public long micros() {
+    return switch (this) {
+      case MICROSECOND -> 1;
+      case MILLISECOND -> TimeUnit.MILLISECONDS.toMicros(1);
+      case SECOND -> TimeUnit.SECONDS.toMicros(1);
+      case MINUTE -> TimeUnit.MINUTES.toMicros(1);
+      case HOUR -> TimeUnit.HOURS.toMicros(1);
+      case DAY -> TimeUnit.DAYS.toMicros(1);
+      default -> 0;
+    };
   }
 
   /** The scale of the DECIMAL that EXTRACT returns. Stored views depend on it. */

@@ -2,6 +2,9 @@ package io.phenixdb.parser.datetime;
 
 import static io.phenixdb.parser.datetime.DatetimeSyntaxException.format;
 import static io.phenixdb.parser.datetime.DatetimeSyntaxException.range;
+import static io.phenixdb.parser.datetime.IntervalText.MICROS_PER_DAY;
+import static io.phenixdb.parser.datetime.IntervalText.MICROS_PER_HOUR;
+import static io.phenixdb.parser.datetime.IntervalText.MICROS_PER_SECOND;
 
 import io.phenixdb.parser.datetime.DatetimeFields.Word;
 import io.phenixdb.parser.datetime.DatetimeSyntaxException.Problem;
@@ -25,10 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class DatetimeParser {
   /** The longest text that is read. */
   public static final int MAX_CHARACTERS = 1_000;
-
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final long MICROS_PER_HOUR = 3_600 * MICROS_PER_SECOND;
-  private static final long MICROS_PER_DAY = 24 * MICROS_PER_HOUR;
 
   private static final String PART = "(\\d++|[a-z]{3,9}+)";
   private static final Pattern DATE = Pattern.compile(PART + "\\.?[-/]" + PART + "\\.?[-/]" + PART);

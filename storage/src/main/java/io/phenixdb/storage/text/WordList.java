@@ -136,7 +136,7 @@ public final class WordList {
   }
 
   private static char weightClass(String letter) {
-    if (!letter.matches("[A-Da-d]")) {
+    if (letter.length() != 1 || !"ABCDabcd".contains(letter)) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT, "the weight of words is A, B, C or D, not " + letter);
     }

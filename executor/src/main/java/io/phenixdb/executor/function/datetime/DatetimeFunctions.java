@@ -271,16 +271,11 @@ public final class DatetimeFunctions {
   }
 
   private static long unit(DatetimeField field) {
-    return switch (field) {
-      case MICROSECOND -> 1;
-      case MILLISECOND -> 1000;
-      case SECOND -> DateTimes.MICROS_PER_SECOND;
-      case MINUTE -> DateTimes.MICROS_PER_MINUTE;
-      case HOUR -> DateTimes.MICROS_PER_HOUR;
-      case DAY -> DateTimes.MICROS_PER_DAY;
-      case WEEK -> 7 * DateTimes.MICROS_PER_DAY;
-      default -> throw Errors.invalidArgument("a difference cannot be counted in " + field);
-    };
+    long micros = field == DatetimeField.WEEK ? 7 * DateTimes.MICROS_PER_DAY : field.micros();
+    if (micros == 0) {
+      throw Errors.invalidArgument("a difference cannot be counted in " + field);
+    }
+    return micros;
   }
 
   private static RowFunction lastDay(Arguments args) {

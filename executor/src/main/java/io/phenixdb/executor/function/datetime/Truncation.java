@@ -42,8 +42,8 @@ final class Truncation {
 
   private static long floorInstant(DatetimeField field, long micros, ZoneId zone) {
     // An hour that clocks show twice is two hours.
-    return unit(field) > 0
-        ? DateTimes.floorInZone(micros, unit(field), zone)
+    return field.micros() > 0 && field != DatetimeField.DAY
+        ? DateTimes.floorInZone(micros, field.micros(), zone)
         : DateTimes.toUtc(floor(field, DateTimes.toLocal(micros, zone)), zone);
   }
 
@@ -65,7 +65,7 @@ final class Truncation {
     if (months > 0) {
       return 0;
     }
-    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
+    long unit = field.micros();
     if (unit == 0) {
       throw Errors.invalidArgument("an interval cannot be truncated to " + field);
     }
@@ -79,21 +79,9 @@ final class Truncation {
     };
   }
 
-  /** The length of a field's unit of up to an hour; 0 for longer ones. */
-  private static long unit(DatetimeField field) {
-    return switch (field) {
-      case MICROSECOND -> 1;
-      case MILLISECOND -> 1000;
-      case SECOND -> DateTimes.MICROS_PER_SECOND;
-      case MINUTE -> DateTimes.MICROS_PER_MINUTE;
-      case HOUR -> DateTimes.MICROS_PER_HOUR;
-      default -> 0;
-    };
-  }
-
   /** The start of the field's unit that holds a timestamp. */
   private static long floor(DatetimeField field, long micros) {
-    long unit = field == DatetimeField.DAY ? DateTimes.MICROS_PER_DAY : unit(field);
+    long unit = field.micros();
     if (unit > 0) {
       return Math.floorDiv(micros, unit) * unit;
     }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * timestamps in the form of ISO 8601, everything else as strings.
  */
 final class JsonBuilding {
+  private static final Pattern BLANK = Pattern.compile(" ");
   private static final Pattern WHOLE_HOURS = Pattern.compile("([+-]\\d\\d)(?=$| BC$)");
 
   private JsonBuilding() {}
@@ -151,7 +152,7 @@ final class JsonBuilding {
 
   /** The form of RFC 3339: a T before the time, and an offset with minutes. */
   private static String timestamp(String text) {
-    return WHOLE_HOURS.matcher(text.replaceFirst(" ", "T")).replaceFirst("$1:00");
+    return WHOLE_HOURS.matcher(BLANK.matcher(text).replaceFirst("T")).replaceFirst("$1:00");
   }
 
   /** Arguments: an array [, whether its elements stand on separate lines]. */

@@ -10,6 +10,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Reads and assigns {@code json[key]}. A key is a name or a position from 0, negative from the end.
@@ -18,6 +19,8 @@ final class JsonSubscripts {
   /** How many nulls an assignment past the end of an array may add. */
   private static final int MAX_PADDING = 1_000_000;
 
+  private static final Pattern POSITION = Pattern.compile("-?[0-9]{1,9}");
+
   private JsonSubscripts() {}
 
   static RowFunction read(Arguments args) {
@@ -25,7 +28,7 @@ final class JsonSubscripts {
       JsonItem container = JsonItem.of(args.string(0, row));
       String key = key(args, row);
       JsonItem found = container.isObject() ? container.member(key) : null;
-      if (container.isArray() && key.matches("-?[0-9]{1,9}")) {
+      if (container.isArray() && POSITION.matcher(key).matches()) {
         List<JsonItem> elements = container.elements();
         int at = JsonEditing.position(key, 0, elements.size());
         found = at >= 0 && at < elements.size() ? elements.get(at) : null;

@@ -95,9 +95,8 @@ public final class Regex {
    * @param cancellation throws when the statement is cancelled
    */
   public RegexSearch search(String text, Runnable cancellation) {
-    CharSequence watched =
-        backtracks ? new MeteredText(text, cancellation) : new WatchedText(text, cancellation);
-    return new RegexSearch(text, engines.apply(watched));
+    Runnable check = backtracks ? new StepBudget(text.length(), cancellation) : cancellation;
+    return new RegexSearch(text, engines.apply(new WatchedText(text, check)));
   }
 
   /** Whether the expression matches anywhere in a text. */

@@ -18,6 +18,12 @@ final class RegexTranslator {
   private static final List<String> LOOKAROUNDS = List.of("?=", "?!", "?<=", "?<!");
   private static final int MAX_NESTING = 1_000;
 
+  /**
+   * An empty lookahead. With transparent bounds it asks for the length of the text, so that the
+   * {@link StepBudget} also counts branches that read no character.
+   */
+  private static final String TICK = "(?=)";
+
   /** What {@link #openGroups} holds for groups without a number. */
   private static final int PLAIN_GROUP = 0;
 
@@ -34,7 +40,7 @@ final class RegexTranslator {
 
   private final String pattern;
 
-  /** Written at each point where the matcher may branch; see {@link MeteredText}. */
+  /** Written at each point where the matcher may branch; see {@link #TICK}. */
   private final String tick;
 
   private final StringBuilder out = new StringBuilder();
@@ -55,7 +61,7 @@ final class RegexTranslator {
   /** Translates a pattern; 2201B if it is malformed. The engines find the remaining faults. */
   static Translation translate(String pattern, RegexOptions options) {
     Translation plain = translate(pattern, options, "");
-    return plain.backtracks() ? translate(pattern, options, MeteredText.TICK) : plain;
+    return plain.backtracks() ? translate(pattern, options, TICK) : plain;
   }
 
   private static Translation translate(String pattern, RegexOptions options, String tick) {
