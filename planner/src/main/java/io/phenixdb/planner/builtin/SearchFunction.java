@@ -80,9 +80,7 @@ public enum SearchFunction implements ScalarFunction {
   NUMNODE(takes(VARCHAR).gives(INTEGER)),
   /** {@code @@} between the words of a text and a query. */
   TS_MATCHES(takes(VARCHAR, VARCHAR).gives(BOOLEAN).named("$TS_MATCHES").hidden()),
-  /**
-   * {@code @@} between two strings: JSON and a path if the second has a {@code $}, else as above.
-   */
+  /** {@code @@} between two strings: as above, or JSON and a path; the values decide. */
   UNTYPED_MATCHES(
       takes(VARCHAR, VARCHAR).gives(BOOLEAN).nullable().named("JSON_PATH_MATCHED").hidden()),
   /** How well words fit a query. Arguments: words, query [, normalization]. */

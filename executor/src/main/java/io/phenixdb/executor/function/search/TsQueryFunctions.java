@@ -69,7 +69,7 @@ final class TsQueryFunctions {
 
   /**
    * {@code @@} of two strings. Columns of {@code tsvector} are strings, so the values have to tell
-   * what is meant: a path has a {@code $}, a query has operators, and lexemes are quoted.
+   * what is meant: lexemes are quoted, a path has a {@code $}, and a query has operators.
    */
   static RowFunction untypedMatches(Arguments args) {
     RowFunction words = matches(args);
@@ -77,12 +77,11 @@ final class TsQueryFunctions {
     return (row, out) -> {
       String document = args.string(0, row);
       String query = args.string(1, row);
-      if (query.contains("$")) {
+      boolean lexemes = document.isEmpty() || document.startsWith("'");
+      if (!lexemes && query.contains("$")) {
         JsonText.validate(document);
         path.apply(row, out);
-      } else if (document.isEmpty()
-          || document.startsWith("'")
-          || query.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
+      } else if (lexemes || query.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
         words.apply(row, out);
       } else {
         throw Errors.notSupported(
