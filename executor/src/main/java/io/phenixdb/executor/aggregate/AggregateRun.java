@@ -9,6 +9,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,9 +62,15 @@ public final class AggregateRun {
     }
     int argument = call.arguments().getFirst();
     DataType type = types.get(argument);
+    if (call.type().is(ExtendedKind.NUMERIC) && NumericAccumulator.computes(function)) {
+      return new NumericAccumulator(function, argument, call.type());
+    }
     return switch (function) {
       case SUM, AVG -> {
         boolean average = function == AggregateFunction.AVG;
+        if (call.type().is(ExtendedKind.INTERVAL)) {
+          yield new IntervalAccumulator(argument, call.type(), average);
+        }
         yield switch (type.layout()) {
           case DOUBLE -> new DoubleSumAccumulator(argument, call.type(), average);
           case VECTOR -> new VectorAccumulator(argument, call.type(), average);

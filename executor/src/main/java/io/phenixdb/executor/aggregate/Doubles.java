@@ -2,6 +2,7 @@ package io.phenixdb.executor.aggregate;
 
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
@@ -17,7 +18,7 @@ final class Doubles {
     return switch (column) {
       case DoubleColumn doubles -> doubles.get(row);
       case LongColumn longs when longs.type().kind() != TypeKind.DECIMAL -> (double) longs.get(row);
-      default -> Decimals.get(column, row).doubleValue();
+      default -> NumericCodec.get(column, row).doubleValue();
     };
   }
 
@@ -28,6 +29,8 @@ final class Doubles {
       out.appendDouble(value);
     } else if (kind == TypeKind.REAL) {
       out.appendDouble((float) value);
+    } else if (kind == TypeKind.EXTENDED) {
+      NumericCodec.append(out, Double.isFinite(value) ? BigDecimal.valueOf(value) : value);
     } else if (!Double.isFinite(value)) {
       throw Errors.outOfRange(value, out.type());
     } else if (kind == TypeKind.DECIMAL) {

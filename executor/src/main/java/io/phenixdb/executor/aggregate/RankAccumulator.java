@@ -1,13 +1,16 @@
 package io.phenixdb.executor.aggregate;
 
+import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.ValueOrder;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Interval;
 import java.util.List;
 
 /**
@@ -92,6 +95,11 @@ final class RankAccumulator implements Accumulator {
         out.appendNull();
       } else if (discrete) {
         out.appendFrom(selected, 2 * group);
+      } else if (IntervalCodec.isInterval(valueType)) {
+        Interval low = IntervalCodec.get(selected, 2 * group);
+        Interval gap = IntervalCodec.get(selected, 2 * group + 1).minus(low);
+        IntervalCodec.append(
+            out, low.plus(IntervalArithmetic.times(gap, fraction * (count - 1) % 1)));
       } else {
         double low = Doubles.get(selected, 2 * group);
         double high = Doubles.get(selected, 2 * group + 1);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.avatica;
 
+import io.phenixdb.executor.value.extended.StandardTypes;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.ValueKind;
@@ -13,7 +14,22 @@ import org.jspecify.annotations.Nullable;
 final class ColumnTypes {
   private ColumnTypes() {}
 
-  static ColumnType of(DataType type) {
+  /**
+   * The driver's type for one of the engine.
+   *
+   * @param extended whether the driver knows NUMERIC and INTERVAL
+   */
+  static ColumnType of(DataType type, boolean extended) {
+    if (type.extension() != null) {
+      ValueKind own = extended ? DriverColumns.kind(type) : ValueKind.VARCHAR;
+      DataType described =
+          own == ValueKind.NUMERIC && type.precision() != DataType.UNBOUNDED
+              ? type
+              : StandardTypes.of(type);
+      return own == ValueKind.VARCHAR
+          ? of(extended ? DataType.VARCHAR : described, false)
+          : new ColumnType(own, described.precision(), described.scale(), null);
+    }
     ValueKind kind =
         switch (type.kind()) {
           case NULL -> ValueKind.NULL;
@@ -26,7 +42,7 @@ final class ColumnTypes {
           case DOUBLE -> ValueKind.DOUBLE;
           case DECIMAL -> ValueKind.DECIMAL;
           case CHAR -> ValueKind.CHAR;
-          case VARCHAR, ENUM -> ValueKind.VARCHAR;
+          case VARCHAR, ENUM, EXTENDED -> ValueKind.VARCHAR;
           case VARBINARY -> ValueKind.VARBINARY;
           case DATE -> ValueKind.DATE;
           case TIME -> ValueKind.TIME;
@@ -41,25 +57,25 @@ final class ColumnTypes {
         };
     DataType component = type.component();
     @Nullable ColumnType element =
-        kind == ValueKind.ARRAY && component != null ? of(component) : null;
+        kind == ValueKind.ARRAY && component != null ? of(component, extended) : null;
     return new ColumnType(kind, type.precision(), type.scale(), element);
   }
 
-  static List<ColumnType> of(List<DataType> types) {
+  static List<ColumnType> of(List<DataType> types, boolean extended) {
     List<ColumnType> columnTypes = new ArrayList<>(types.size());
     for (DataType type : types) {
-      columnTypes.add(of(type));
+      columnTypes.add(of(type, extended));
     }
     return columnTypes;
   }
 
-  static ResultColumns columns(String catalog, List<ResultColumn> columns) {
+  static ResultColumns columns(String catalog, List<ResultColumn> columns, boolean extended) {
     List<ResultColumns.Column> described = new ArrayList<>(columns.size());
     for (ResultColumn column : columns) {
       described.add(
           new ResultColumns.Column(
               column.label(),
-              of(column.type()),
+              of(column.type(), extended),
               column.nullable(),
               column.schema(),
               column.table(),

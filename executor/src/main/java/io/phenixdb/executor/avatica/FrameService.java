@@ -72,6 +72,9 @@ public final class FrameService {
       case OPEN -> {
         meta.openConnection(
             new ConnectionHandle(connectionId), SettingsCodec.readProperties(request));
+        // Release 0cf23f79 and earlier do not send the number of kinds.
+        meta.requireConnection(connectionId)
+            .knowsKinds(request.remaining() > 0 ? request.getByte() : 0);
         yield ok().toByteArray();
       }
       case CLOSE -> {

@@ -3,8 +3,10 @@ package io.phenixdb.executor.avatica;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.jdbc.spi.RowProgress;
+import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class MetaConnection {
   private final AtomicInteger nextStatement = new AtomicInteger(1);
   private volatile int running = NOTHING;
   private volatile long lastUsedNanos;
+  private volatile boolean extendedKinds = true;
 
   MetaConnection(
       Session session, String catalog, Supplier<ConnectionLimits> limits, LongSupplier nanoClock) {
@@ -43,6 +46,21 @@ final class MetaConnection {
 
   Session session() {
     return session;
+  }
+
+  /** Whether the driver knows the kinds NUMERIC and INTERVAL. */
+  boolean hasExtendedKinds() {
+    return extendedKinds;
+  }
+
+  /** Notes how many kinds of values a remote driver knows. */
+  void knowsKinds(int count) {
+    extendedKinds = count > ValueKind.INTERVAL.ordinal();
+  }
+
+  /** The session's time zone. */
+  ZoneId zone() {
+    return session.zone();
   }
 
   /** The name of the database. */

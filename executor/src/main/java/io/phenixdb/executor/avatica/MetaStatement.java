@@ -60,7 +60,7 @@ final class MetaStatement {
       PreparedStatement statement = prepare(text.sql(), text.keys(), 0);
       prepared = statement;
       keysWanted = text.keys().wanted();
-      parameters = ColumnTypes.of(statement.parameters());
+      parameters = ColumnTypes.of(statement.parameters(), connection.hasExtendedKinds());
       preparedColumns = statement.returnsRows() ? columns(statement.columns()) : ResultColumns.NONE;
     }
   }
@@ -93,7 +93,7 @@ final class MetaStatement {
   /** The short way to run it, or null when it is no lookup by a key. */
   @Nullable SingleRowQuery singleRow() {
     PointQuery query = prepared == null || keysWanted ? null : prepared.pointQuery();
-    return query == null ? null : new PointRows(query, this::columns);
+    return query == null ? null : new PointRows(query, this::columns, connection::zone);
   }
 
   /** Columns of the result set when the statement was prepared; none when it returns a count. */
@@ -108,7 +108,7 @@ final class MetaStatement {
 
   private ResultColumns columns(List<ResultColumn> columns) {
     if (columns != knownColumns && !columns.equals(knownColumns)) {
-      known = ColumnTypes.columns(connection.catalog(), columns);
+      known = ColumnTypes.columns(connection.catalog(), columns, connection.hasExtendedKinds());
     }
     knownColumns = columns;
     return known;

@@ -72,6 +72,21 @@ final class OpenResult {
     }
   }
 
+  /** The same with the values in the forms that the driver reads. */
+  @Nullable Batch nextForDriver() throws SQLException {
+    Batch batch = next();
+    if (batch == null
+        || result.columns().stream().noneMatch(column -> DriverColumns.converts(column.type()))) {
+      return batch;
+    }
+    try {
+      return DriverColumns.of(batch, connection.zone(), connection.hasExtendedKinds());
+    } catch (RuntimeException e) {
+      close();
+      throw SqlFailures.sql(e);
+    }
+  }
+
   /** Whether the result is at its end or was closed. */
   boolean isClosed() {
     return closed;
@@ -90,7 +105,7 @@ final class OpenResult {
     while (rows < maxRows && output.size() - head < FrameService.FRAME_BYTES) {
       Batch batch = pending;
       if (batch == null) {
-        batch = next();
+        batch = nextForDriver();
         pendingRow = 0;
       }
       if (batch == null) {

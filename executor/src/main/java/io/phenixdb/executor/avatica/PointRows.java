@@ -10,9 +10,11 @@ import io.phenixdb.jdbc.value.RowCursor;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +24,18 @@ import org.jspecify.annotations.Nullable;
 final class PointRows implements SingleRowQuery {
   private final PointQuery query;
   private final Function<List<ResultColumn>, ResultColumns> describe;
+  private final Supplier<ZoneId> zone;
+  private boolean converts;
   private @Nullable List<ResultColumn> described;
   private @Nullable ColumnVector[] columns = {};
   private Row row = new Row(List.of());
   private Execution.Rows rows = new Execution.Rows(ResultColumns.NONE, row);
 
-  PointRows(PointQuery query, Function<List<ResultColumn>, ResultColumns> describe) {
+  PointRows(
+      PointQuery query,
+      Function<List<ResultColumn>, ResultColumns> describe,
+      Supplier<ZoneId> zone) {
+    this.zone = zone;
     this.query = query;
     this.describe = describe;
   }
@@ -47,7 +55,11 @@ final class PointRows implements SingleRowQuery {
       if (position == PointQuery.UNDECIDED) {
         return null;
       }
-      row.set(filled, position);
+      if (converts && position >= 0) {
+        row.set(converted(filled, position), 0);
+      } else {
+        row.set(filled, position);
+      }
       return rows;
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
@@ -61,6 +73,18 @@ final class PointRows implements SingleRowQuery {
     row = new Row(result.types());
     rows = new Execution.Rows(result, row);
     described = wanted;
+    converts = wanted.stream().anyMatch(column -> DriverColumns.converts(column.type()));
+  }
+
+  /** One row of some columns, in the forms that the driver reads. */
+  private @Nullable ColumnVector[] converted(@Nullable ColumnVector[] found, int position) {
+    @Nullable ColumnVector[] single = new ColumnVector[found.length];
+    for (int i = 0; i < single.length; i++) {
+      ColumnVector value = Objects.requireNonNull(found[i]).gather(new int[] {position}, 1);
+      single[i] =
+          DriverColumns.converts(value.type()) ? DriverColumns.of(value, zone.get()) : value;
+    }
+    return single;
   }
 
   /** A cursor over one row that lies in somebody else's columns. */

@@ -28,7 +28,7 @@ final class ResultCursor extends RowCursor {
 
   @Override
   protected int nextBlock() throws SQLException {
-    Batch batch = result.next();
+    Batch batch = result.nextForDriver();
     if (batch == null) {
       return 0;
     }

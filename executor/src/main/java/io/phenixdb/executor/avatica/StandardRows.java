@@ -59,6 +59,8 @@ final class StandardRows {
       case TIME -> (int) (((LongColumn) column).get(row) / 1000);
       case TIMESTAMP -> Math.floorDiv(((LongColumn) column).get(row), 1000L);
       case BOOLEAN, REAL, DOUBLE, DECIMAL, VARBINARY -> values.toJava(column, row);
+      case EXTENDED ->
+          column.type().isNumeric() ? values.toJava(column, row) : values.toText(column, row);
       case ARRAY -> elements((ArrayColumn) column, row);
       case NULL,
           CHAR,

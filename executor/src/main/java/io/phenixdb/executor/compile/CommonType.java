@@ -1,9 +1,12 @@
 package io.phenixdb.executor.compile;
 
 import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The type in which two operands can be compared. The planner casts operands to one type; this
@@ -23,8 +26,14 @@ final class CommonType {
       if (left.layout() == Layout.DOUBLE || right.layout() == Layout.DOUBLE) {
         return DataType.DOUBLE;
       }
+      if (left.extension() != null || right.extension() != null) {
+        return DataType.NUMERIC;
+      }
       int scale = Math.max(Decimals.scale(left), Decimals.scale(right));
       return DataType.decimal(DataType.MAX_DECIMAL_PRECISION, scale);
+    }
+    if (IntervalCodec.isInterval(left) && IntervalCodec.isInterval(right)) {
+      return DataType.INTERVAL;
     }
     if (left.kind() == TypeKind.DATE && right.kind() == TypeKind.TIMESTAMP) {
       return right;
@@ -48,12 +57,20 @@ final class CommonType {
                 java.util.Objects.requireNonNull(left.component()),
                 java.util.Objects.requireNonNull(right.component()));
         case CHAR -> left.precision() == right.precision();
+        case EXTENDED -> left.extension() == right.extension() && sameFields(left, right);
         default -> true;
       };
     }
     boolean integers = integer(left) && integer(right);
     boolean text = left.isCharacter() && right.isCharacter();
     return integers || (text && right.kind() != TypeKind.CHAR) || left.layout() == Layout.DOUBLE;
+  }
+
+  private static boolean sameFields(DataType left, DataType right) {
+    List<DataType> lefts = left.row() == null ? List.of() : left.row().types();
+    List<DataType> rights = right.row() == null ? List.of() : right.row().types();
+    return lefts.size() == rights.size()
+        && IntStream.range(0, lefts.size()).allMatch(i -> sameForm(lefts.get(i), rights.get(i)));
   }
 
   private static boolean integer(DataType type) {

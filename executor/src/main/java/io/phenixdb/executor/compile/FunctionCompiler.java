@@ -15,6 +15,7 @@ import io.phenixdb.executor.function.comparison.DistinctFromEvaluator;
 import io.phenixdb.executor.function.comparison.NullIfEvaluator;
 import io.phenixdb.executor.function.comparison.OnlyRowEvaluator;
 import io.phenixdb.executor.function.datetime.DatetimeFunctions;
+import io.phenixdb.executor.function.datetime.IntervalFunctions;
 import io.phenixdb.executor.function.datetime.SpanFunctions;
 import io.phenixdb.executor.function.json.JsonFunctions;
 import io.phenixdb.executor.function.number.ArithmeticOperation;
@@ -24,6 +25,8 @@ import io.phenixdb.executor.function.number.DoubleFunction;
 import io.phenixdb.executor.function.number.IntegerArithmetic;
 import io.phenixdb.executor.function.number.NegateEvaluator;
 import io.phenixdb.executor.function.number.NumberFunctions;
+import io.phenixdb.executor.function.numeric.NumericFunctions;
+import io.phenixdb.executor.function.row.RowValueFunctions;
 import io.phenixdb.executor.function.search.SearchFunctions;
 import io.phenixdb.executor.function.series.SeriesFunctions;
 import io.phenixdb.executor.function.text.EncodingFunctions;
@@ -36,11 +39,14 @@ import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.CatalogFunction;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.EncodingFunction;
+import io.phenixdb.planner.builtin.IntervalFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.MathFunction;
 import io.phenixdb.planner.builtin.NumberFunction;
+import io.phenixdb.planner.builtin.NumericFunction;
 import io.phenixdb.planner.builtin.PatternFunction;
+import io.phenixdb.planner.builtin.RowValueFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
@@ -51,6 +57,7 @@ import io.phenixdb.planner.builtin.TimeSeriesFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.builtin.VectorFunction;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -71,6 +78,8 @@ final class FunctionCompiler {
     }
     return switch (function) {
       case LogicOperator operator -> logic(operator, arguments, type);
+      case ArithmeticOperator operator when type.is(ExtendedKind.NUMERIC) ->
+          compile(NumericFunctions.of(operator), arguments, type);
       case ArithmeticOperator operator -> arithmetic(operator, arguments, type);
       case MathFunction math -> {
         Evaluator call = DoubleFunction.of(math, typed(arguments, DataType.DOUBLE));
@@ -91,6 +100,10 @@ final class FunctionCompiler {
       case SpanFunction span -> call(span, SpanFunctions.of(span), arguments, type);
       case ArrayFunction array -> call(array, ArrayFunctions.of(array), arguments, type);
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
+      case NumericFunction numeric -> call(numeric, NumericFunctions.of(numeric), arguments, type);
+      case IntervalFunction interval ->
+          call(interval, IntervalFunctions.of(interval), arguments, type);
+      case RowValueFunction row -> call(row, RowValueFunctions.of(row), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
       case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
     };

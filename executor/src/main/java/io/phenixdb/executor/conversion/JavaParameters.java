@@ -7,6 +7,7 @@ import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.VectorValues;
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -68,6 +69,7 @@ final class JavaParameters {
       case TIMESTAMP_TZ -> round(instant(value, type), type);
       case INTERVAL_MONTH, INTERVAL_MICROS -> interval(value, type);
       case UUID -> uuid(value, type);
+      case EXTENDED -> extended(value, type);
       case VECTOR -> vector(value, type);
       case ARRAY -> array(value, type);
       case NULL -> CastText.parse(text(value, type), DataType.VARCHAR, zone);
@@ -84,10 +86,19 @@ final class JavaParameters {
       case DOUBLE -> (double) value;
       case REAL -> (double) (float) value;
       case DECIMAL -> Decimals.box(BigDecimal.valueOf(value), type);
+      case EXTENDED -> extended(value, type);
       case BOOLEAN -> bool(value, type);
       case CHAR, VARCHAR, JSON -> CastText.parse(Long.toString(value), type, zone);
       default -> throw unfit(value, type);
     };
+  }
+
+  private static byte[] extended(Object value, DataType type) {
+    byte[] converted = TypeCodec.of(type).fromJava(value, type);
+    if (converted == null) {
+      throw unfit(value, type);
+    }
+    return converted;
   }
 
   private static Long bool(Object value, DataType type) {

@@ -75,7 +75,7 @@ public final class JavaValueTypes {
                   ? DataType.VARBINARY
                   : null;
           case ARRAY -> value instanceof Object[] array ? ofArray(array, inferred, use) : null;
-          case NULL, BOOLEAN, UUID, JSON, ENUM, VECTOR -> null;
+          case NULL, BOOLEAN, UUID, JSON, ENUM, VECTOR, EXTENDED -> null;
         };
     return inferred.equals(own) ? null : own;
   }

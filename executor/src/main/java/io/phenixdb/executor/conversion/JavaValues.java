@@ -8,6 +8,7 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
@@ -119,7 +120,7 @@ public final class JavaValues implements ValueConversion {
     };
   }
 
-  private static Object ofBytes(byte[] value, DataType type) {
+  private Object ofBytes(byte[] value, DataType type) {
     return switch (type.kind()) {
       case CHAR, VARCHAR, JSON -> new String(value, StandardCharsets.UTF_8);
       case DECIMAL -> Decimals.of(value, type);
@@ -127,6 +128,7 @@ public final class JavaValues implements ValueConversion {
         ByteBuffer buffer = ByteBuffer.wrap(value);
         yield new UUID(buffer.getLong(), buffer.getLong());
       }
+      case EXTENDED -> TypeCodec.of(type).toJava(value, type, datetimes.zone());
       default -> value;
     };
   }
@@ -161,6 +163,9 @@ public final class JavaValues implements ValueConversion {
       return ArrayText.split(text, type).stream()
           .map(element -> element == null ? null : fromText(element, component))
           .toArray();
+    }
+    if (type.extension() != null && !type.isNumeric()) {
+      return text; // no Java object holds all of such a value
     }
     return type.kind() == TypeKind.DECIMAL
         ? CastText.parseDecimal(text, type)

@@ -138,6 +138,7 @@ public final class ExpressionText {
       case VECTOR -> "VECTOR " + quoted;
       case VARBINARY -> "X'" + text.substring(2) + "'";
       case ARRAY -> "ARRAY" + text;
+      case EXTENDED -> type.isNumeric() ? text : type + " " + quoted;
       default -> text;
     };
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.read.LearnedEdges;
 import io.phenixdb.storage.read.TextReader;
@@ -23,6 +24,14 @@ public interface EvaluationContext {
 
   /** How the session reads dates and times. Any thread may ask. */
   DatetimeInput datetimeInput();
+
+  /**
+   * The styles of a session on the PostgreSQL port, whose casts to text give PostgreSQL's texts;
+   * null for any other session. Any thread may ask.
+   */
+  default @Nullable DatetimeOutput postgresOutput() {
+    return null;
+  }
 
   String user();
 

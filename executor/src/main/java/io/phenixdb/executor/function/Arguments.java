@@ -1,6 +1,8 @@
 package io.phenixdb.executor.function;
 
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.value.extended.IntervalCodec;
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -8,6 +10,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
@@ -129,6 +132,21 @@ public final class Arguments {
   /** Where an argument ends; one of type CHAR does behind the blanks that fill it up. */
   public int filledEnd(int argument, int row) {
     return ((BytesColumn) columns[argument]).offsets()[position(argument, row) + 1];
+  }
+
+  /** A copy of an argument whose layout is BYTES. */
+  public byte[] value(int argument, int row) {
+    return ((BytesColumn) columns[argument]).get(position(argument, row));
+  }
+
+  /** An argument of any numeric type, as a NUMERIC. */
+  public Number number(int argument, int row) {
+    return NumericCodec.get(columns[argument], position(argument, row));
+  }
+
+  /** An argument of any type of intervals. */
+  public Interval interval(int argument, int row) {
+    return IntervalCodec.get(columns[argument], position(argument, row));
   }
 
   public VectorColumn vectors(int argument) {

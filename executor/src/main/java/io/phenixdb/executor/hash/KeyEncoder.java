@@ -51,7 +51,7 @@ final class KeyEncoder {
       case DoubleColumn doubles -> appendLong(bits(doubles.get(row)));
       case BytesColumn bytes -> {
         int start = bytes.start(row);
-        int end = bytes.offsets()[row + 1];
+        int end = bytes.keyEnd(row);
         if (bytes.type().kind() == TypeKind.JSON) {
           byte[] json = CanonicalJson.of(bytes.bytes(), start, end);
           appendLength(json.length);

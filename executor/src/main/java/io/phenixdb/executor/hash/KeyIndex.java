@@ -72,7 +72,8 @@ public abstract sealed class KeyIndex
       // Long decimals may come as longs or as bytes.
       if (type.layout() == Layout.BYTES
           && type.kind() != TypeKind.DECIMAL
-          && type.kind() != TypeKind.JSON) {
+          && type.kind() != TypeKind.JSON
+          && type.kind() != TypeKind.EXTENDED) {
         return new TextKeyIndex(nullSafe.getFirst());
       }
     }

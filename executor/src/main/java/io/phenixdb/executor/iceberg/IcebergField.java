@@ -74,7 +74,7 @@ public record IcebergField(int id, String name, DataType type) {
       case CHAR, VARCHAR, JSON -> "string";
       case VARBINARY -> "binary";
       case UUID -> "uuid";
-      case NULL, INTERVAL_MONTH, INTERVAL_MICROS, VECTOR, ARRAY, ENUM ->
+      case NULL, INTERVAL_MONTH, INTERVAL_MICROS, VECTOR, ARRAY, ENUM, EXTENDED ->
           throw new IllegalArgumentException("Iceberg has no type " + type);
     };
   }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.mirror;
 
 import io.phenixdb.executor.iceberg.IcebergField;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.extended.StandardTypes;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -65,6 +66,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
       case VARBINARY -> DataType.VARBINARY;
       case TIMESTAMP -> DataType.TIMESTAMP;
       case ARRAY -> DataType.array(written(Objects.requireNonNull(type.component())));
+      case EXTENDED -> StandardTypes.of(type);
       default -> type;
     };
   }
@@ -74,6 +76,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
     DataType component = type.component();
     return switch (type.kind()) {
       case NULL, INTERVAL_MONTH, INTERVAL_MICROS, ENUM, TIME, UUID -> true;
+      case EXTENDED -> !type.equals(DataType.NUMERIC);
       case ARRAY ->
           component == null
               || component.kind() == TypeKind.ARRAY
@@ -86,7 +89,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
   /** The values of the table's column as the mirror has them. */
   ColumnVector shown(ColumnVector values) {
     if (!isText(type)) {
-      return values;
+      return StandardTypes.converted(values, ZoneOffset.UTC);
     }
     ColumnBuilder texts = new ColumnBuilder(field.type(), values.size());
     for (int row = 0; row < values.size(); row++) {

@@ -279,7 +279,15 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public DatetimeInput datetimeInput() {
-    return new DatetimeInput(session.zone(), session.dateOrder(), this::statementStart);
+    DatetimeOutput styles = postgresOutput();
+    boolean standardSign = styles == null || styles.intervalStyle() == IntervalStyle.SQL_STANDARD;
+    return new DatetimeInput(
+        session.zone(), session.dateOrder(), this::statementStart, standardSign);
+  }
+
+  @Override
+  public @Nullable DatetimeOutput postgresOutput() {
+    return hasPostgresNames() ? datetimeOutput() : null;
   }
 
   /** How results are written in PostgreSQL's forms. Only its clients choose the styles. */

@@ -89,7 +89,7 @@ public final class TableFunctionOperator implements Operator {
           for (int i = 0; i < values.length; i++) {
             values[i] = arguments.get(i).evaluate(current, context);
           }
-          rows = unnest ? new UnnestRows(values) : new SeriesRows(values, context.zone());
+          rows = unnest ? new UnnestRows(values) : SeriesRows.of(values, context.zone());
           row = 0;
           ordinal = 0;
           rows.start(0);

@@ -15,6 +15,7 @@ import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TimeSpans;
+import io.phenixdb.storage.type.ExtendedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -130,8 +131,8 @@ public final class SegmentScanOperator implements Operator {
   public static @Nullable List<ColumnRange> bounds(List<Range> ranges, ExecutionContext context) {
     List<ColumnRange> bounds = new ArrayList<>(ranges.size());
     for (Range range : ranges) {
-      Object lower = range.lower() == null ? null : range.lower().value(context);
-      Object upper = range.upper() == null ? null : range.upper().value(context);
+      Object lower = bound(range.lower(), context);
+      Object upper = bound(range.upper(), context);
       TimeSpans spans =
           range.spans() == null
               ? null
@@ -149,5 +150,16 @@ public final class SegmentScanOperator implements Operator {
       }
     }
     return bounds;
+  }
+
+  /** A bound as zone maps have them; null without one, and for NULL. */
+  private static @Nullable Object bound(@Nullable Evaluator bound, ExecutionContext context) {
+    if (bound == null) {
+      return null;
+    }
+    Object value = bound.value(context);
+    return value instanceof byte[] bytes && bound.type().extension() != null
+        ? ExtendedValues.key(bytes)
+        : value;
   }
 }

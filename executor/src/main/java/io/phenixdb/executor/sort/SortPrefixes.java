@@ -117,7 +117,7 @@ record SortPrefixes(long[] values, int bits, int exactKeys) {
       return 0; // they are not ordered by their bytes: leave it to the comparator
     }
     int start = column.start(row);
-    int length = Math.min(8, column.length(row));
+    int length = Math.min(8, column.keyEnd(row) - start);
     long prefix = 0;
     for (int i = 0; i < length; i++) {
       prefix |= (column.bytes()[start + i] & 0xffL) << (56 - 8 * i);

@@ -4,11 +4,12 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.phenixdb.executor.value.CanonicalJson;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +28,11 @@ public final class ValueHash {
   /** The hash of a row that is not NULL. */
   public static long of(ColumnVector column, int row) {
     TypeKind kind = column.type().kind();
-    if (kind == TypeKind.DECIMAL) {
-      return of(Decimals.get(column, row).stripTrailingZeros());
+    if (kind == TypeKind.DECIMAL || column.type().is(ExtendedKind.NUMERIC)) {
+      Number number = NumericCodec.get(column, row);
+      return number instanceof BigDecimal finite
+          ? of(finite.stripTrailingZeros())
+          : of(number.doubleValue());
     }
     return switch (column) {
       case LongColumn longs when kind != TypeKind.ENUM -> XXH3.hashLongToLong(longs.get(row));
@@ -58,7 +62,7 @@ public final class ValueHash {
 
   private static long of(BytesColumn column, int row) {
     int start = column.start(row);
-    int length = column.length(row);
+    int length = column.keyEnd(row) - start;
     boolean padded = column.type().kind() == TypeKind.CHAR;
     while (padded && length > 0 && column.bytes()[start + length - 1] == ' ') {
       length--;

@@ -97,7 +97,7 @@ final class ObjectRows {
         place.table(),
         place.column(),
         place.position(),
-        TypeCodes.jdbcType(type.kind()),
+        TypeCodes.jdbcType(type),
         TypeCodes.name(type),
         TypeCodes.columnSize(type),
         TypeCodes.decimalDigits(type),

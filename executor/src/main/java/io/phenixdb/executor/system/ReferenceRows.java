@@ -6,10 +6,13 @@ import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.CatalogFunction;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.EncodingFunction;
+import io.phenixdb.planner.builtin.ExtendedFunction;
+import io.phenixdb.planner.builtin.IntervalFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.MathFunction;
 import io.phenixdb.planner.builtin.NumberFunction;
+import io.phenixdb.planner.builtin.NumericFunction;
 import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
@@ -59,6 +62,10 @@ final class ReferenceRows {
       case DatetimeFunction _, SpanFunction _ -> "TIMEDATE";
       case SessionFunction _, CatalogFunction _ -> "SYSTEM";
       case VectorFunction _ -> "VECTOR";
+      case ExtendedFunction extended ->
+          extended instanceof NumericFunction
+              ? "NUMERIC"
+              : extended instanceof IntervalFunction ? "TIMEDATE" : "OTHER";
       case LogicOperator _,
           ValueFunction _,
           ArrayFunction _,
@@ -71,7 +78,7 @@ final class ReferenceRows {
   static void types(Reading reading, RowSink sink) {
     for (TypeKind kind : TypeKind.values()) {
       switch (kind) {
-        case NULL, ENUM -> {} // enumerations are types of the user
+        case NULL, ENUM, EXTENDED -> {} // JDBC has no constants for them
         case ARRAY -> addType(sink, kind, DataType.array(DataType.INTEGER), "ARRAY", null);
         case VECTOR ->
             addType(
@@ -118,7 +125,7 @@ final class ReferenceRows {
     boolean number = type.isNumeric();
     sink.add(
         name,
-        TypeCodes.jdbcType(kind),
+        TypeCodes.jdbcType(type),
         TypeCodes.columnSize(type),
         literalPrefix(kind, text),
         number || kind == TypeKind.BOOLEAN ? null : "'",

@@ -1,6 +1,8 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.value.extended.StandardTypes;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.sql.Types;
 import java.util.Objects;
@@ -11,8 +13,8 @@ final class TypeCodes {
   private TypeCodes() {}
 
   /** The constant of {@link Types}. */
-  static int jdbcType(TypeKind kind) {
-    return switch (kind) {
+  static int jdbcType(DataType type) {
+    return switch (type.kind()) {
       case NULL -> Types.NULL;
       case BOOLEAN -> Types.BOOLEAN;
       case TINYINT -> Types.TINYINT;
@@ -30,6 +32,10 @@ final class TypeCodes {
       case TIMESTAMP -> Types.TIMESTAMP;
       case TIMESTAMP_TZ -> Types.TIMESTAMP_WITH_TIMEZONE;
       case ARRAY -> Types.ARRAY;
+      case EXTENDED ->
+          type.isNumeric()
+              ? Types.DECIMAL
+              : type.is(ExtendedKind.INTERVAL) ? Types.OTHER : Types.VARCHAR;
       case INTERVAL_MONTH, INTERVAL_MICROS, UUID, VECTOR -> Types.OTHER;
     };
   }
@@ -40,6 +46,12 @@ final class TypeCodes {
       case VECTOR -> "vector";
       case ENUM -> Objects.requireNonNull(type.enumeration()).name();
       case TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY -> type.toString();
+      case EXTENDED ->
+          type.isNumeric()
+              ? TypeKind.DECIMAL.name()
+              : type.row() != null
+                  ? type.row().name()
+                  : Objects.requireNonNull(type.extension()).name();
       default -> type.kind().name();
     };
   }
@@ -67,6 +79,10 @@ final class TypeCodes {
       case INTERVAL_MONTH -> 12;
       case INTERVAL_MICROS -> 26;
       case UUID -> 36;
+      case EXTENDED ->
+          precision != DataType.UNBOUNDED && !type.is(ExtendedKind.INTERVAL)
+              ? precision
+              : columnSize(StandardTypes.of(type));
     };
   }
 
@@ -79,6 +95,10 @@ final class TypeCodes {
     return switch (type.kind()) {
       case TINYINT, SMALLINT, INTEGER, BIGINT -> 0;
       case DECIMAL -> type.scale();
+      case EXTENDED ->
+          type.equals(DataType.NUMERIC)
+              ? decimalDigits(StandardTypes.of(type))
+              : type.isNumeric() ? Integer.valueOf(type.scale()) : null;
       case TIME, TIMESTAMP, TIMESTAMP_TZ -> type.precision();
       default -> null;
     };
@@ -89,7 +109,7 @@ final class TypeCodes {
     return switch (type.kind()) {
       case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> 10;
       case REAL, DOUBLE -> 2;
-      default -> null;
+      default -> type.isNumeric() ? Integer.valueOf(10) : null;
     };
   }
 

@@ -75,7 +75,7 @@ record TypeWords(
     boolean vector = type.kind() == TypeKind.VECTOR;
     boolean limited = type.precision() != DataType.UNBOUNDED;
     boolean decimal =
-        type.kind() == TypeKind.DECIMAL && PostgresType.modifier(type) != PostgresType.NO_MODIFIER;
+        known == PostgresType.NUMERIC && PostgresType.modifier(type) != PostgresType.NO_MODIFIER;
     @Nullable Integer bits =
         switch (known) {
           case INT2 -> 16;
@@ -93,7 +93,7 @@ record TypeWords(
         bits != null ? bits : decimal ? Integer.valueOf(type.precision()) : null,
         bits != null
             ? Integer.valueOf(2)
-            : type.kind() == TypeKind.DECIMAL ? Integer.valueOf(10) : null,
+            : known == PostgresType.NUMERIC ? Integer.valueOf(10) : null,
         whole ? Integer.valueOf(0) : decimal ? Integer.valueOf(type.scale()) : null,
         datetimePrecision(type),
         SystemTableDefinitions.PG_CATALOG,

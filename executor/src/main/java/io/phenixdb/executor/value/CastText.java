@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -62,6 +63,7 @@ public final class CastText {
       case ARRAY -> arrayText(type, (Object[]) value, zone);
       case VECTOR -> vectorText((float[]) value);
       case ENUM -> Objects.requireNonNull(type.enumeration()).text((Long) value);
+      case EXTENDED -> TypeCodec.of(type).consoleText((byte[]) value, type, zone);
     };
   }
 
@@ -137,6 +139,7 @@ public final class CastText {
       case ARRAY -> parseArray(text, type, datetimes);
       case VECTOR -> parseVector(text, type);
       case ENUM -> Objects.requireNonNull(type.enumeration()).code(text);
+      case EXTENDED -> TypeCodec.of(type).parse(text, type, datetimes);
     };
   }
 

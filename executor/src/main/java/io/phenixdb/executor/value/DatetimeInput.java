@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -26,8 +27,14 @@ import java.util.Objects;
  * @param zone of a TIMESTAMP WITH TIME ZONE whose text names none, and of {@code today}
  * @param order the field order of the setting DateStyle
  * @param clock gives the value of {@code now}
+ * @param standardSign whether a single, leading minus applies to all fields of an interval
  */
-public record DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
+public record DatetimeInput(
+    ZoneId zone, DateOrder order, InstantSource clock, boolean standardSign) {
+  /** The input with the SQL standard's reading of an interval's sign. */
+  public DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
+    this(zone, order, clock, true);
+  }
 
   /** The input outside of a session, which accepts no date with an ambiguous field order. */
   public static DatetimeInput in(ZoneId zone) {
@@ -40,7 +47,7 @@ public record DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
    * @throws DatabaseException 22007 for a malformed text, 22008 or 22015 for a field out of range,
    *     22009 for an offset out of range, 22023 for an unknown region
    */
-  long parse(String text, DataType type) {
+  public long parse(String text, DataType type) {
     try {
       return switch (type.kind()) {
         case DATE -> date(text);
@@ -52,6 +59,20 @@ public record DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
       };
     } catch (DatetimeSyntaxException e) {
       throw failure(e, text, type);
+    }
+  }
+
+  /** The interval of a text with the qualifier {@code first TO last}; errors as {@link #parse}. */
+  public Interval interval(String text, IntervalField first, IntervalField last) {
+    try {
+      IntervalText fields = IntervalText.parse(text, first, last, standardSign);
+      if (fields.days() != (int) fields.days()) {
+        throw Errors.badDatetime(
+            SqlState.INTERVAL_FIELD_OVERFLOW, text, DataType.INTERVAL, "it is out of range");
+      }
+      return Interval.of(fields.months(), fields.days(), fields.micros());
+    } catch (DatetimeSyntaxException e) {
+      throw failure(e, text, DataType.INTERVAL);
     }
   }
 

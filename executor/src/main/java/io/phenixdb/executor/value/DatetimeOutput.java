@@ -1,6 +1,7 @@
 package io.phenixdb.executor.value;
 
 import io.phenixdb.executor.value.DateStyle.Format;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Infinity;
@@ -32,9 +33,8 @@ public record DatetimeOutput(ZoneId zone, DateStyle dateStyle, IntervalStyle int
   /** The text of a value of one of these types. */
   public String text(DataType type, long value) {
     TypeKind kind = type.kind();
-    if (kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS) {
-      boolean months = kind == TypeKind.INTERVAL_MONTH;
-      return intervalStyle.text(months ? value : 0, months ? 0 : value);
+    if (IntervalCodec.isInterval(type)) {
+      return intervalStyle.text(IntervalCodec.of(value, type));
     }
     if (dateStyle.format() == Format.ISO || kind == TypeKind.TIME || Infinity.is(kind, value)) {
       return CastText.text(type, value, zone);

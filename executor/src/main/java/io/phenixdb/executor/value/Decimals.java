@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -50,8 +51,11 @@ public final class Decimals {
     return type.kind() == TypeKind.DECIMAL ? type.scale() : 0;
   }
 
-  /** The exact number in a row of an integer or decimal column. */
+  /** The exact number in a row of an integer, decimal or NUMERIC column; 0A000 for NaN. */
   public static BigDecimal get(ColumnVector column, int row) {
+    if (column.type().extension() != null) {
+      return NumericCodec.finite(NumericCodec.get(column, row), "a finite number");
+    }
     return new BigDecimal(unscaled(column, row), scale(column.type()));
   }
 
@@ -100,8 +104,12 @@ public final class Decimals {
     return type.layout() == Layout.LONG ? (Object) unscaled.longValueExact() : wide(unscaled);
   }
 
-  /** Appends a number to a decimal column; rounded half up, 22003. */
+  /** Appends a number to a decimal or NUMERIC column; rounded half up, 22003. */
   public static void append(ColumnBuilder builder, BigDecimal value) {
+    if (builder.type().extension() != null) {
+      NumericCodec.append(builder, value);
+      return;
+    }
     BigInteger unscaled = fit(value, builder.type());
     if (builder.type().layout() == Layout.LONG) {
       builder.appendLong(unscaled.longValue());

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.VectorElement;
@@ -18,7 +19,7 @@ public final class PostgresValues {
   /** Whether its text there differs from the one of {@link CastText}. */
   public static boolean isOwn(DataType type, DatetimeOutput datetimes) {
     return switch (type.kind()) {
-      case BOOLEAN, REAL, DOUBLE, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY, VECTOR -> true;
+      case BOOLEAN, REAL, DOUBLE, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY, VECTOR, EXTENDED -> true;
       case DATE, TIMESTAMP, TIMESTAMP_TZ -> datetimes.dateStyle().format() != DateStyle.Format.ISO;
       default -> false;
     };
@@ -31,7 +32,8 @@ public final class PostgresValues {
         : text(column.type(), Objects.requireNonNull(BoxedValues.get(column, row)), datetimes);
   }
 
-  private static String text(DataType type, Object value, DatetimeOutput datetimes) {
+  /** The text of a value in layout form. */
+  public static String text(DataType type, Object value, DatetimeOutput datetimes) {
     return switch (type.kind()) {
       case BOOLEAN -> (Long) value != 0 ? "t" : "f";
       case REAL -> PostgresNumbers.of(((Double) value).floatValue());
@@ -40,6 +42,7 @@ public final class PostgresValues {
           datetimes.text(type, (Long) value);
       case ARRAY -> array(Objects.requireNonNull(type.component()), (Object[]) value, datetimes);
       case VECTOR -> vector((float[]) value, type.element() == VectorElement.BINARY);
+      case EXTENDED -> TypeCodec.of(type).text((byte[]) value, type, datetimes);
       default -> CastText.text(type, value, datetimes.zone());
     };
   }

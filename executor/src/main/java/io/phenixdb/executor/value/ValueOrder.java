@@ -14,8 +14,8 @@ import java.util.Objects;
 /**
  * The order of the values of a type: numbers by value (NaN above every number and equal to itself,
  * -0 equal to 0), text by code points (CHAR ignores trailing blanks), JSON by its canonical text,
- * binary by unsigned bytes, arrays and vectors element by element. Two NULL elements of arrays are
- * equal and above the rest.
+ * binary by unsigned bytes, extended types by their keys, arrays and vectors element by element.
+ * Two NULL elements of arrays are equal and above the rest.
  */
 public interface ValueOrder {
 
@@ -66,7 +66,7 @@ public interface ValueOrder {
 
   private static int compareBytes(BytesColumn a, int i, BytesColumn b, int j) {
     return Arrays.compareUnsigned(
-        a.bytes(), a.start(i), a.offsets()[i + 1], b.bytes(), b.start(j), b.offsets()[j + 1]);
+        a.bytes(), a.start(i), a.keyEnd(i), b.bytes(), b.start(j), b.keyEnd(j));
   }
 
   /** Expressions have the type VARCHAR also where a column of theirs is a CHAR. */

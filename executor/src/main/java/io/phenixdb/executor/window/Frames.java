@@ -1,6 +1,8 @@
 package io.phenixdb.executor.window;
 
 import io.phenixdb.executor.value.ValueOrder;
+import io.phenixdb.executor.value.extended.IntervalCodec;
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -9,6 +11,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.util.List;
 
 /**
@@ -167,6 +170,10 @@ final class Frames {
             && switch (offsets) {
               case LongColumn longs -> longs.get(row) >= 0;
               case DoubleColumn doubles -> doubles.get(row) >= 0;
+              case BytesColumn c when c.type().is(ExtendedKind.INTERVAL) ->
+                  IntervalCodec.get(c, row).signum() >= 0;
+              case BytesColumn c when c.type().is(ExtendedKind.NUMERIC) ->
+                  NumericCodec.get(c, row).doubleValue() >= 0;
               case BytesColumn wide -> wide.bytes()[wide.start(row)] >= 0;
               default -> true;
             };

@@ -11,6 +11,7 @@ import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.url.ConnectionUrl;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
+import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.jdbc.wire.ColumnsCodec;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.FrameProtocol.Operation;
@@ -146,6 +147,7 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
     connectionId = connection.id;
     WireOutput request = FrameProtocol.request(Operation.OPEN, connection.id);
     SettingsCodec.writeProperties(request, sent);
+    request.putByte(ValueKind.values().length);
     tell(request);
   }
 

@@ -24,7 +24,7 @@ final class AvaticaTypes {
       case BIGINT -> Rep.LONG;
       case REAL -> Rep.FLOAT;
       case DOUBLE -> Rep.DOUBLE;
-      case DECIMAL -> Rep.NUMBER;
+      case DECIMAL, NUMERIC -> Rep.NUMBER;
       case VARBINARY -> Rep.BYTE_STRING;
       // As numbers: days, milliseconds of the day, milliseconds.
       case DATE, TIME -> Rep.INTEGER;
@@ -35,6 +35,7 @@ final class AvaticaTypes {
           TIMESTAMP_TZ,
           INTERVAL_MONTH,
           INTERVAL_MICROS,
+          INTERVAL,
           UUID,
           JSON,
           VECTOR,

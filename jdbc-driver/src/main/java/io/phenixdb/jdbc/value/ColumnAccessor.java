@@ -63,6 +63,8 @@ abstract class ColumnAccessor implements Cursor.Accessor {
       case VARBINARY -> new BinaryAccessor(type, source, cursor);
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ -> new TemporalAccessor(type, source, cursor);
       case INTERVAL_MONTH, INTERVAL_MICROS -> new IntervalAccessor(type, source, cursor);
+      case NUMERIC -> new NumericAccessor(type, source, cursor);
+      case INTERVAL -> new MixedIntervalAccessor(type, source, cursor);
       case UUID -> new UuidAccessor(type, source, cursor);
       case ARRAY -> new ArrayAccessor(type, source, cursor);
       case VECTOR -> new VectorAccessor(type, source, cursor);

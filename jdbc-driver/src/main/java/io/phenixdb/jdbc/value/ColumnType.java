@@ -55,8 +55,8 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
       case TIMESTAMP_TZ -> 25 + fraction();
       case UUID -> 36;
       case INTERVAL_MONTH -> 12;
-      case INTERVAL_MICROS -> 26;
-      case DECIMAL, VECTOR -> Math.max(0, precision);
+      case INTERVAL_MICROS, INTERVAL -> 26;
+      case DECIMAL, NUMERIC, VECTOR -> Math.max(0, precision);
       case CHAR, VARCHAR, VARBINARY, JSON -> precision < 0 ? Integer.MAX_VALUE : precision;
     };
   }
@@ -64,7 +64,7 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
   /** What {@code getScale} gives: fractional digits of numbers and of seconds. */
   public int jdbcScale() {
     return switch (kind) {
-      case DECIMAL -> scale;
+      case DECIMAL, NUMERIC -> scale;
       case TIME, TIMESTAMP, TIMESTAMP_TZ -> Math.max(0, precision);
       default -> 0;
     };
@@ -81,12 +81,12 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
       case BIGINT -> 20;
       case REAL -> 15;
       case DOUBLE -> 25;
-      case DECIMAL -> precision + (scale > 0 ? 3 : 1);
+      case DECIMAL, NUMERIC -> precision + (scale > 0 ? 3 : 1);
       case DATE -> 13;
       case TIME, TIMESTAMP, TIMESTAMP_TZ, UUID -> jdbcPrecision();
       case VARBINARY -> precision < 0 || precision > 1 << 29 ? Integer.MAX_VALUE : precision * 2;
       case CHAR, VARCHAR, JSON -> precision < 0 ? Integer.MAX_VALUE : precision;
-      case INTERVAL_MONTH, INTERVAL_MICROS -> 40;
+      case INTERVAL_MONTH, INTERVAL_MICROS, INTERVAL -> 40;
       case ARRAY -> Integer.MAX_VALUE;
       case VECTOR -> Math.min(Integer.MAX_VALUE / 16, Math.max(1, precision)) * 16;
     };

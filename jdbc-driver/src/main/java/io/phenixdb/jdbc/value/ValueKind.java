@@ -29,7 +29,11 @@ public enum ValueKind {
   UUID(Types.OTHER, "UUID", java.util.UUID.class),
   JSON(Types.VARCHAR, "JSON", String.class),
   ARRAY(Types.ARRAY, "ARRAY", java.sql.Array.class),
-  VECTOR(Types.OTHER, "vector", float[].class);
+  VECTOR(Types.OTHER, "vector", float[].class),
+  /** A number with its own scale, as text. Only drivers that ask for it get this and the next. */
+  NUMERIC(Types.DECIMAL, "DECIMAL", java.math.BigDecimal.class),
+  /** A byte for the {@link IntervalForm}, a long for its value, and the text. */
+  INTERVAL(Types.OTHER, "INTERVAL", Object.class);
 
   private final int jdbcType;
   private final String typeName;
@@ -59,7 +63,7 @@ public enum ValueKind {
   /** Whether the type is a number with a sign. */
   public boolean isSigned() {
     return switch (this) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL -> true;
+      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL, NUMERIC -> true;
       default -> false;
     };
   }

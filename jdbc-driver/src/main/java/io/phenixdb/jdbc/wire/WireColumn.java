@@ -43,7 +43,7 @@ final class WireColumn implements ColumnSource {
     nulls = input.getBoolean() ? input.getLongs((rows + 63) >> 6) : null;
     switch (type.kind()) {
       case REAL, DOUBLE -> doubles = input.getDoubles(rows);
-      case CHAR, VARCHAR, JSON, VARBINARY, UUID -> readBytes(input, rows);
+      case CHAR, VARCHAR, JSON, VARBINARY, UUID, NUMERIC, INTERVAL -> readBytes(input, rows);
       case DECIMAL -> {
         if (type.precision() <= LONG_DECIMAL_DIGITS) {
           longs = input.getLongs(rows);

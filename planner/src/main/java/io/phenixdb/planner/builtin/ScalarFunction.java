@@ -25,7 +25,8 @@ public sealed interface ScalarFunction
         SearchFunction,
         TimeSeriesFunction,
         SessionFunction,
-        CatalogFunction {
+        CatalogFunction,
+        ExtendedFunction {
 
   /** Its name in plans. */
   String name();
@@ -48,9 +49,10 @@ public sealed interface ScalarFunction
     return declaration().stability() == Stability.EFFECT;
   }
 
-  /** All functions, by subject. */
+  /** All functions but those of {@link ExtendedFunction#all}, by subject. */
   static List<ScalarFunction> all() {
     return Arrays.stream(ScalarFunction.class.getPermittedSubclasses())
+        .filter(Class::isEnum)
         .flatMap(subject -> Arrays.stream(subject.getEnumConstants()))
         .map(ScalarFunction.class::cast)
         .toList();

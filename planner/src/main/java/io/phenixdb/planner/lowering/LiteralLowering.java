@@ -67,7 +67,8 @@ final class LiteralLowering {
           decimal(literal).multiply(BigDecimal.valueOf(MICROS_PER_MILLI)).longValue();
       case UUID -> uuid(Objects.requireNonNull(literal.getValueAs(UUID.class)));
       case ARRAY -> array(literal);
-      case VECTOR, ENUM -> throw new NotNativeException("a literal of type " + literal.getType());
+      case VECTOR, ENUM, EXTENDED ->
+          throw new NotNativeException("a literal of type " + literal.getType());
     };
   }
 

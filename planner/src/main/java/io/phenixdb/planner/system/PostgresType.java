@@ -1,9 +1,12 @@
 package io.phenixdb.planner.system;
 
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.RowType;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +66,9 @@ public enum PostgresType {
 
   /** What PostgreSQL adds to lengths in the modifiers of texts and numbers. */
   private static final int HEADER = 4;
+
+  /** The scale of a number is a signed integer of 11 bits. */
+  private static final int SCALE_MASK = 0x7ff;
 
   private static final Map<Long, PostgresType> BY_OID =
       Arrays.stream(values()).collect(Collectors.toMap(PostgresType::oid, Function.identity()));
@@ -125,6 +131,7 @@ public enum PostgresType {
             case FLOAT16 -> HALFVEC;
             case BINARY -> BIT;
           };
+      case EXTENDED -> named(Objects.requireNonNull(type.extension()).typeName());
       case ARRAY, ENUM -> null;
     };
   }
@@ -137,7 +144,13 @@ public enum PostgresType {
       PostgresType element = of(component);
       return component.component() != null
           ? oid(component)
-          : element == null ? ObjectIds.arrayOf(oid(component)) : element.arrayOid;
+          : element == null || element.oid != oid(component)
+              ? ObjectIds.arrayOf(oid(component))
+              : element.arrayOid;
+    }
+    RowType row = type.row();
+    if (row != null && row.id() != 0) {
+      return ObjectIds.of(row.id());
     }
     PostgresType known = of(type);
     return known == null
@@ -156,9 +169,19 @@ public enum PostgresType {
               : (type.precision() << 16 | type.scale()) + HEADER;
       case TIME, TIMESTAMP -> type.precision() == 6 ? NO_MODIFIER : type.precision();
       case VECTOR -> type.precision();
+      case EXTENDED -> extendedModifier(type);
       case ARRAY -> modifier(java.util.Objects.requireNonNull(type.component()));
       default -> NO_MODIFIER;
     };
+  }
+
+  private static int extendedModifier(DataType type) {
+    if (type.is(ExtendedKind.INTERVAL)) {
+      return IntervalModifier.of(type);
+    }
+    return type.is(ExtendedKind.NUMERIC) && type.precision() != DataType.UNBOUNDED
+        ? (type.precision() << 16 | (type.scale() & SCALE_MASK)) + HEADER
+        : type.precision();
   }
 
   /** The type with the parameters of a modifier, as {@code format_type} writes it. */
@@ -170,8 +193,9 @@ public enum PostgresType {
       case BPCHAR, VARCHAR -> sqlName + "(" + (modifier - HEADER) + ")";
       case NUMERIC -> {
         int digits = modifier - HEADER;
-        yield sqlName + "(" + (digits >> 16) + "," + (digits & 0xffff) + ")";
+        yield sqlName + "(" + (digits >> 16) + "," + ((digits & SCALE_MASK) << 21 >> 21) + ")";
       }
+      case INTERVAL -> sqlName + IntervalModifier.text(modifier);
       case TIME, TIMESTAMP, TIMESTAMPTZ -> {
         int end = sqlName.indexOf(' ');
         yield sqlName.substring(0, end) + "(" + modifier + ")" + sqlName.substring(end);

@@ -5,6 +5,7 @@ import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -66,6 +67,11 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
           ? type
           : canonize(new EnumSqlType(enumeration.enumeration(), nullable));
     }
+    if (type instanceof ExtendedSqlType extended) {
+      return type.isNullable() == nullable
+          ? type
+          : canonize(new ExtendedSqlType(extended.dataType(), nullable));
+    }
     if (type instanceof ReferenceSqlType reference) {
       return type.isNullable() == nullable
           ? type
@@ -90,12 +96,16 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
     return type instanceof VectorSqlType
             || type instanceof JsonSqlType
             || type instanceof EnumSqlType
+            || type instanceof ExtendedSqlType
         ? createTypeWithNullability(type, nullable)
         : super.enforceTypeWithNullability(type, nullable);
   }
 
   @Override
   public @Nullable RelDataType leastRestrictive(List<RelDataType> types, SqlTypeMappingRule rule) {
+    if (types.stream().anyMatch(ExtendedSqlType.class::isInstance)) {
+      return extended(types);
+    }
     if (types.stream().anyMatch(EnumSqlType.class::isInstance)) {
       return labels(types);
     }
@@ -129,6 +139,26 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
       }
     }
     return createTypeWithNullability(first, anyNullable);
+  }
+
+  /** The one extended type that all have, without its parameters where these differ; or null. */
+  private @Nullable RelDataType extended(List<RelDataType> types) {
+    List<DataType> distinct =
+        types.stream()
+            .map(TypeMapping::dataType)
+            .filter(type -> !type.equals(DataType.NULL))
+            .distinct()
+            .toList();
+    boolean nullable =
+        types.stream()
+            .anyMatch(type -> type.isNullable() || type.getSqlTypeName() == SqlTypeName.NULL);
+    ExtendedKind kind = distinct.getFirst().extension();
+    if (kind == null || !distinct.stream().allMatch(type -> type.is(kind))) {
+      return null;
+    }
+    return of(
+        distinct.size() == 1 || kind == ExtendedKind.ROW ? distinct.getFirst() : DataType.of(kind),
+        nullable);
   }
 
   private static boolean isPlainNumber(RelDataType type) {
@@ -288,6 +318,7 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
           createSqlIntervalType(
               new SqlIntervalQualifier(TimeUnit.DAY, TimeUnit.SECOND, SqlParserPos.ZERO));
       case UUID -> createSqlType(SqlTypeName.UUID);
+      case EXTENDED -> canonize(new ExtendedSqlType(type, false));
       case ENUM ->
           canonize(new EnumSqlType(java.util.Objects.requireNonNull(type.enumeration()), false));
       case ARRAY ->

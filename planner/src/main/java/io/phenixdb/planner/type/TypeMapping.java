@@ -16,6 +16,9 @@ public final class TypeMapping {
     if (type instanceof VectorSqlType vector) {
       return vector.dataType();
     }
+    if (type instanceof ExtendedSqlType extended) {
+      return extended.dataType();
+    }
     if (type instanceof JsonSqlType json) {
       return json.isOrdered() ? DataType.JSONB : DataType.JSON;
     }

@@ -60,7 +60,7 @@ final class IntervalParser {
   }
 
   /** Raises ArithmeticException for a field that is out of range. */
-  IntervalText parse(String written) {
+  IntervalText parse(String written, boolean standardSign) {
     if (written.length() > DatetimeParser.MAX_CHARACTERS) {
       throw format(
           "it is longer than the limit of " + DatetimeParser.MAX_CHARACTERS + " characters");
@@ -69,7 +69,7 @@ final class IntervalParser {
     int sign = 1;
     if (text.startsWith("p")) {
       readIso(text.substring(1));
-    } else if (SQL_NEGATIVE.matcher(text).matches()) {
+    } else if (standardSign && SQL_NEGATIVE.matcher(text).matches()) {
       sign = -1;
       readFields(text.substring(1));
     } else {

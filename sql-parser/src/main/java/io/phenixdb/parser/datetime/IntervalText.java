@@ -34,8 +34,18 @@ public record IntervalText(int months, long days, long micros) {
    * @throws DatetimeSyntaxException when the text is none
    */
   public static IntervalText parse(String text, IntervalField first, IntervalField last) {
+    return parse(text, first, last, true);
+  }
+
+  /**
+   * The same with a choice for {@code -3 04:05:06}.
+   *
+   * @param standardSign whether a single, leading minus applies to all fields or to the first
+   */
+  public static IntervalText parse(
+      String text, IntervalField first, IntervalField last, boolean standardSign) {
     try {
-      return new IntervalParser(first, last).parse(text);
+      return new IntervalParser(first, last).parse(text, standardSign);
     } catch (ArithmeticException e) {
       throw outOfRange();
     }

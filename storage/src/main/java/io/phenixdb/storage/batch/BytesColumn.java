@@ -1,6 +1,7 @@
 package io.phenixdb.storage.batch;
 
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedValues;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -152,6 +153,16 @@ public final class BytesColumn implements ColumnVector {
   /** Where the value of a row starts in {@link #bytes}. */
   public int start(int row) {
     return flat().offsets[row];
+  }
+
+  /**
+   * Where the part of a value ends that comparisons look at. It is the end of the value, except for
+   * {@link ExtendedValues}. The row is not NULL.
+   */
+  public int keyEnd(int row) {
+    Flat values = flat();
+    int end = values.offsets[row + 1];
+    return type.extension() == null ? end : ExtendedValues.keyEnd(values.bytes, end);
   }
 
   /** Length of the value of a row in bytes. */

@@ -31,12 +31,14 @@ final class KeyColumns {
   /**
    * Key columns of some types.
    *
-   * @throws DatabaseException 0A000 for a VECTOR or an ARRAY
+   * @throws DatabaseException 0A000 for a VECTOR, an ARRAY or an extended type other than NUMERIC
    */
   KeyColumns(List<DataType> types) {
     this.types = List.copyOf(types);
     for (DataType type : types) {
-      if (type.layout() == Layout.VECTOR || type.layout() == Layout.ARRAY) {
+      if (type.layout() == Layout.VECTOR
+          || type.layout() == Layout.ARRAY
+          || (type.extension() != null && !type.isNumeric())) {
         throw new DatabaseException(
             SqlState.FEATURE_NOT_SUPPORTED,
             "a graph's key column cannot be of type " + type + "; use a scalar type");
@@ -81,7 +83,7 @@ final class KeyColumns {
     int length = 0;
     for (int column : columns) {
       length +=
-          rows.column(column) instanceof BytesColumn bytes ? 4 + bytes.length(row) : Long.BYTES;
+          rows.column(column) instanceof BytesColumn bytes ? 4 + length(bytes, row) : Long.BYTES;
     }
     ByteBuffer out = ByteBuffer.allocate(length);
     for (int column : columns) {
@@ -89,14 +91,21 @@ final class KeyColumns {
         case LongColumn longs -> out.putLong(longs.get(row));
         case DoubleColumn doubles -> out.putLong(Double.doubleToLongBits(doubles.get(row) + 0.0));
         case BytesColumn bytes -> {
-          out.putInt(bytes.length(row));
-          out.put(bytes.bytes(), bytes.start(row), bytes.length(row));
+          int keyLength = bytes.keyEnd(row) - bytes.start(row);
+          out.putInt(length(bytes, row));
+          out.put(bytes.bytes(), bytes.start(row), keyLength);
+          out.position(out.position() + length(bytes, row) - keyLength);
         }
         case VectorColumn vector -> throw new IllegalStateException(vector.type().toString());
         case ArrayColumn array -> throw new IllegalStateException(array.type().toString());
       }
     }
     return new VertexKey(out.array());
+  }
+
+  /** A NUMERIC is held with an empty tail, which is a zero byte, so that 1.0 names the vertex 1. */
+  private static int length(BytesColumn column, int row) {
+    return column.keyEnd(row) - column.start(row) + (column.type().extension() == null ? 0 : 1);
   }
 
   /** Compares encoded keys column by column; texts by their bytes. */

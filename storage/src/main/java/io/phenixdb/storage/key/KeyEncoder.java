@@ -36,8 +36,9 @@ public final class KeyEncoder {
         case LongColumn longs -> out.putLong(longs.get(row));
         case DoubleColumn doubles -> out.putLong(Double.doubleToLongBits(doubles.get(row) + 0.0));
         case BytesColumn bytes -> {
-          out.putVarLong(bytes.length(row));
-          out.putBytes(bytes.bytes(), bytes.start(row), bytes.length(row));
+          int length = bytes.keyEnd(row) - bytes.start(row);
+          out.putVarLong(length);
+          out.putBytes(bytes.bytes(), bytes.start(row), length);
         }
         case VectorColumn ignored -> throw unfit(column);
         case ArrayColumn ignored -> throw unfit(column);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * What a block knows about the values of a column: how many are NULL, and the smallest and largest
  * of the others. No bounds where the layout has no order, a value is NaN, or it is too long.
  *
- * @param min Long, Double or byte[] (compared as unsigned bytes); null without {@code max}
+ * @param min Long, Double or byte[] (compared as unsigned bytes; the key of an extended value);
+ *     null without {@code max}
  */
 public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max) {
   private static final int MAX_BOUND_BYTES = 256;
@@ -84,17 +85,21 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
       min = min < 0 || compare(column, row, min) < 0 ? row : min;
       max = max < 0 || compare(column, row, max) > 0 ? row : max;
     }
-    return new ZoneMap(nullCount, column.get(min), column.get(max));
+    return new ZoneMap(nullCount, key(column, min), key(column, max));
+  }
+
+  private static byte[] key(BytesColumn column, int row) {
+    return Arrays.copyOfRange(column.bytes(), column.start(row), column.keyEnd(row));
   }
 
   private static int compare(BytesColumn column, int left, int right) {
     return Arrays.compareUnsigned(
         column.bytes(),
         column.start(left),
-        column.start(left) + column.length(left),
+        column.keyEnd(left),
         column.bytes(),
         column.start(right),
-        column.start(right) + column.length(right));
+        column.keyEnd(right));
   }
 
   private static int compare(Object left, Object right) {

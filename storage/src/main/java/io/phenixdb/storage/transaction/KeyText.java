@@ -6,7 +6,10 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
+import io.phenixdb.storage.type.Numerics;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -98,7 +101,21 @@ final class KeyText {
           "\\x"
               + HexFormat.of()
                   .formatHex(column.bytes(), start, start + Math.min(length, MAX_CHARACTERS));
+      case EXTENDED -> extended(column.type(), column.get(row));
       default -> column.string(row);
     };
+  }
+
+  /** Only the executor knows the text of most extended types. */
+  private static String extended(DataType type, byte[] value) {
+    if (type.is(ExtendedKind.INTERVAL)) {
+      Interval interval = Interval.decode(value);
+      return interval.months()
+          + " months "
+          + interval.days()
+          + " days "
+          + of(DataType.INTERVAL_MICROS, interval.micros());
+    }
+    return type.isNumeric() ? Numerics.text(Numerics.decode(value)) : "a value of " + type;
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.type;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param element component type of a VECTOR, else null
  * @param component element type of an ARRAY, else null
  * @param enumeration labels of an ENUM, else null
+ * @param extension which EXTENDED type it is, else null
+ * @param row fields of a ROW, else null
  */
 public record DataType(
     TypeKind kind,
@@ -23,7 +26,9 @@ public record DataType(
     int scale,
     @Nullable VectorElement element,
     @Nullable DataType component,
-    @Nullable EnumType enumeration) {
+    @Nullable EnumType enumeration,
+    @Nullable ExtendedKind extension,
+    @Nullable RowType row) {
 
   /** Precision of a type that has no limit of its own. */
   public static final int UNBOUNDED = -1;
@@ -59,7 +64,20 @@ public record DataType(
   /** JSON whose text has one spelling, with its members in order; its scale tells it from JSON. */
   public static final DataType JSONB = new DataType(TypeKind.JSON, UNBOUNDED, 1, null, null);
 
+  /** An exact number with its own scale, or NaN, or an infinity. */
+  public static final DataType NUMERIC = of(ExtendedKind.NUMERIC);
+
+  /** Months, days and microseconds. */
+  public static final DataType INTERVAL = of(ExtendedKind.INTERVAL);
+
+  /** The result of AGE: an INTERVAL that JDBC returns as a string. */
+  public static final DataType INTERVAL_IN_WORDS = interval(IntervalRange.WORDS, UNBOUNDED);
+
   public DataType {
+    if ((kind == TypeKind.EXTENDED) != (extension != null)
+        || (extension == ExtendedKind.ROW) != (row != null)) {
+      throw new IllegalArgumentException(kind + " with extension " + extension + " and row " + row);
+    }
     if (kind == TypeKind.VECTOR) {
       if (element == null || precision < 1 || precision > MAX_VECTOR_DIMENSION) {
         throw new DatabaseException(
@@ -83,19 +101,70 @@ public record DataType(
     }
   }
 
-  /** A type that is no ENUM. */
+  /** A type that is neither ENUM nor EXTENDED. */
   public DataType(
       TypeKind kind,
       int precision,
       int scale,
       @Nullable VectorElement element,
       @Nullable DataType component) {
-    this(kind, precision, scale, element, component, null);
+    this(kind, precision, scale, element, component, null, null, null);
   }
 
   /** An enumeration. */
   public static DataType of(EnumType enumeration) {
-    return new DataType(TypeKind.ENUM, UNBOUNDED, 0, null, null, enumeration);
+    return new DataType(TypeKind.ENUM, UNBOUNDED, 0, null, null, enumeration, null, null);
+  }
+
+  /** An extended type without parameters. */
+  public static DataType of(ExtendedKind extension) {
+    return of(extension, UNBOUNDED, 0);
+  }
+
+  /** An extended type with parameters, which its {@link ExtendedKind} explains. */
+  public static DataType of(ExtendedKind extension, int precision, int scale) {
+    return new DataType(TypeKind.EXTENDED, precision, scale, null, null, null, extension, null);
+  }
+
+  /** A row type. */
+  public static DataType of(RowType row) {
+    return new DataType(TypeKind.EXTENDED, UNBOUNDED, 0, null, null, null, ExtendedKind.ROW, row);
+  }
+
+  /**
+   * {@code NUMERIC(precision, scale)}: a DECIMAL where one has these digits; 22023 out of range.
+   */
+  public static DataType numeric(int precision, int scale) {
+    int most = Numerics.MAX_PRECISION;
+    if (precision < 1 || precision > most || Math.abs(scale) > most) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "NUMERIC("
+              + precision
+              + ", "
+              + scale
+              + ") needs 1 to "
+              + most
+              + " digits and a scale between -"
+              + most
+              + " and "
+              + most);
+    }
+    return precision <= MAX_DECIMAL_PRECISION && scale >= 0 && scale <= precision
+        ? decimal(precision, scale)
+        : of(ExtendedKind.NUMERIC, precision, scale);
+  }
+
+  /**
+   * An INTERVAL with a qualifier and 0 to 6 fractional digits of seconds, or {@link #UNBOUNDED}.
+   */
+  public static DataType interval(IntervalRange range, int digits) {
+    return of(ExtendedKind.INTERVAL, digits, range.ordinal());
+  }
+
+  /** Whether it is this extended type, with whatever parameters. */
+  public boolean is(ExtendedKind other) {
+    return extension == other;
   }
 
   /** The enumeration that values or their elements are of, or null. */
@@ -165,7 +234,7 @@ public record DataType(
           Layout.LONG;
       case REAL, DOUBLE -> Layout.DOUBLE;
       case DECIMAL -> precision <= MAX_LONG_DECIMAL_PRECISION ? Layout.LONG : Layout.BYTES;
-      case CHAR, VARCHAR, VARBINARY, UUID, JSON -> Layout.BYTES;
+      case CHAR, VARCHAR, VARBINARY, UUID, JSON, EXTENDED -> Layout.BYTES;
       case VECTOR -> Layout.VECTOR;
       case ARRAY -> Layout.ARRAY;
     };
@@ -180,7 +249,7 @@ public record DataType(
   public boolean isNumeric() {
     return switch (kind) {
       case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL -> true;
-      default -> false;
+      default -> is(ExtendedKind.NUMERIC);
     };
   }
 
@@ -202,7 +271,22 @@ public record DataType(
       case ARRAY -> component + " ARRAY";
       case ENUM -> java.util.Objects.requireNonNull(enumeration).sql();
       case JSON -> scale == 0 ? "JSON" : "JSONB";
+      case EXTENDED -> extendedText();
       default -> kind.name();
     };
+  }
+
+  private String extendedText() {
+    if (row != null) {
+      return row.sql();
+    }
+    String name = Objects.requireNonNull(extension).name();
+    if (is(ExtendedKind.INTERVAL)) {
+      name = (name + " " + IntervalRange.of(this).sql()).strip();
+    }
+    if (precision == UNBOUNDED) {
+      return name;
+    }
+    return name + "(" + precision + (is(ExtendedKind.NUMERIC) ? ", " + scale : "") + ")";
   }
 }

@@ -39,5 +39,7 @@ public enum TypeKind {
   JSON,
   ENUM,
   ARRAY,
-  VECTOR
+  VECTOR,
+  /** One of the types of {@link ExtendedKind}, held as {@link ExtendedValues}. */
+  EXTENDED
 }

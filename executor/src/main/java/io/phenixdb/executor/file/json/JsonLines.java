@@ -58,9 +58,9 @@ final class JsonLines implements RecordText {
     String text = Objects.requireNonNull(CastText.text(column, row, zone));
     switch (column.type().kind()) {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR -> out.append(text);
-      case REAL, DOUBLE -> {
-        char last = text.charAt(text.length() - 1);
-        if (last >= '0' && last <= '9') {
+      case REAL, DOUBLE, EXTENDED -> {
+        char last = text.isEmpty() ? ' ' : text.charAt(text.length() - 1);
+        if (column.type().isNumeric() && last >= '0' && last <= '9') {
           out.append(text);
         } else {
           text(text, out); // NaN and Infinity are no numbers in JSON

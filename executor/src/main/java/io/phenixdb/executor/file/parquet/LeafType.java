@@ -27,7 +27,7 @@ record LeafType(DataType type, PhysicalType physical, int lengthBytes) {
       case DECIMAL -> decimal(type);
       case CHAR, VARCHAR, JSON, VARBINARY -> new LeafType(type, PhysicalType.BYTE_ARRAY, 0);
       case UUID -> new LeafType(type, PhysicalType.FIXED_LEN_BYTE_ARRAY, UUID_BYTES);
-      case INTERVAL_MONTH, INTERVAL_MICROS, VECTOR, ARRAY, ENUM ->
+      case INTERVAL_MONTH, INTERVAL_MICROS, VECTOR, ARRAY, ENUM, EXTENDED ->
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "a value of type " + type + " cannot be written to a Parquet file; cast it to text");

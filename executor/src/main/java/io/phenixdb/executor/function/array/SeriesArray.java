@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.RowsOfFunction;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -20,7 +21,7 @@ final class SeriesArray {
       for (int i = 0; i < columns.length; i++) {
         columns[i] = args.column(i).gather(new int[] {args.position(i, row)}, 1);
       }
-      SeriesRows rows = new SeriesRows(columns, args.context().zone());
+      RowsOfFunction rows = SeriesRows.of(columns, args.context().zone());
       rows.start(0);
       int count = 0;
       while (rows.append(List.of(out.elements()))) {

@@ -29,14 +29,20 @@ public final class SeriesRows implements RowsOfFunction {
   private boolean done;
 
   /** The rows of the series whose bounds and step are in these columns. */
-  public SeriesRows(ColumnVector[] columns, ZoneId zone) {
+  public static RowsOfFunction of(ColumnVector[] columns, ZoneId zone) {
+    return ExtendedSeriesRows.takes(columns)
+        ? new ExtendedSeriesRows(columns, zone)
+        : new SeriesRows(columns, zone);
+  }
+
+  private SeriesRows(ColumnVector[] columns, ZoneId zone) {
     this.zone = zone;
     this.kind = columns[0].type().kind();
-    if (!(columns[0] instanceof LongColumn) || kind == TypeKind.DECIMAL) {
+    if (!(columns[0] instanceof LongColumn)) {
       throw Errors.notSupported(
           "GENERATE_SERIES over "
               + columns[0].type()
-              + " is not supported; use integers, dates"
+              + " is not supported; use exact numbers, dates"
               + " or timestamps");
     }
     this.arguments = new LongColumn[columns.length];

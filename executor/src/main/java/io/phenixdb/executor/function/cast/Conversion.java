@@ -4,7 +4,9 @@ import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -45,6 +47,10 @@ interface Conversion {
       case ENUM ->
           Objects.requireNonNull(from.enumeration()).id()
               == Objects.requireNonNull(to.enumeration()).id();
+      case EXTENDED ->
+          from.extension() == to.extension()
+              && to.row() == null
+              && to.equals(DataType.of(Objects.requireNonNull(to.extension())));
       default -> true;
     };
   }
@@ -52,6 +58,10 @@ interface Conversion {
   /** Raises 42846 unless there is a conversion. */
   static void check(DataType from, DataType to) {
     if (from.kind() == TypeKind.NULL || from.isCharacter() || to.isCharacter()) {
+      return;
+    }
+    if (ExtendedConversions.applies(from, to) && to.kind() != TypeKind.NULL) {
+      ExtendedConversions.check(from, to);
       return;
     }
     boolean possible =
@@ -113,6 +123,9 @@ interface Conversion {
       DatetimeInput datetimes = context.datetimeInput();
       return (row, out) -> BoxedValues.append(out, CastText.parse(text.string(row), to, datetimes));
     }
+    if (ExtendedConversions.applies(from, to)) {
+      return ExtendedConversions.of(column, to, context);
+    }
     return switch (to.kind()) {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL ->
           NumberConversions.of(column, to);
@@ -145,11 +158,14 @@ interface Conversion {
       };
     }
     return (row, out) ->
-        BoxedValues.append(
-            out,
-            CastText.parse(
-                Objects.requireNonNull(CastText.text(column, row, context.zone())),
-                to,
-                context.zone()));
+        BoxedValues.append(out, CastText.parse(text(column, row, context), to, context.zone()));
+  }
+
+  private static String text(ColumnVector column, int row, EvaluationContext context) {
+    DatetimeOutput styles = column.type().extension() == null ? null : context.postgresOutput();
+    return Objects.requireNonNull(
+        styles == null
+            ? CastText.text(column, row, context.zone())
+            : PostgresValues.text(column, row, styles));
   }
 }

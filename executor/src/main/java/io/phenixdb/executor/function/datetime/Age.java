@@ -6,6 +6,8 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Interval;
+import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -29,15 +31,26 @@ record Age(long months, long days, long micros, boolean negative) {
     boolean both = args.count() > first + 1;
     LocalDateTime to =
         both
-            ? DateTimes.local(DatetimeFunctions.finiteMicros(args, first, row))
+            ? local(args, first, row)
             : DateTimes.local(
                     DateTimes.toLocal(
                         DateTimes.micros(args.context().statementStart()), args.context().zone()))
                 .toLocalDate()
                 .atStartOfDay();
-    LocalDateTime from =
-        DateTimes.local(DatetimeFunctions.finiteMicros(args, both ? first + 1 : first, row));
+    LocalDateTime from = local(args, both ? first + 1 : first, row);
     return to.isBefore(from) ? between(to, from, true) : between(from, to, false);
+  }
+
+  private static LocalDateTime local(Arguments args, int argument, int row) {
+    long micros = DatetimeFunctions.finiteMicros(args, argument, row);
+    boolean instant = args.type(argument).kind() == TypeKind.TIMESTAMP_TZ;
+    return DateTimes.local(instant ? DateTimes.toLocal(micros, args.context().zone()) : micros);
+  }
+
+  /** The same as an interval. */
+  Interval interval() {
+    Interval length = Interval.of(months, days, micros);
+    return negative ? length.negated() : length;
   }
 
   private static Age between(LocalDateTime early, LocalDateTime late, boolean negative) {

@@ -111,6 +111,7 @@ public final class DatetimeFunctions {
   private static RowFunction isFinite(Arguments args) {
     TypeKind kind = args.type(0).kind();
     return switch (kind) {
+      case EXTENDED -> (row, out) -> out.appendLong(1);
       case NULL, DATE, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
           (row, out) -> out.appendLong(Infinity.is(kind, args.longAt(0, row)) ? 0 : 1);
       default ->
@@ -146,6 +147,9 @@ public final class DatetimeFunctions {
   }
 
   private static RowFunction shift(Arguments args, int sign) {
+    if (args.type(1).extension() != null) {
+      return IntervalFunctions.shift(args, 0, sign < 0);
+    }
     TypeKind kind = args.type(0).kind();
     boolean months = args.type(1).kind() == TypeKind.INTERVAL_MONTH;
     return (row, out) -> {

@@ -5,11 +5,15 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.IntervalCodec;
+import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
+import io.phenixdb.storage.type.Layout;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
@@ -29,36 +33,45 @@ final class FieldExtraction {
     IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
     return (row, out) -> {
       DatetimeField field = fields.apply(row);
+      if (IntervalCodec.isInterval(args.type(1))) {
+        append(out, ofInterval(field, args.interval(1, row), args.type(1)));
+        return;
+      }
       if (!(args.column(1) instanceof LongColumn)) {
         throw Errors.invalidArgument("EXTRACT from a value of " + args.type(1));
       }
       long value = args.longAt(1, row);
       if (Infinity.is(args.type(1).kind(), value)) {
-        requirePeriodic(field);
-        out.appendNull();
+        appendOfInfinity(out, field, value);
       } else {
         append(out, valueOf(field, value, args));
       }
     };
   }
 
-  /** A field that grows without bound would be infinite, which a DECIMAL cannot be. */
-  private static void requirePeriodic(DatetimeField field) {
+  /** A periodic field is NULL. Any other is infinite, which a DECIMAL cannot be. */
+  private static void appendOfInfinity(ColumnBuilder out, DatetimeField field, long value) {
     switch (field) {
-      case YEAR, DECADE, CENTURY, MILLENNIUM, ISOYEAR, JULIAN, EPOCH ->
+      case YEAR, DECADE, CENTURY, MILLENNIUM, ISOYEAR, JULIAN, EPOCH -> {
+        double infinity = value > 0 ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
+        if (out.type().layout() == Layout.DOUBLE) {
+          out.appendDouble(infinity);
+        } else if (out.type().extension() != null) {
+          NumericCodec.append(out, infinity);
+        } else {
           throw Errors.notSupported(
               "the "
                   + field
                   + " of an infinite value is not supported; test the value with ISFINITE");
-      default -> {}
+        }
+      }
+      default -> out.appendNull();
     }
   }
 
   private static BigDecimal valueOf(DatetimeField field, long value, Arguments args) {
     DataType type = args.type(1);
     return switch (type.kind()) {
-      case INTERVAL_MONTH -> ofInterval(field, value, 0, type);
-      case INTERVAL_MICROS -> ofInterval(field, 0, value, type);
       case TIME -> timePart(field, value, type);
       case DATE ->
           field == DatetimeField.EPOCH
@@ -140,8 +153,9 @@ final class FieldExtraction {
     };
   }
 
-  private static BigDecimal ofInterval(
-      DatetimeField field, long months, long micros, DataType type) {
+  private static BigDecimal ofInterval(DatetimeField field, Interval interval, DataType type) {
+    long months = interval.months();
+    long micros = interval.micros();
     return switch (field) {
       case MILLENNIUM -> BigDecimal.valueOf(months / 12_000);
       case CENTURY -> BigDecimal.valueOf(months / 1_200);
@@ -149,19 +163,19 @@ final class FieldExtraction {
       case YEAR -> BigDecimal.valueOf(months / 12);
       case QUARTER -> BigDecimal.valueOf(months % 12 / 3 + 1);
       case MONTH -> BigDecimal.valueOf(months % 12);
-      case DAY -> BigDecimal.valueOf(micros / DateTimes.MICROS_PER_DAY);
+      case DAY -> BigDecimal.valueOf(interval.days());
       case EPOCH ->
           BigDecimal.valueOf(months / 12)
               .multiply(SECONDS_PER_YEAR)
-              .add(BigDecimal.valueOf(months % 12 * SECONDS_PER_MONTH))
+              .add(BigDecimal.valueOf(months % 12 * SECONDS_PER_MONTH + interval.days() * 86_400L))
               .add(BigDecimal.valueOf(micros, 6));
-      default -> timePart(field, micros % DateTimes.MICROS_PER_DAY, type);
+      default -> timePart(field, micros, type);
     };
   }
 
   private static void append(ColumnBuilder out, BigDecimal value) {
     switch (out.type().kind()) {
-      case DECIMAL -> Decimals.append(out, value);
+      case DECIMAL, EXTENDED -> Decimals.append(out, value);
       case REAL, DOUBLE -> out.appendDouble(value.doubleValue());
       default -> out.appendLong(value.setScale(0, java.math.RoundingMode.FLOOR).longValue());
     }

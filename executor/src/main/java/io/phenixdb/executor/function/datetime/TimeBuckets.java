@@ -6,10 +6,12 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -39,7 +41,6 @@ final class TimeBuckets {
     if (args.type(0).isNumeric()) {
       return ofIntegers(args);
     }
-    boolean months = args.type(0).kind() == TypeKind.INTERVAL_MONTH;
     boolean zoned = args.count() > 2 && args.type(2).isCharacter();
     if (zoned && args.type(1).kind() != TypeKind.TIMESTAMP_TZ) {
       throw Errors.invalidArgument(
@@ -47,16 +48,18 @@ final class TimeBuckets {
     }
     int origin = zoned ? 3 : 2;
     int last = args.count() - 1;
-    boolean hasOffset = last >= origin && isInterval(args.type(last).kind());
+    boolean hasOffset = last >= origin && IntervalCodec.isInterval(args.type(last));
     boolean hasOrigin = (hasOffset ? last - 1 : last) >= origin;
-    if (hasOffset && !months && args.type(last).kind() == TypeKind.INTERVAL_MONTH) {
-      throw Errors.notSupported("an offset of months for buckets of days or less; give an origin");
-    }
-    if (!months && args.count() == 2 && args.constant(0) && args.type(1).kind() != TypeKind.DATE) {
+    if (args.count() == 2
+        && args.constant(0)
+        && !args.isNull(0, 0)
+        && !isMonths(args, 0, 0)
+        && args.type(1).kind() != TypeKind.DATE) {
       return even(args);
     }
     IntFunction<ZoneId> zones = zoned ? args.meaning(2, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
+      boolean months = isMonths(args, 0, row);
       long width = width(args, 0, row);
       ZoneId zone = zoned ? zones.apply(row) : null;
       if (Infinity.is(args.type(1).kind(), args.longAt(1, row))) {
@@ -65,11 +68,13 @@ final class TimeBuckets {
       }
       long moment = micros(args, 1, row, null);
       long from = hasOrigin ? micros(args, origin, row, zone) : months ? FIRST_OF_YEAR : MONDAY;
-      long offset = hasOffset ? args.longAt(last, row) : 0;
-      if (hasOffset && args.type(last).kind() == TypeKind.INTERVAL_MONTH) {
-        from = DateTimes.plusMonthsMicros(from, offset);
-        offset = 0;
+      Interval shift = hasOffset ? args.interval(last, row) : Interval.ZERO;
+      if (shift.months() != 0 && !months) {
+        throw Errors.notSupported(
+            "an offset of months for buckets of days or less; give an origin");
       }
+      from = shift.months() == 0 ? from : DateTimes.plusMonthsMicros(from, shift.months());
+      long offset = shift.dayTimeMicros();
       long local = zone == null ? moment : DateTimes.toLocal(moment, zone);
       long localStart =
           DateTimes.plus(start(months, width, from, DateTimes.plus(local, -offset)), offset);
@@ -78,8 +83,9 @@ final class TimeBuckets {
     };
   }
 
-  private static boolean isInterval(TypeKind kind) {
-    return kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS;
+  /** Whether a width counts months. */
+  private static boolean isMonths(Arguments args, int argument, int row) {
+    return !args.type(argument).isNumeric() && args.interval(argument, row).months() != 0;
   }
 
   private static RowFunction ofIntegers(Arguments args) {
@@ -115,11 +121,12 @@ final class TimeBuckets {
 
   /** TIME_BUCKETS(first, last, width [, zone]): every start that TIME_BUCKET gives between them. */
   static RowFunction between(Arguments args) {
-    boolean months = args.type(2).kind() == TypeKind.INTERVAL_MONTH;
-    long origin = months ? FIRST_OF_YEAR : args.type(2).isNumeric() ? 0 : MONDAY;
+
     IntFunction<ZoneId> zones =
         args.count() > 3 ? args.meaning(3, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
+      boolean months = isMonths(args, 2, row);
+      long origin = months ? FIRST_OF_YEAR : args.type(2).isNumeric() ? 0 : MONDAY;
       long width = width(args, 2, row);
       ZoneId zone = zones.apply(row);
       boolean dates = out.elements().type().kind() == TypeKind.DATE;
@@ -160,7 +167,17 @@ final class TimeBuckets {
   }
 
   private static long width(Arguments args, int argument, int row) {
-    long width = args.longAt(argument, row);
+    long width;
+    if (args.type(argument).isNumeric()) {
+      width = args.longAt(argument, row);
+    } else {
+      Interval interval = args.interval(argument, row);
+      if (interval.months() != 0 && interval.dayTimeMicros() != 0) {
+        throw Errors.invalidArgument(
+            "the width of TIME_BUCKET cannot have both months and days or time");
+      }
+      width = interval.months() != 0 ? interval.months() : interval.dayTimeMicros();
+    }
     if (width <= 0) {
       throw Errors.invalidArgument("the width of TIME_BUCKET must be positive");
     }

@@ -6,6 +6,7 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
@@ -83,10 +84,12 @@ final class TimestampFunctions {
 
   /** The zone that the first argument names, or the distance to UTC that it is. */
   private static ZoneId zone(Arguments args, int row) {
-    if (args.type(0).kind() != TypeKind.INTERVAL_MICROS) {
+    if (!IntervalCodec.isInterval(args.type(0))) {
       return TimeZones.require(args.string(0, row));
     }
-    long seconds = args.longAt(0, row) / DateTimes.MICROS_PER_SECOND;
+    long seconds =
+        IntervalArithmetic.fixedMicros(args.interval(0, row), "the offset of a time zone")
+            / DateTimes.MICROS_PER_SECOND;
     try {
       return ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds));
     } catch (DateTimeException | ArithmeticException e) {
@@ -111,7 +114,7 @@ final class TimestampFunctions {
   }
 
   static long gridPoint(Arguments args, int row) {
-    long width = args.longAt(0, row);
+    long width = IntervalArithmetic.fixedMicros(args.interval(0, row), "the width of DATE_BIN");
     if (width <= 0) {
       throw Errors.invalidArgument("the width of DATE_BIN must be positive");
     }

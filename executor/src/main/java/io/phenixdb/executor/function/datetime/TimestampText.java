@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.Interval;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** TO_CHAR of dates, times and intervals with the formats of PostgreSQL. Stateless. */
 public final class TimestampText {
   private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final int SECONDS_PER_DAY = 86_400;
 
   private static final String[] ROMAN_MONTHS = {
     "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII"
@@ -42,13 +42,12 @@ public final class TimestampText {
   }
 
   /** An interval in a format of numbers alone; 22007 for names and parts of a calendar. */
-  public static String ofInterval(long months, long micros, String format) {
+  public static String ofInterval(Interval interval, String format) {
     StringBuilder out = new StringBuilder();
     for (TimestampFormat.Part part : TimestampFormat.of(format).parts()) {
       switch (part) {
         case TimestampFormat.Literal literal -> out.append(literal.text());
-        case TimestampFormat.Field field ->
-            append(out, field, intervalField(months, micros, field));
+        case TimestampFormat.Field field -> append(out, field, intervalField(interval, field));
       }
     }
     return out.toString();
@@ -76,21 +75,22 @@ public final class TimestampText {
     };
   }
 
-  private static String intervalField(long months, long micros, TimestampFormat.Field field) {
+  private static String intervalField(Interval interval, TimestampFormat.Field field) {
+    long months = interval.months();
+    long micros = interval.micros();
     long seconds = micros / MICROS_PER_SECOND;
     int fraction = (int) (micros % MICROS_PER_SECOND);
-    long ofDay = seconds % SECONDS_PER_DAY;
-    long hour = ofDay / 3600;
+    long hour = seconds / 3600;
     long number =
         switch (field.name()) {
           case "YYYY" -> months / 12;
           case "MM" -> months % 12;
-          case "DD" -> seconds / SECONDS_PER_DAY;
+          case "DD" -> interval.days();
           case "HH24" -> hour;
           case "HH", "HH12" -> hour % 12 == 0 ? 12 : hour % 12;
-          case "MI" -> ofDay % 3600 / 60;
-          case "SS" -> ofDay % 60;
-          case "SSSS", "SSSSS" -> ofDay;
+          case "MI" -> seconds % 3600 / 60;
+          case "SS" -> seconds % 60;
+          case "SSSS", "SSSSS" -> seconds;
           case "MS" -> fraction / 1000;
           case "US" -> fraction;
           default ->

@@ -5,8 +5,10 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -19,8 +21,9 @@ final class Truncation {
   static RowFunction truncate(Arguments args) {
     IntFunction<DatetimeField> fields = args.meaning(0, DatetimeField::of);
     TypeKind kind = args.type(1).kind();
-    if (kind == TypeKind.INTERVAL_MONTH || kind == TypeKind.INTERVAL_MICROS) {
-      return (row, out) -> out.appendLong(wholeUnits(fields.apply(row), args.longAt(1, row), kind));
+    if (IntervalCodec.isInterval(args.type(1))) {
+      return (row, out) ->
+          IntervalCodec.append(out, wholeUnits(fields.apply(row), args.interval(1, row)));
     }
     ZoneId sessionZone = args.context().zone();
     IntFunction<ZoneId> zones =
@@ -48,7 +51,7 @@ final class Truncation {
   }
 
   /** An interval without what is less than a unit. */
-  private static long wholeUnits(DatetimeField field, long interval, TypeKind kind) {
+  private static Interval wholeUnits(DatetimeField field, Interval interval) {
     long months =
         switch (field) {
           case MONTH -> 1;
@@ -59,17 +62,15 @@ final class Truncation {
           case MILLENNIUM -> 12_000;
           default -> 0;
         };
-    if (kind == TypeKind.INTERVAL_MONTH) {
-      return months == 0 ? interval : interval / months * months;
-    }
     if (months > 0) {
-      return 0;
+      return Interval.of(interval.months() / months * months, 0, 0);
     }
     long unit = field.micros();
     if (unit == 0) {
       throw Errors.invalidArgument("an interval cannot be truncated to " + field);
     }
-    return interval / unit * unit;
+    long micros = field == DatetimeField.DAY ? 0 : interval.micros() / unit * unit;
+    return new Interval(interval.months(), interval.days(), micros);
   }
 
   private static long floorTime(DatetimeField field, long micros) {

@@ -2,18 +2,27 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Numerics;
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions that make JSON of values: numbers and truth values as they are, arrays as arrays,
@@ -144,9 +153,28 @@ final class JsonBuilding {
       }
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR ->
           out.append(CastText.text(column, row, zone));
+      case EXTENDED -> extended(out, type, ((BytesColumn) column).get(row), zone);
       case TIMESTAMP, TIMESTAMP_TZ ->
           JsonText.quote(out, timestamp(Objects.requireNonNull(CastText.text(column, row, zone))));
       default -> JsonText.quote(out, Objects.requireNonNull(CastText.text(column, row, zone)));
+    }
+  }
+
+  private static void extended(StringBuilder out, DataType type, byte[] value, ZoneId zone) {
+    RowType row = type.row();
+    if (row != null) {
+      @Nullable Object[] fields = RowCodec.fields(value);
+      out.append('{');
+      for (int i = 0; i < fields.length; i++) {
+        RowType.Field field = row.fields().get(i);
+        JsonText.quote(out.append(i == 0 ? "" : ","), field.name());
+        value(out.append(':'), BoxedValues.repeat(field.type(), fields[i], 1), 0, zone);
+      }
+      out.append('}');
+    } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
+      out.append(finite.toPlainString());
+    } else {
+      JsonText.quote(out, PostgresValues.text(type, value, DatetimeOutput.in(zone)));
     }
   }
 

@@ -17,6 +17,8 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.Interval;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,14 @@ final class ForecastFunction implements RowFunction {
   }
 
   private Length length(int argument, int row, String name) {
+    if (args.type(argument).is(ExtendedKind.INTERVAL) && !args.isNull(argument, row)) {
+      Interval interval = args.interval(argument, row);
+      if (interval.signum() > 0 && (interval.months() == 0 || interval.dayTimeMicros() == 0)) {
+        return interval.months() == 0
+            ? new Length(interval.dayTimeMicros(), Length.Unit.MICROS)
+            : new Length(interval.months(), Length.Unit.MONTHS);
+      }
+    }
     Length.Unit unit =
         switch (args.type(argument).kind()) {
           case TINYINT, SMALLINT, INTEGER, BIGINT -> Length.Unit.STEPS;

@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.series;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.series.Timeline;
 import io.phenixdb.executor.summary.DistinctSketch;
 import io.phenixdb.executor.summary.PercentileSketch;
@@ -9,7 +10,6 @@ import io.phenixdb.executor.summary.Summary;
 import io.phenixdb.executor.summary.SummaryKind;
 import io.phenixdb.executor.summary.WeightedSpan;
 import io.phenixdb.executor.summary.WeightedSpans;
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.builtin.TimeSeriesFunction;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -107,8 +107,8 @@ public final class SeriesFunctions {
     long end;
     try {
       end =
-          DateTimes.plusDaysAndTime(
-              start, args.longAt(2, row), zoned ? args.context().zone() : ZoneOffset.UTC);
+          IntervalArithmetic.shifted(
+              start, args.interval(2, row), zoned ? args.context().zone() : ZoneOffset.UTC);
     } catch (ArithmeticException e) {
       throw Errors.datetimeOverflow(type);
     }

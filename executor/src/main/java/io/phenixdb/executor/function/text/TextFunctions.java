@@ -2,10 +2,12 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
@@ -13,6 +15,7 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.Infinity;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -147,11 +150,20 @@ public final class TextFunctions {
             case TIMESTAMP_TZ ->
                 TimestampText.of(
                     DateTimes.local(DateTimes.toLocal(args.longAt(0, row), zone)), zone, format);
-            case INTERVAL_MICROS -> TimestampText.ofInterval(0, args.longAt(0, row), format);
-            case INTERVAL_MONTH -> TimestampText.ofInterval(args.longAt(0, row), 0, format);
-            default -> NumberFormat.of(format).write(number(args, row));
+            default ->
+                IntervalCodec.isInterval(args.type(0))
+                    ? TimestampText.ofInterval(shownInterval(args, row), format)
+                    : NumberFormat.of(format).write(number(args, row));
           });
     };
+  }
+
+  /** Outside of the PostgreSQL port, whole days are never counted as hours. */
+  private static Interval shownInterval(Arguments args, int row) {
+    Interval interval = args.interval(0, row);
+    return args.context().postgresOutput() == null
+        ? IntervalArithmetic.justifyHours(interval)
+        : interval;
   }
 
   private static BigDecimal number(Arguments args, int row) {

@@ -6,6 +6,7 @@ import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -98,6 +99,10 @@ public final class ValueFunctions {
       case INTERVAL_MONTH, INTERVAL_MICROS -> "interval";
       case ARRAY -> typeName(Objects.requireNonNull(type.component())) + "[]";
       case ENUM -> Objects.requireNonNull(type.enumeration()).name();
+      case EXTENDED ->
+          type.row() != null
+              ? type.row().name()
+              : Objects.requireNonNull(PostgresType.of(type)).sqlName();
       case JSON -> type.toString().toLowerCase(Locale.ROOT);
       default -> type.kind().name().toLowerCase(Locale.ROOT);
     };

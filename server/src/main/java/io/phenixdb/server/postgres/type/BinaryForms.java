@@ -1,7 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
 import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.ArrayColumn;
@@ -39,7 +38,8 @@ final class BinaryForms {
       case REAL ->
           (out, column, row) -> out.int32(Float.floatToIntBits((float) number(column, row)));
       case DOUBLE -> (out, column, row) -> out.int64(Double.doubleToLongBits(number(column, row)));
-      case DECIMAL -> (out, column, row) -> NumericForm.write(out, Decimals.get(column, row));
+      case DECIMAL -> ExtendedForms::decimal;
+      case EXTENDED -> ExtendedForms.binary(type);
       case INTERVAL_MONTH ->
           (out, column, row) -> out.int64(0).int32(0).int32(months(integer(column, row)));
       case INTERVAL_MICROS -> BinaryForms::dayTime;
@@ -154,7 +154,7 @@ final class BinaryForms {
       innermost = next;
     }
     ValueForm form = of(innermost);
-    int oid = WireType.of(innermost).oid();
+    int oid = innermost.enumeration() != null ? WireType.TEXT.oid() : WireType.oid(innermost);
     return (out, column, row) -> ArrayShape.of((ArrayColumn) column, row).write(out, oid, form);
   }
 }

@@ -82,7 +82,7 @@ public final class ParameterValue {
       case OID -> value.int32() & 0xffffffffL;
       case FLOAT4 -> value.float32();
       case FLOAT8 -> value.float64();
-      case NUMERIC -> NumericForm.read(value);
+      case NUMERIC -> ExtendedForms.read(value, DataType.NUMERIC);
       case DATE -> date(value.int32());
       case TIME -> time(value.int64());
       case TIMESTAMP -> moment(value.int64()).toLocalDateTime();

@@ -40,6 +40,9 @@ final class TextForms {
       case UUID ->
           (out, column, row) ->
               out.text(Objects.requireNonNull(CastText.text(column, row, datetimes.zone())));
+      case EXTENDED ->
+          (out, column, row) ->
+              out.text(Objects.requireNonNull(PostgresValues.text(column, row, datetimes)));
       case ENUM -> (out, column, row) -> out.text(BinaryForms.label(column, row));
       case VECTOR ->
           type.element() == VectorElement.BINARY ? TextForms::bits : TextForms::components;

@@ -74,7 +74,7 @@ public enum WireType {
   /** The type that values of one of ours have; that of the elements for an array. */
   static WireType of(DataType type) {
     return switch (type.kind()) {
-      case NULL, ENUM -> TEXT;
+      case NULL, ENUM, EXTENDED -> TEXT;
       case BOOLEAN -> BOOL;
       case TINYINT, SMALLINT -> INT2;
       case INTEGER -> INT4;
@@ -112,6 +112,9 @@ public enum WireType {
 
   /** Bytes that a value of a column takes; negative for those that differ. */
   public static int lengthBytes(DataType type) {
+    if (type.extension() != null) {
+      return Objects.requireNonNull(PostgresType.of(type)).lengthBytes();
+    }
     return type.component() == null ? of(type).lengthBytes : -1;
   }
 

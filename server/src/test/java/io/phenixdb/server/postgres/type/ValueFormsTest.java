@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.phenixdb.executor.value.PostgresIntervals;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.PostgresNumbers;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Interval;
+import io.phenixdb.storage.type.Numerics;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -34,9 +38,12 @@ class ValueFormsTest {
       BigDecimal signed = random.nextBoolean() ? value : value.negate();
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       ServerOutput out = new ServerOutput(bytes);
-      NumericForm.write(out, signed);
+      writeNumber(out, signed);
       out.flush();
-      assertEquals(signed, NumericForm.read(message(bytes.toByteArray())), "seed " + seed);
+      assertEquals(
+          signed,
+          ExtendedForms.read(message(bytes.toByteArray()), DataType.NUMERIC),
+          "seed " + seed);
     }
   }
 
@@ -51,7 +58,7 @@ class ValueFormsTest {
   void exactNumbersHaveTheBytesOfPostgres(String text, String expected) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ServerOutput out = new ServerOutput(bytes);
-    NumericForm.write(out, new BigDecimal(text));
+    writeNumber(out, new BigDecimal(text));
     out.flush();
     assertEquals(expected, HexFormat.of().formatHex(bytes.toByteArray()));
   }
@@ -116,10 +123,16 @@ class ValueFormsTest {
 
   @Test
   void intervalsHaveTheTextOfPostgres() {
-    assertEquals("1 year 2 mons", PostgresIntervals.ofMonths(14));
-    assertEquals("-1 mons", PostgresIntervals.ofMonths(-1));
-    assertEquals("00:00:00", PostgresIntervals.ofMicros(0));
-    assertEquals("1 day 02:03:04.5", PostgresIntervals.ofMicros(93_784_500_000L));
-    assertEquals("-00:00:01", PostgresIntervals.ofMicros(-1_000_000));
+    assertEquals("1 year 2 mons", IntervalStyle.POSTGRES.text(new Interval(14, 0, 0)));
+    assertEquals("-1 mons", IntervalStyle.POSTGRES.text(new Interval(-1, 0, 0)));
+    assertEquals("00:00:00", IntervalStyle.POSTGRES.text(Interval.ofMicros(0)));
+    assertEquals(
+        "1 day 02:03:04.5", IntervalStyle.POSTGRES.text(Interval.ofMicros(93_784_500_000L)));
+    assertEquals("-00:00:01", IntervalStyle.POSTGRES.text(Interval.ofMicros(-1_000_000)));
+  }
+
+  private static void writeNumber(ServerOutput out, BigDecimal value) {
+    BinaryForms.of(DataType.NUMERIC)
+        .write(out, BoxedValues.repeat(DataType.NUMERIC, Numerics.encode(value), 1), 0);
   }
 }

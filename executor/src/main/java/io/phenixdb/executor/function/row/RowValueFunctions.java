@@ -1,0 +1,59 @@
+package io.phenixdb.executor.function.row;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Decimals;
+import io.phenixdb.executor.value.extended.RowCodec;
+import io.phenixdb.planner.builtin.RowValueFunction;
+import io.phenixdb.storage.batch.ColumnVector;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Builds rows and takes them apart. */
+public final class RowValueFunctions {
+  private RowValueFunctions() {}
+
+  /** The computation of a function. */
+  public static RowFunction.Factory of(RowValueFunction function) {
+    return switch (function) {
+      case ROW -> RowValueFunctions::row;
+      case FIELD ->
+          args -> (row, out) -> BoxedValues.append(out, fields(args, row)[args.intAt(1, row)]);
+      case ROW_IS_NULL ->
+          args ->
+              (row, out) ->
+                  out.appendLong(
+                      args.isNull(0, row)
+                              || Arrays.stream(fields(args, row)).allMatch(Objects::isNull)
+                          ? 1
+                          : 0);
+      case ROW_IS_NOT_NULL ->
+          args ->
+              (row, out) ->
+                  out.appendLong(
+                      args.isNull(0, row)
+                              || Arrays.stream(fields(args, row)).anyMatch(Objects::isNull)
+                          ? 0
+                          : 1);
+    };
+  }
+
+  private static @Nullable Object[] fields(Arguments args, int row) {
+    return RowCodec.fields(args.value(0, row));
+  }
+
+  private static RowFunction row(Arguments args) {
+    // A long decimal may come as longs, but a row holds it in the layout of its type.
+    ColumnVector[] columns = new ColumnVector[args.count()];
+    Arrays.setAll(columns, i -> Decimals.inLayout(args.column(i), args.type(i)));
+    return (row, out) -> {
+      @Nullable Object[] fields = new Object[columns.length];
+      for (int i = 0; i < fields.length; i++) {
+        fields[i] = BoxedValues.get(columns[i], args.position(i, row));
+      }
+      BoxedValues.append(out, RowCodec.box(fields, out.type()));
+    };
+  }
+}
