@@ -1,5 +1,22 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.planner.builtin.BitStringFunction;
+import io.phenixdb.executor.function.text.BitStringFunctions;
+import io.phenixdb.planner.builtin.ContribFunction;
+import io.phenixdb.executor.function.contrib.ContribFunctions;
+import io.phenixdb.planner.builtin.ExtendedFunction;
+import io.phenixdb.planner.builtin.HstoreFunction;
+import io.phenixdb.executor.function.contrib.HstoreFunctions;
+import io.phenixdb.planner.builtin.NetworkFunction;
+import io.phenixdb.executor.function.network.NetworkFunctions;
+import io.phenixdb.planner.builtin.OpenVectorFunction;
+import io.phenixdb.executor.function.vector.OpenVectorFunctions;
+import io.phenixdb.planner.builtin.RangeFunction;
+import io.phenixdb.executor.function.range.RangeFunctions;
+import io.phenixdb.planner.builtin.StandardFunction;
+import io.phenixdb.executor.function.standard.StandardFunctions;
+import io.phenixdb.planner.builtin.ZonedTimeFunction;
+import io.phenixdb.executor.function.datetime.ZonedTimeFunctions;
 import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
@@ -100,12 +117,25 @@ final class FunctionCompiler {
       case SpanFunction span -> call(span, SpanFunctions.of(span), arguments, type);
       case ArrayFunction array -> call(array, ArrayFunctions.of(array), arguments, type);
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
-      case NumericFunction numeric -> call(numeric, NumericFunctions.of(numeric), arguments, type);
-      case IntervalFunction interval ->
-          call(interval, IntervalFunctions.of(interval), arguments, type);
-      case RowValueFunction row -> call(row, RowValueFunctions.of(row), arguments, type);
+      case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
       case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
+    };
+  }
+
+  private static RowFunction.Factory extended(ExtendedFunction function, DataType type) {
+    return switch (function) {
+      case NumericFunction numeric -> NumericFunctions.of(numeric);
+      case IntervalFunction interval -> IntervalFunctions.of(interval);
+      case RowValueFunction row -> RowValueFunctions.of(row);
+      case OpenVectorFunction vector -> OpenVectorFunctions.of(vector, type);
+      case BitStringFunction bits -> BitStringFunctions.of(bits);
+      case HstoreFunction hstore -> HstoreFunctions.of(hstore);
+      case NetworkFunction network -> NetworkFunctions.of(network);
+      case RangeFunction range -> RangeFunctions.of(range, type);
+      case ZonedTimeFunction time -> ZonedTimeFunctions.of(time);
+      case ContribFunction contrib -> ContribFunctions.of(contrib);
+      case StandardFunction standard -> StandardFunctions.of(standard, type);
     };
   }
 

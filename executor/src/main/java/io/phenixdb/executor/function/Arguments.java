@@ -1,5 +1,8 @@
 package io.phenixdb.executor.function;
 
+import java.util.ArrayList;
+import io.phenixdb.executor.value.BoxedValues;
+import java.util.List;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.executor.value.extended.NumericCodec;
@@ -131,12 +134,28 @@ public final class Arguments {
 
   /** Where an argument ends; one of type CHAR does behind the blanks that fill it up. */
   public int filledEnd(int argument, int row) {
-    return ((BytesColumn) columns[argument]).offsets()[position(argument, row) + 1];
+    return ((BytesColumn) columns[argument]).keyEnd(position(argument, row));
   }
 
   /** A copy of an argument whose layout is BYTES. */
   public byte[] value(int argument, int row) {
     return ((BytesColumn) columns[argument]).get(position(argument, row));
+  }
+
+  /** An argument in the layout of its type, or null. */
+  public @Nullable Object boxed(int argument, int row) {
+    return BoxedValues.get(columns[argument], position(argument, row));
+  }
+
+  /** The elements of an array of texts. */
+  public List<@Nullable String> strings(int argument, int row) {
+    ArrayColumn arrays = arrays(argument);
+    int array = position(argument, row);
+    List<@Nullable String> texts = new ArrayList<>();
+    for (int i = arrays.offsets()[array]; i < arrays.offsets()[array + 1]; i++) {
+      texts.add(arrays.elements().isNull(i) ? null : ((BytesColumn) arrays.elements()).string(i));
+    }
+    return texts;
   }
 
   /** An argument of any numeric type, as a NUMERIC. */

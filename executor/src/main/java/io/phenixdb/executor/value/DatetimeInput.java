@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.executor.value.extended.ZonedTime;
 import static io.phenixdb.executor.value.DateTimes.MICROS_PER_DAY;
 
 import io.phenixdb.parser.datetime.DateOrder;
@@ -131,6 +132,20 @@ public record DatetimeInput(
     zoneOf(fields, text, DataType.TIME);
     Long micros = fields.timeMicros();
     return micros == null ? Math.floorMod(localNow(), MICROS_PER_DAY) : micros;
+  }
+
+  /** A time of day with the offset of its zone on its date, or today; errors as {@link #parse}. */
+  public ZonedTime zonedTime(String text) {
+    try {
+      DatetimeFields fields = DatetimeParser.time(text, order);
+      ZoneId textZone = zoneOf(fields, text, DataType.TIMETZ);
+      long micros = time(text);
+      long day = fields.date() == null ? DateTimes.day(localNow()) : fields.date().toEpochDay();
+      long instant = DateTimes.toUtc(DateTimes.plus(DateTimes.midnight(day), micros), textZone);
+      return new ZonedTime(micros, ZonedTime.at(instant, textZone).offset());
+    } catch (DatetimeSyntaxException e) {
+      throw failure(e, text, DataType.TIMETZ);
+    }
   }
 
   /** A type without a time zone ignores the zone of the text, as in ISO SQL and PostgreSQL. */

@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
  * The ISO text of dates, times, timestamps and intervals. Years before Christ are counted from 1
  * and have {@code BC} at the end; there is no year 0.
  */
-final class DatetimeText {
+public final class DatetimeText {
   private DatetimeText() {}
 
   static String date(long days) {
@@ -35,7 +35,8 @@ final class DatetimeText {
     pad(out, date.getDayOfMonth(), 2);
   }
 
-  static String time(long micros) {
+  /** A time of day. */
+ public static String time(long micros) {
     StringBuilder out = new StringBuilder(15);
     appendTime(out, micros);
     return out.toString();
@@ -89,7 +90,7 @@ final class DatetimeText {
   }
 
   /** An offset without minutes where they are zero. */
-  static String offset(ZoneOffset offset) {
+  public static String offset(ZoneOffset offset) {
     String id = offset.getId();
     return id.equals("Z") ? "+00" : id.endsWith(":00") ? id.substring(0, 3) : id;
   }

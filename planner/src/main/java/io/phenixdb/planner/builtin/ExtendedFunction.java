@@ -8,7 +8,12 @@ import java.util.List;
  * its overloads; an operator is named by its symbol.
  */
 public sealed interface ExtendedFunction extends ScalarFunction
-    permits NumericFunction, IntervalFunction, RowValueFunction {
+    permits NumericFunction, IntervalFunction, RowValueFunction, OpenVectorFunction, BitStringFunction, HstoreFunction, NetworkFunction, RangeFunction, ZonedTimeFunction, ContribFunction, StandardFunction {
+  /** Its declarations, where one computation serves several signatures. */
+  default List<Declaration> overloads() {
+    return List.of(declaration());
+  }
+
   /** All of them, by type. */
   static List<ScalarFunction> all() {
     return Arrays.stream(ExtendedFunction.class.getPermittedSubclasses())

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.batch;
 
+import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import java.nio.charset.StandardCharsets;
@@ -127,10 +128,10 @@ public final class ColumnBuilder {
     offsets[++size] = newEnd;
   }
 
-  /** Appends text to a BYTES column. */
+  /** Appends text to a BYTES column. For an extended type the text is the key of the value. */
   public void appendString(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    appendBytes(utf8, 0, utf8.length);
+    byte[] stored = type.extension() == null ? utf8 : ExtendedValues.of(utf8); appendBytes(stored, 0, stored.length);
   }
 
   /** Appends a copy of {@code dimension} components to a VECTOR column. */

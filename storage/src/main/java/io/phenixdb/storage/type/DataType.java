@@ -70,7 +70,20 @@ public record DataType(
   /** Months, days and microseconds. */
   public static final DataType INTERVAL = of(ExtendedKind.INTERVAL);
 
-  /** The result of AGE: an INTERVAL that JDBC returns as a string. */
+  public static final DataType OPEN_VECTOR = of(ExtendedKind.VECTOR);
+public static final DataType OPEN_HALFVEC = of(ExtendedKind.HALFVEC);
+public static final DataType SPARSEVEC = of(ExtendedKind.SPARSEVEC);
+public static final DataType VARBIT = of(ExtendedKind.VARBIT);
+public static final DataType TSVECTOR = of(ExtendedKind.TSVECTOR);
+public static final DataType TSQUERY = of(ExtendedKind.TSQUERY);
+public static final DataType CITEXT = of(ExtendedKind.CITEXT);
+public static final DataType HSTORE = of(ExtendedKind.HSTORE);
+public static final DataType INET = of(ExtendedKind.INET);
+public static final DataType CIDR = of(ExtendedKind.CIDR);
+public static final DataType MACADDR = of(ExtendedKind.MACADDR);
+public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
+
+/** The result of AGE: an INTERVAL that JDBC returns as a string. */
   public static final DataType INTERVAL_IN_WORDS = interval(IntervalRange.WORDS, UNBOUNDED);
 
   public DataType {

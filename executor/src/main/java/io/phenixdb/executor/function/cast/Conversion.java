@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.cast;
 
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
@@ -158,10 +159,13 @@ interface Conversion {
       };
     }
     return (row, out) ->
-        BoxedValues.append(out, CastText.parse(text(column, row, context), to, context.zone()));
+        BoxedValues.append(out, CastText.parse(text(column, row, to, context), to, context.zone()));
   }
 
-  private static String text(ColumnVector column, int row, EvaluationContext context) {
+  private static String text(ColumnVector column, int row, DataType to, EvaluationContext context) {
+ if (column.type().extension() != null) {
+   String own = TypeCodec.of(column.type()).castText(((BytesColumn) column).get(row), to);
+   if (own != null) { return own; } }
     DatetimeOutput styles = column.type().extension() == null ? null : context.postgresOutput();
     return Objects.requireNonNull(
         styles == null

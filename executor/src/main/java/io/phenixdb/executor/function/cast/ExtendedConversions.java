@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.cast;
 
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
@@ -31,7 +32,7 @@ final class ExtendedConversions {
     RowType source = from.row();
     RowType target = to.row();
     if (source == null || target == null) {
-      ofCodecs(from, to, ZoneOffset.UTC);
+      ofCodecs(from, to, DatetimeInput.in(ZoneOffset.UTC));
     } else if (source.fields().size() != target.fields().size()) {
       throw Errors.cannotCast(from, to);
     } else {
@@ -49,20 +50,20 @@ final class ExtendedConversions {
     UnaryOperator<Object> conversion =
         from.row() != null && to.row() != null
             ? ofFields(from, to, context)
-            : ofCodecs(from, to, context.zone());
+            : ofCodecs(from, to, context.datetimeInput());
     return (row, out) ->
         BoxedValues.append(
             out, conversion.apply(Objects.requireNonNull(BoxedValues.get(column, row))));
   }
 
-  private static UnaryOperator<Object> ofCodecs(DataType from, DataType to, ZoneId zone) {
+  private static UnaryOperator<Object> ofCodecs(DataType from, DataType to, DatetimeInput datetimes) {
     if (from.extension() == to.extension()) {
       TypeCodec codec = TypeCodec.of(to);
       return value -> codec.fit((byte[]) value, to);
     }
     for (DataType type : List.of(to, from)) {
       UnaryOperator<Object> conversion =
-          type.extension() == null ? null : TypeCodec.of(type).conversion(from, to, zone);
+          type.extension() == null ? null : TypeCodec.of(type).conversion(from, to, datetimes);
       if (conversion != null) {
         return conversion;
       }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.datetime;
 
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.executor.value.extended.ZonedTime;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
@@ -37,7 +39,8 @@ final class FieldExtraction {
         append(out, ofInterval(field, args.interval(1, row), args.type(1)));
         return;
       }
-      if (!(args.column(1) instanceof LongColumn)) {
+      if (args.type(1).is(ExtendedKind.TIMETZ)) { append(out, ofZonedTime(field, ZonedTime.decode(args.value(1, row)))); return; }
+if (!(args.column(1) instanceof LongColumn)) {
         throw Errors.invalidArgument("EXTRACT from a value of " + args.type(1));
       }
       long value = args.longAt(1, row);
@@ -104,6 +107,16 @@ final class FieldExtraction {
                   Math.floorMod(value, DateTimes.MICROS_PER_DAY),
                   type);
       default -> throw Errors.invalidArgument("EXTRACT from a value of " + type);
+    };
+  }
+
+  private static BigDecimal ofZonedTime(DatetimeField field, ZonedTime time) {
+    int offsetSeconds = time.offset().getTotalSeconds();
+    return switch (field) {
+      case TIMEZONE -> BigDecimal.valueOf(offsetSeconds);
+      case TIMEZONE_HOUR -> BigDecimal.valueOf(offsetSeconds / 3600);
+      case TIMEZONE_MINUTE -> BigDecimal.valueOf(offsetSeconds / 60 % 60);
+      default -> timePart(field, field == DatetimeField.EPOCH ? time.utcMicros() : time.micros(), DataType.TIMETZ);
     };
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.datetime;
 
+import java.time.ZoneOffset;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
@@ -14,8 +15,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.function.IntFunction;
 
-/** DATE_TRUNC. */
-final class Truncation {
+/** DATE_TRUNC, and FLOOR and CEIL to a unit. */ public final class Truncation {
   private Truncation() {}
 
   static RowFunction truncate(Arguments args) {
@@ -43,6 +43,34 @@ final class Truncation {
     };
   }
 
+  /** Arguments: field name, value; the first start of the field's unit that is not before it. */
+  public static long ceiling(Arguments args, int row) {
+    DatetimeField field = DatetimeField.of(args.string(0, row));
+    TypeKind kind = args.type(1).kind();
+    long value = args.longAt(1, row);
+    ZoneId zone = kind == TypeKind.TIMESTAMP_TZ ? args.context().zone() : ZoneOffset.UTC;
+    long micros = kind == TypeKind.DATE ? DateTimes.midnight(value) : value;
+    long floor = DateTimes.isInfinite(micros) ? micros : floorInstant(field, micros, zone);
+    if (floor == micros) {
+      return value;
+    }
+    long days = field == DatetimeField.WEEK ? 7 : field == DatetimeField.DAY ? 1 : 0;
+    long next = IntervalArithmetic.shifted(floor, Interval.of(months(field), days, days == 0 ? field.micros() : 0), zone);
+    return kind == TypeKind.DATE ? DateTimes.day(next) : kind == TypeKind.TIME ? next % DateTimes.MICROS_PER_DAY : next;
+  }
+
+  private static long months(DatetimeField field) {
+    return switch (field) {
+      case MONTH -> 1;
+      case QUARTER -> 3;
+      case YEAR -> 12;
+      case DECADE -> 120;
+      case CENTURY -> 1200;
+      case MILLENNIUM -> 12_000;
+      default -> 0;
+    };
+  }
+
   private static long floorInstant(DatetimeField field, long micros, ZoneId zone) {
     // An hour that clocks show twice is two hours.
     return field.micros() > 0 && field != DatetimeField.DAY
@@ -52,16 +80,7 @@ final class Truncation {
 
   /** An interval without what is less than a unit. */
   private static Interval wholeUnits(DatetimeField field, Interval interval) {
-    long months =
-        switch (field) {
-          case MONTH -> 1;
-          case QUARTER -> 3;
-          case YEAR -> 12;
-          case DECADE -> 120;
-          case CENTURY -> 1200;
-          case MILLENNIUM -> 12_000;
-          default -> 0;
-        };
+    long months = months(field);
     if (months > 0) {
       return Interval.of(interval.months() / months * months, 0, 0);
     }

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.json;
 
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.executor.value.extended.HstoreCodec;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
@@ -171,7 +173,7 @@ final class JsonBuilding {
         value(out.append(':'), BoxedValues.repeat(field.type(), fields[i], 1), 0, zone);
       }
       out.append('}');
-    } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
+    } else if (type.is(ExtendedKind.HSTORE)) { out.append(HstoreCodec.json(value)); } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
       out.append(finite.toPlainString());
     } else {
       JsonText.quote(out, PostgresValues.text(type, value, DatetimeOutput.in(zone)));

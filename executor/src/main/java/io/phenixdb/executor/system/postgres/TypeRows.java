@@ -121,7 +121,7 @@ final class TypeRows {
         "typowner", 10,
         "typlen", type.lengthBytes(),
         "typbyval", byValue(type),
-        "typtype", pseudo ? 'p' : 'b',
+        "typtype", pseudo ? 'p' : type.category() == 'R' ? 'r' : 'b',
         "typcategory", type.category(),
         "typispreferred", isPreferred(type),
         "typisdefined", true,
@@ -140,7 +140,7 @@ final class TypeRows {
 
   private static boolean isPreferred(PostgresType type) {
     return switch (type) {
-      case BOOL, TEXT, OID, FLOAT8, TIMESTAMPTZ, INTERVAL -> true;
+      case BOOL, TEXT, OID, FLOAT8, TIMESTAMPTZ, INTERVAL, INET, VARBIT -> true;
       default -> false;
     };
   }

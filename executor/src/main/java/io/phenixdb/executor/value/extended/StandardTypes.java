@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value.extended;
 
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -56,7 +57,7 @@ public final class StandardTypes {
           .toArray();
     }
     UnaryOperator<Object> conversion =
-        of(type).isCharacter() ? null : TypeCodec.of(type).conversion(type, of(type), zone);
+        of(type).isCharacter() ? null : TypeCodec.of(type).conversion(type, of(type), DatetimeInput.in(zone));
     return conversion == null
         ? CastText.text(type, value, zone).getBytes(StandardCharsets.UTF_8)
         : conversion.apply(value);

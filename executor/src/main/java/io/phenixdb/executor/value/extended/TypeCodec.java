@@ -20,6 +20,16 @@ public interface TypeCodec {
       case NUMERIC -> new NumericCodec();
       case INTERVAL -> new IntervalCodec();
       case ROW -> new RowCodec();
+ case VECTOR, HALFVEC -> new VectorCodec();
+ case SPARSEVEC -> new SparseVectorCodec();
+ case VARBIT -> new BitStringCodec();
+ case TSVECTOR, TSQUERY -> new TextSearchCodec();
+ case CITEXT -> new CaselessTextCodec();
+ case HSTORE -> new HstoreCodec();
+ case INET, CIDR -> new NetworkCodec();
+ case MACADDR -> new MacAddressCodec();
+ case TIMETZ -> new ZonedTimeCodec();
+ case INT4RANGE, INT8RANGE, NUMRANGE, DATERANGE, TSRANGE, TSTZRANGE -> new RangeCodec();
     };
   }
 
@@ -34,6 +44,11 @@ public interface TypeCodec {
     return text(value, type, DatetimeOutput.in(zone));
   }
 
+  /** The text that a cast to a type of texts gives, or null where that is the usual text. */
+  default @Nullable String castText(byte[] value, DataType to) {
+    return null;
+  }
+
   /** Applies the length, precision or other modifier of a type to a value of the same kind. */
   default byte[] fit(byte[] value, DataType type) {
     return value;
@@ -45,7 +60,7 @@ public interface TypeCodec {
    *
    * @return null where there is no such conversion
    */
-  default @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, ZoneId zone) {
+  default @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
     return null;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.postgres.message.ClientMessage;
@@ -48,9 +49,9 @@ public final class ParameterValue {
    * @throws DatabaseException 0A000 for a type whose binary form is not known here
    */
   public static @Nullable Object ofBinary(ClientMessage value, int oid) {
-    WireType element = WireType.elementOf(oid);
+    boolean array = WireType.elementOf(oid) != null || PostgresType.elementOf(oid) != null;
     try {
-      Object read = element != null ? array(value) : scalar(value, oid);
+      Object read = array ? array(value) : scalar(value, oid);
       if (value.remaining() == 0) {
         return read;
       }
@@ -66,7 +67,9 @@ public final class ParameterValue {
 
   private static Object scalar(ClientMessage value, int oid) {
     WireType type = WireType.of(oid);
-    if (type == null) {
+    PostgresType other = type == null ? PostgresType.of(oid) : null;
+ if (other != null && other.columnType().extension() != null) { return ExtendedForms.read(value, other.columnType()); }
+ if (type == null) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "the binary form of the type with OID " + oid + " is not known; send text");

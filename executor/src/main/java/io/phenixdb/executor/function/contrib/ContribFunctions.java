@@ -1,0 +1,150 @@
+package io.phenixdb.executor.function.contrib;
+
+import io.phenixdb.executor.function.Arguments;
+import java.util.Arrays;
+import java.math.BigInteger;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.value.CastText;
+import io.phenixdb.planner.builtin.ContribFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.executor.value.Errors;
+import java.security.GeneralSecurityException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.security.MessageDigest;
+import java.util.regex.Pattern;
+import java.security.SecureRandom;
+import java.util.TreeSet;
+import java.time.ZoneOffset;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+
+/** The functions of pg_trgm and pgcrypto. */
+public final class ContribFunctions {
+  private static final Map<String, String> DIGESTS =
+      Map.of("md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384", "SHA-384", "sha512", "SHA-512");
+  private static final int MAX_RANDOM_BYTES = 1_024;
+  private static final Pattern BCRYPT_SALT = Pattern.compile("\\$(2[aby])\\$(\\d\\d)\\$([./A-Za-z0-9]{22}).*");
+  private static final String BCRYPT_DIGITS = "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+  private static final int SALT_BYTES = 16;
+  private static final int MIN_COST = 4;
+  private static final int DEFAULT_COST = 6;
+
+  /** A hash cannot be cancelled, and this cost takes seconds. */
+  private static final int MAX_COST = 16;
+
+  private ContribFunctions() {}
+
+  /** The computation of a function. */
+  public static BoxedFunction of(ContribFunction function) {
+    return switch (function) {
+      case SIMILARITY -> (args, row) -> (double) similarity(args, row);
+      case WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, false);
+      case STRICT_WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, true);
+      case SHOW_TRGM -> (args, row) -> Trigrams.of(args.string(0, row)).all().stream().distinct().sorted().toList();
+      case IS_SIMILAR -> (args, row) -> similarity(args, row) >= threshold(args, "", 0.3);
+      case IS_SIMILAR_WORD -> (args, row) -> best(args, row, 0, false) >= threshold(args, "word_", 0.6);
+      case HAS_SIMILAR_WORD -> (args, row) -> best(args, row, 1, false) >= threshold(args, "word_", 0.6);
+      case IS_SIMILAR_STRICT_WORD -> (args, row) -> best(args, row, 0, true) >= threshold(args, "strict_word_", 0.5);
+      case HAS_SIMILAR_STRICT_WORD -> (args, row) -> best(args, row, 1, true) >= threshold(args, "strict_word_", 0.5);
+      case TRIGRAM_DISTANCE -> (args, row) -> (double) (1 - similarity(args, row));
+      case WORD_DISTANCE -> (args, row) -> (double) (1 - best(args, row, 0, false));
+      case STRICT_WORD_DISTANCE -> (args, row) -> (double) (1 - best(args, row, 0, true));
+      case DIGEST, DIGEST_OF_BYTES -> (args, row) -> digest(args.string(1, row), args.value(0, row));
+      case HMAC, HMAC_OF_BYTES -> ContribFunctions::hmac;
+      case GEN_RANDOM_BYTES -> (args, row) -> randomBytes(args.intAt(0, row));
+      case GEN_SALT -> ContribFunctions::salt;
+      case CRYPT -> ContribFunctions::crypt;
+    };
+  }
+
+  private static float similarity(Arguments args, int row) {
+    return Trigrams.of(args.string(0, row)).similarity(Trigrams.of(args.string(1, row)));
+  }
+
+  private static float best(Arguments args, int row, int word, boolean wholeWords) {
+    return Trigrams.of(args.string(word, row))
+        .bestSimilarity(Trigrams.of(args.string(1 - word, row)), wholeWords, args.context()::checkCancelled);
+  }
+
+  private static double threshold(Arguments args, String kind, double unset) {
+    String text;
+    try {
+      text = args.context().setting("pg_trgm." + kind + "similarity_threshold");
+    } catch (DatabaseException notSet) {
+      return unset;
+    }
+    return text.isEmpty() ? unset : (Double) CastText.parse(text, DataType.DOUBLE, ZoneOffset.UTC);
+  }
+
+  private static String algorithm(String name) {
+    String algorithm = DIGESTS.get(name.toLowerCase(Locale.ROOT));
+    if (algorithm == null) {
+      throw Errors.invalidArgument("'" + name + "' is no digest; use one of " + new TreeSet<>(DIGESTS.keySet()));
+    }
+    return algorithm;
+  }
+
+  /** The digest of some bytes by pgcrypto's name of an algorithm; 22023 for another name. */
+  public static byte[] digest(String name, byte[] data) {
+    try {
+      return MessageDigest.getInstance(algorithm(name)).digest(data);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JDK lacks " + name, e);
+    }
+  }
+
+  private static byte[] hmac(Arguments args, int row) {
+    String algorithm = "Hmac" + algorithm(args.string(2, row)).replace("-", "");
+    byte[] key = args.value(1, row);
+    try {
+      Mac mac = Mac.getInstance(algorithm);
+      // The JDK refuses an empty key, and HMAC pads every key with zeros.
+      mac.init(new SecretKeySpec(key.length == 0 ? new byte[1] : key, algorithm));
+      return mac.doFinal(args.value(0, row));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JDK lacks " + algorithm, e);
+    }
+  }
+
+  private static byte[] randomBytes(int count) {
+    if (count < 1 || count > MAX_RANDOM_BYTES) {
+      throw Errors.invalidArgument("GEN_RANDOM_BYTES makes 1 to " + MAX_RANDOM_BYTES + " bytes, not " + count);
+    }
+    byte[] bytes = new byte[count];
+    new SecureRandom().nextBytes(bytes);
+    return bytes;
+  }
+
+  private static int cost(int cost) {
+    if (cost < MIN_COST || cost > MAX_COST) {
+      throw Errors.invalidArgument("the cost of bcrypt is " + MIN_COST + " to " + MAX_COST + ", not " + cost);
+    }
+    return cost;
+  }
+
+  private static String salt(Arguments args, int row) {
+    if (!args.string(0, row).equalsIgnoreCase("bf")) {
+      throw Errors.notSupported("GEN_SALT supports only the algorithm 'bf'");
+    }
+    int cost = cost(args.count() > 1 ? args.intAt(1, row) : DEFAULT_COST);
+    String digits = OpenBSDBCrypt.generate("2a", new byte[0], randomBytes(SALT_BYTES), MIN_COST).substring(7, 29);
+    return String.format(Locale.ROOT, "$2a$%02d$%s", cost, digits);
+  }
+
+  private static String crypt(Arguments args, int row) {
+    Matcher salt = BCRYPT_SALT.matcher(args.string(1, row));
+    if (!salt.matches()) {
+      throw Errors.notSupported("CRYPT supports only salts of bcrypt; make one with GEN_SALT('bf')");
+    }
+    BigInteger bits = BigInteger.ONE;
+    for (int i = 0; i < salt.group(3).length(); i++) {
+      bits = bits.shiftLeft(6).add(BigInteger.valueOf(BCRYPT_DIGITS.indexOf(salt.group(3).charAt(i))));
+    }
+    byte[] bytes = Arrays.copyOfRange(bits.shiftRight(4).toByteArray(), 1, 1 + SALT_BYTES);
+    return OpenBSDBCrypt.generate(salt.group(1), args.value(0, row), bytes, cost(Integer.parseInt(salt.group(2))));
+  }
+}

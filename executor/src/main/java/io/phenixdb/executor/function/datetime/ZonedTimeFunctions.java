@@ -1,0 +1,35 @@
+package io.phenixdb.executor.function.datetime;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.TimeZones;
+import java.time.ZoneOffset;
+import io.phenixdb.executor.value.extended.ZonedTime;
+import io.phenixdb.planner.builtin.ZonedTimeFunction;
+/** The functions and operators of TIME WITH TIME ZONE. */
+public final class ZonedTimeFunctions {
+  private ZonedTimeFunctions() {}
+
+  /** The computation of a function. */
+  public static BoxedFunction of(ZonedTimeFunction function) {
+    return switch (function) {
+      case TIMETZ_PLUS_INTERVAL -> (args, row) -> shifted(args, row, 1);
+      case TIMETZ_MINUS_INTERVAL -> (args, row) -> shifted(args, row, -1);
+      case DATE_PLUS_TIMETZ -> (args, row) -> DateTimes.plus(DateTimes.midnight(args.longAt(0, row)), ZonedTime.decode(args.value(1, row)).utcMicros());
+      case TIMETZ_IN_ZONE -> ZonedTimeFunctions::inZone;
+    };
+  }
+
+  private static byte[] shifted(Arguments args, int row, int sign) {
+    ZonedTime time = ZonedTime.decode(args.value(0, row));
+    long amount = args.interval(1, row).micros() % DateTimes.MICROS_PER_DAY;
+    return ZonedTime.at(time.utcMicros() + sign * amount, time.offset()).encode(DataType.TIMETZ);
+  }
+
+  private static byte[] inZone(Arguments args, int row) {
+    ZoneOffset offset = TimeZones.require(args.string(0, row)).getRules().getOffset(args.context().statementStart());
+    return ZonedTime.at(ZonedTime.decode(args.value(1, row)).utcMicros(), offset).encode(DataType.TIMETZ);
+  }
+}

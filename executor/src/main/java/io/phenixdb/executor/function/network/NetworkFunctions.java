@@ -1,0 +1,99 @@
+package io.phenixdb.executor.function.network;
+
+import io.phenixdb.executor.function.Arguments;
+import java.util.function.BiFunction;
+import java.math.BigInteger;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.Errors;
+import java.util.function.Function;
+import io.phenixdb.executor.value.extended.Network;
+import io.phenixdb.planner.builtin.NetworkFunction;
+/** The functions and operators of INET and CIDR. */
+public final class NetworkFunctions {
+  private NetworkFunctions() {}
+
+  /** The computation of a function. */
+  public static BoxedFunction of(NetworkFunction function) {
+    return switch (function) {
+      case INET_WITHIN -> binary((a, b) -> b.contains(a) && b.prefix() < a.prefix());
+      case INET_WITHIN_OR_EQUAL -> binary((a, b) -> b.contains(a));
+      case INET_CONTAINS -> binary((a, b) -> a.contains(b) && a.prefix() < b.prefix());
+      case INET_CONTAINS_OR_EQUAL -> binary(Network::contains);
+      case INET_OVERLAPS -> binary((a, b) -> a.contains(b) || b.contains(a));
+      case INET_NOT -> unary(a -> with(a, a.address().xor(allBits(a)), a.prefix()));
+      case INET_AND -> binary((a, b) -> with(a, a.address().and(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+      case INET_OR -> binary((a, b) -> with(a, a.address().or(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+      case INET_PLUS -> (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)));
+      case INET_MINUS -> (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)).negate());
+      case INET_DIFFERENCE -> binary(NetworkFunctions::difference);
+      case HOST -> unary(Network::host);
+      case FAMILY -> unary(a -> a.width() == Network.IPV4_BITS ? 4 : 6);
+      case MASKLEN -> unary(Network::prefix);
+      case NETMASK -> unary(a -> with(a, a.hostMask().xor(allBits(a)), a.width()));
+      case HOSTMASK -> unary(a -> with(a, a.hostMask(), a.width()));
+      case NETWORK -> unary(a -> a.network().encode());
+      case BROADCAST -> unary(a -> with(a, a.address().or(a.hostMask()), a.prefix()));
+      case SET_MASKLEN -> (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).encode();
+      case CIDR_SET_MASKLEN -> (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).network().encode();
+      case INET_SAME_FAMILY -> binary((a, b) -> a.width() == b.width());
+      case INET_MERGE -> binary(NetworkFunctions::merged);
+    };
+  }
+
+  private static Network first(Arguments args, int row) {
+    return Network.decode(args.value(0, row));
+  }
+
+  private static BoxedFunction unary(Function<Network, Object> function) {
+    return (args, row) -> function.apply(first(args, row));
+  }
+
+  private static BoxedFunction binary(BiFunction<Network, Network, Object> function) {
+    return (args, row) -> function.apply(first(args, row), Network.decode(args.value(1, row)));
+  }
+
+  private static byte[] with(Network family, BigInteger address, int prefix) {
+    return new Network(family.width(), address, prefix).encode();
+  }
+
+  private static BigInteger allBits(Network family) {
+    return BigInteger.ONE.shiftLeft(family.width()).subtract(BigInteger.ONE);
+  }
+
+  /** The address of the second operand; 22023 if it is of another family than the first. */
+  private static BigInteger alike(Network first, Network second) {
+    if (first.width() != second.width()) {
+      throw Errors.invalidArgument("an IPv4 and an IPv6 address cannot be combined");
+    }
+    return second.address();
+  }
+
+  private static byte[] moved(Network value, BigInteger distance) {
+    BigInteger address = value.address().add(distance);
+    if (address.signum() < 0 || address.bitLength() > value.width()) {
+      throw Errors.resultOutOfRange("an addition", DataType.INET);
+    }
+    return with(value, address, value.prefix());
+  }
+
+  private static long difference(Network first, Network second) {
+    BigInteger difference = first.address().subtract(alike(first, second));
+    if (difference.bitLength() >= Long.SIZE) {
+      throw Errors.outOfRange(difference, DataType.BIGINT);
+    }
+    return difference.longValue();
+  }
+
+  private static Network withPrefix(Network value, int prefix) {
+    if (prefix < -1 || prefix > value.width()) {
+      throw Errors.invalidArgument("a prefix has 0 to " + value.width() + " bits, not " + prefix);
+    }
+    return new Network(value.width(), value.address(), prefix < 0 ? value.width() : prefix);
+  }
+
+  private static byte[] merged(Network first, Network second) {
+    int common = first.width() - first.address().xor(alike(first, second)).bitLength();
+    return withPrefix(first, Math.min(common, Math.min(first.prefix(), second.prefix()))).network().encode();
+  }
+}

@@ -1,0 +1,131 @@
+package io.phenixdb.executor.function.vector;
+
+import io.phenixdb.executor.function.Arguments;
+import java.util.Arrays;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.vector.Distance;
+import io.phenixdb.storage.vector.Distances;
+import java.util.function.DoubleBinaryOperator;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.ExtendedValues;
+import io.phenixdb.planner.builtin.OpenVectorFunction;
+import java.util.Set;
+import io.phenixdb.executor.value.extended.SparseVector;
+import java.util.TreeSet;
+import io.phenixdb.executor.value.extended.VectorCodec;
+/** The functions of vectors whose type has no dimension, and of sparse vectors. */
+public final class OpenVectorFunctions {
+  private OpenVectorFunctions() {}
+
+  /** The computation of a function whose result has a type. */
+  public static BoxedFunction of(OpenVectorFunction function, DataType type) {
+    return switch (function) {
+      case OPEN_L2_DISTANCE -> (args, row) -> distance(Distance.EUCLIDEAN, args, row);
+      case OPEN_COSINE_DISTANCE -> (args, row) -> distance(Distance.COSINE, args, row);
+      case OPEN_L1_DISTANCE -> (args, row) -> distance(Distance.MANHATTAN, args, row);
+      case OPEN_DOT_DISTANCE -> (args, row) -> distance(Distance.DOT, args, row);
+      case OPEN_INNER_PRODUCT -> (args, row) -> 0.0 - distance(Distance.DOT, args, row);
+      case OPEN_NORM -> OpenVectorFunctions::norm;
+      case OPEN_NORMALIZE -> (args, row) -> normalized(args, row, type);
+      case VECTOR_CMP -> (args, row) -> Integer.signum(ExtendedValues.compare(args.value(0, row), args.value(1, row)));
+      case OPEN_DIMENSIONS -> (args, row) -> dense(args, 0, row).length;
+      case OPEN_ADD -> (args, row) -> combined(args, row, type, Double::sum);
+      case OPEN_SUBTRACT -> (args, row) -> combined(args, row, type, (a, b) -> a - b);
+      case OPEN_MULTIPLY -> (args, row) -> combined(args, row, type, (a, b) -> a * b);
+      case OPEN_CONCAT -> (args, row) -> VectorCodec.box(joined(dense(args, 0, row), dense(args, 1, row)), type);
+      case OPEN_QUANTIZE -> (args, row) -> signs(dense(args, 0, row));
+      case SUBVECTOR -> (args, row) -> VectorCodec.box(part(dense(args, 0, row), args.longAt(1, row), args.longAt(2, row)), type);
+    };
+  }
+
+  private static float[] dense(Arguments args, int argument, int row) {
+    return VectorCodec.get(args.column(argument), args.position(argument, row));
+  }
+
+  /** Of sparse vectors only the places count at which either has a component. */
+  private static double distance(Distance distance, Arguments args, int row) {
+    if (!args.type(0).is(ExtendedKind.SPARSEVEC)) {
+      return distance(distance, dense(args, 0, row), dense(args, 1, row));
+    }
+    SparseVector left = SparseVector.decode(args.value(0, row));
+    SparseVector right = SparseVector.decode(args.value(1, row));
+    VectorFunctions.checkDimensions(left.dimension(), right.dimension());
+    Set<Integer> places = new TreeSet<>(left.components().keySet());
+    places.addAll(right.components().keySet());
+    return distance(distance, at(left, places), at(right, places));
+  }
+
+  private static double distance(Distance distance, float[] left, float[] right) {
+    VectorFunctions.checkDimensions(left.length, right.length);
+    return Distances.distance(distance, left, 0, right, 0, left.length);
+  }
+
+  private static float[] at(SparseVector vector, Set<Integer> places) {
+    float[] components = new float[places.size()];
+    int next = 0;
+    for (int place : places) {
+      components[next++] = vector.components().getOrDefault(place, 0f);
+    }
+    return components;
+  }
+
+  private static double norm(Arguments args, int row) {
+    SparseVector sparse = args.type(0).is(ExtendedKind.SPARSEVEC) ? SparseVector.decode(args.value(0, row)) : null;
+    double sum = 0;
+    for (double component : sparse == null ? dense(args, 0, row) : at(sparse, sparse.components().keySet())) {
+      sum += component * component;
+    }
+    return Math.sqrt(sum);
+  }
+
+  /** The zero vector has no direction and stays as it is. */
+  private static Object normalized(Arguments args, int row, DataType type) {
+    double norm = norm(args, row);
+    if (type.is(ExtendedKind.SPARSEVEC)) {
+      SparseVector vector = SparseVector.decode(args.value(0, row));
+      vector.components().replaceAll((_, component) -> (float) (component / norm));
+      return vector.encode(type);
+    }
+    float[] components = dense(args, 0, row);
+    for (int i = 0; i < components.length && norm > 0; i++) {
+      components[i] = (float) (components[i] / norm);
+    }
+    return VectorCodec.box(components, type);
+  }
+
+  private static Object combined(Arguments args, int row, DataType type, DoubleBinaryOperator operator) {
+    float[] left = dense(args, 0, row);
+    float[] right = dense(args, 1, row);
+    VectorFunctions.checkDimensions(left.length, right.length);
+    for (int i = 0; i < left.length; i++) {
+      double exact = operator.applyAsDouble(left[i], right[i]);
+      left[i] = (float) exact;
+      float stored = type.is(ExtendedKind.HALFVEC) ? Float.float16ToFloat(Float.floatToFloat16(left[i])) : left[i];
+      if (Float.isInfinite(stored) || (stored == 0 && exact != 0)) {
+        throw Errors.outOfRange(exact, type);
+      }
+    }
+    return VectorCodec.box(left, type);
+  }
+
+  private static float[] joined(float[] left, float[] right) {
+    float[] both = Arrays.copyOf(left, left.length + right.length);
+    System.arraycopy(right, 0, both, left.length, right.length);
+    return both;
+  }
+
+  private static String signs(float[] components) {
+    StringBuilder bits = new StringBuilder(components.length);
+    for (float component : components) {
+      bits.append(component > 0 ? '1' : '0');
+    }
+    return bits.toString();
+  }
+
+  private static float[] part(float[] components, long start, long count) {
+    int from = Math.clamp(start - 1, 0, components.length);
+    return Arrays.copyOfRange(components, from, Math.clamp(start - 1 + count, from, components.length));
+  }
+}
