@@ -218,9 +218,22 @@ Statement CreateTypeStatement(Span s) :
         <RPAREN>
         { return new CreateEnum(s.end(this), name, new SqlNodeList(labels, s.pos())); }
     |
-        ( <LPAREN> | SimpleIdentifier() )
-        { throw ParseError.unsupported(getPos(), "CREATE TYPE makes enumerations only", "write AS ENUM ('a', 'b')"); }
+        <LPAREN> [ AddCompositeField(labels) ( <COMMA> AddCompositeField(labels) )* ] <RPAREN>
+        { return new CreateComposite(s.end(this), name, new SqlNodeList(labels, s.pos())); }
+    |
+        SimpleIdentifier()
+        { throw ParseError.unsupported(getPos(), "CREATE TYPE makes enumerations and composite types only", "write AS ENUM ('a', 'b') or AS (name type, ...)"); }
     )
+}
+
+void AddCompositeField(List<SqlNode> fields) :
+{
+    final SqlIdentifier name;
+    final SqlDataTypeSpec type;
+}
+{
+    name = SimpleIdentifier() type = DataType()
+    { fields.add(new ColumnDefinition(name.getParserPosition(), name, type, ColumnDefinition.Properties.NONE)); }
 }
 
 /** DOMAIN name [AS] type with properties as those of a column. */

@@ -29,8 +29,7 @@ record TypeWords(
     @Nullable String udtName) {
 
   static TypeWords of(DataType type, Reading reading) {
-    EnumType enumeration = type.enumeration();
-    TypeDefinition own = enumeration == null ? null : reading.catalog().type(enumeration.id());
+    TypeDefinition own = type.definedId() == 0 ? null : reading.catalog().type(type.definedId());
     if (own != null) {
       String schema = reading.schema(own.name().schema());
       return new TypeWords("USER-DEFINED", null, null, null, null, null, schema, own.name().name());
@@ -72,7 +71,7 @@ record TypeWords(
           schemaOfElements(type, reading),
           "_" + elements(type));
     }
-    boolean vector = type.kind() == TypeKind.VECTOR;
+    boolean ofExtension = type.kind() == TypeKind.VECTOR || known.oid() >= PostgresType.VECTOR.oid();
     boolean limited = type.precision() != DataType.UNBOUNDED;
     boolean decimal =
         known == PostgresType.NUMERIC && PostgresType.modifier(type) != PostgresType.NO_MODIFIER;
@@ -88,7 +87,7 @@ record TypeWords(
     boolean whole =
         known == PostgresType.INT2 || known == PostgresType.INT4 || known == PostgresType.INT8;
     return new TypeWords(
-        vector ? "USER-DEFINED" : known.sqlName(),
+        ofExtension ? "USER-DEFINED" : known.sqlName(),
         type.isCharacter() && limited ? type.precision() : null,
         bits != null ? bits : decimal ? Integer.valueOf(type.precision()) : null,
         bits != null
@@ -104,12 +103,11 @@ record TypeWords(
     DataType element = element(array);
     PostgresType known = PostgresType.of(element);
     EnumType enumeration = element.enumeration();
-    return known != null ? known.typeName() : enumeration == null ? "" : enumeration.name();
+    return element.row() != null ? element.row().name() : known != null ? known.typeName() : enumeration == null ? "" : enumeration.name();
   }
 
   private static String schemaOfElements(DataType array, Reading reading) {
-    EnumType enumeration = element(array).enumeration();
-    TypeDefinition own = enumeration == null ? null : reading.catalog().type(enumeration.id());
+    long id = element(array).definedId(); TypeDefinition own = id == 0 ? null : reading.catalog().type(id);
     return own == null ? SystemTableDefinitions.PG_CATALOG : reading.schema(own.name().schema());
   }
 

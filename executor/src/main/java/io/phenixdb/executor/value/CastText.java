@@ -1,5 +1,6 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
@@ -40,6 +41,23 @@ public final class CastText {
     return column.isNull(row)
         ? null
         : text(column.type(), Objects.requireNonNull(BoxedValues.get(column, row)), zone);
+  }
+
+  /**
+   * The text of a row for a file, or null. It is PostgreSQL's text where the usual one would read
+   * back as another interval, such as 50 hours as 2 days and 2 hours.
+   */
+  public static @Nullable String exactText(ColumnVector column, int row, ZoneId zone) {
+    String text = text(column, row, zone);
+    DataType element = column.type();
+    while (element.component() != null) {
+      element = element.component();
+    }
+    boolean exact =
+        text == null
+            || !element.is(ExtendedKind.INTERVAL)
+            || Objects.deepEquals(parse(text, column.type(), zone), BoxedValues.get(column, row));
+    return exact ? text : PostgresValues.text(column, row, DatetimeOutput.in(zone));
   }
 
   /** The text of a value in layout form. */

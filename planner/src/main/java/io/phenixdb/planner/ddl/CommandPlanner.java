@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl;
 
+import io.phenixdb.planner.ddl.schema.CompositePlanner;
+import io.phenixdb.parser.ddl.CreateComposite;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -151,7 +153,7 @@ public final class CommandPlanner {
       case CreateSchema create -> SchemaPlanner.create(create, scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
-      case CreateEnum create -> new TypePlanner(scope).create(create);
+      case CreateEnum create -> new TypePlanner(scope).create(create); case CreateComposite create -> new CompositePlanner(scope).create(create);
       case CreateDomain create -> new DomainPlanner(scope).create(create);
       case AlterDomain alter -> new DomainPlanner(scope).alter(alter);
       case AlterType alter -> new TypePlanner(scope).alter(alter);

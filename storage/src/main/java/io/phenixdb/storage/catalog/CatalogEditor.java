@@ -383,9 +383,7 @@ final class CatalogEditor {
     requireSchema(type.name());
     types.values().removeIf(old -> old.id() == type.id());
     types.put(type.name(), type);
-    EnumType enumeration = type.type().enumeration();
-    if (enumeration != null && !type.isDomain()) {
-      types.replaceAll((name, domain) -> domain.with(enumeration));
+    if (!type.isDomain()) { types.replaceAll((name, user) -> user.with(type.type()));
       tables.replaceAll((name, table) -> TypeUses.current(table, types.values()));
     }
   }

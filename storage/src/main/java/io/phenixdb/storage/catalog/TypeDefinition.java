@@ -1,16 +1,17 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type that users have defined: an enumeration, or a domain, which is another type with a default
+ * A type that users have defined: an enumeration, a composite type, or a domain, which is another type with a default
  * and conditions of its own. Immutable.
  *
  * @param id unique among all catalog objects, never used again
- * @param type the enumeration itself, or what a domain is based on
+ * @param type the enumeration or composite type itself, or what a domain is based on
  * @param nullable false for a domain that refuses NULL
  * @param defaultSql canonical SQL text of a domain's default, or null
  * @param checks of a domain; their conditions name its value {@value #VALUE}
@@ -37,17 +38,16 @@ public record TypeDefinition(
         enumeration.id(), name, DataType.of(enumeration), true, null, List.of(), null);
   }
 
-  /** Whether it is a domain. */
-  public boolean isDomain() {
-    EnumType enumeration = type.enumeration();
-    return enumeration == null || enumeration.id() != id;
+  /** A composite type. */
+  public static TypeDefinition of(QualifiedName name, RowType row) {
+    return new TypeDefinition(row.id(), name, DataType.of(row), true, null, List.of(), null);
   }
 
-  /** The definition with another state of an enumeration that it is or is based on. */
-  TypeDefinition with(EnumType current) {
-    EnumType used = type.anyEnumeration();
-    return used == null || used.id() != current.id()
-        ? this
-        : new TypeDefinition(id, name, type.with(current), nullable, defaultSql, checks, comment);
+  /** Whether it is a domain. */
+  public boolean isDomain() {
+    return type.definedId() != id;
+  }
+
+  /** The definition with another state of an enumeration or composite type that it uses. */ TypeDefinition with(DataType current) { return !type.uses(current.definedId()) ? this : new TypeDefinition(id, name, type.with(current), nullable, defaultSql, checks, comment);
   }
 }

@@ -13,10 +13,10 @@ import java.util.Objects;
 final class TypeUses {
   private TypeUses() {}
 
-  /** The table with its enumerations as they are now; 42704 when a type is not there any more. */
+  /** The table with its enumerations and composite types as they are now; 42704 when a type is not there any more. */
   static TableDefinition current(TableDefinition table, Collection<TypeDefinition> types) {
     if (table.columns().stream()
-        .allMatch(column -> column.domainId() == 0 && column.type().anyEnumeration() == null)) {
+        .allMatch(column -> column.domainId() == 0 && definedId(column.type()) == 0)) {
       return table;
     }
     List<ColumnDefinition> columns =
@@ -25,18 +25,18 @@ final class TypeUses {
               if (column.domainId() != 0) {
                 find(column.domainId(), types, column);
               }
-              EnumType used = column.type().anyEnumeration();
-              if (used == null) {
-                return column;
-              }
-              DataType type = find(used.id(), types, column).type();
-              DataType current = column.type().with(Objects.requireNonNull(type.enumeration()));
+              long used = definedId(column.type()); if (used == 0) { return column; } DataType current = column.type().with(find(used, types, column).type());
               return column
                   .withType(current)
                   .withInitial(InitialValue.withCodes(column.initial(), current));
             })
             .toList();
     return table.withColumns(columns);
+  }
+
+  /** The id of the defined type that a type is, or is an array of; else 0. */
+  private static long definedId(DataType type) {
+    return type.component() == null ? type.definedId() : definedId(type.component());
   }
 
   private static TypeDefinition find(
@@ -51,8 +51,7 @@ final class TypeUses {
   }
 
   static boolean uses(ColumnDefinition column, long typeId) {
-    EnumType used = column.type().anyEnumeration();
-    return column.domainId() == typeId || (used != null && used.id() == typeId);
+    return column.domainId() == typeId || column.type().uses(typeId);
   }
 
   static void requireUnused(
@@ -65,9 +64,7 @@ final class TypeUses {
       }
     }
     for (TypeDefinition type : types) {
-      EnumType used = type.type().anyEnumeration();
-      if (type.id() != typeId && used != null && used.id() == typeId) {
-        throw needed("domain " + type.name());
+      if (type.id() != typeId && type.type().uses(typeId)) { throw needed((type.isDomain() ? "domain " : "type ") + type.name());
       }
     }
   }

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.manifest;
 
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.CatalogContents;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -27,7 +30,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 11;
+  private static final long FORMAT_VERSION = 12;
+
+  /** What a catalog is written as that has no extended type, which came with version 12. */
+  private static final long ELEVENTH_VERSION = 11;
 
   /** What a catalog is written as that has no SET DEFAULT, which came with version 11. */
   private static final long TENTH_VERSION = 10;
@@ -80,8 +86,7 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
-      return FORMAT_VERSION;
+    if (hasExtendedType(catalog)) { return FORMAT_VERSION; } if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) { return ELEVENTH_VERSION;
     }
     if (catalog.tables().stream()
         .anyMatch(table -> table.continuous() != null || table.partitioning() != null)) {
@@ -115,6 +120,14 @@ public final class ManifestFile {
                 .anyMatch(column -> column.initial() != null)
             || foreignKeys(catalog).anyMatch(key -> key.onUpdate() != null || key.deferred());
     return isNewer ? SECOND_VERSION : FIRST_VERSION;
+  }
+
+  private static boolean hasExtendedType(CatalogContents catalog) {
+    return Stream.concat(
+            catalog.tables().stream().flatMap(table -> table.columns().stream()).map(ColumnDefinition::type),
+            catalog.types().stream().map(TypeDefinition::type))
+        .flatMap(DataType::parts)
+        .anyMatch(type -> type.extension() != null);
   }
 
   private static boolean hasAction(CatalogContents catalog, ReferentialAction action) {

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.type;
 
+import java.util.List;
+import java.util.stream.Stream;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
@@ -185,9 +187,32 @@ public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
     return component != null ? component.anyEnumeration() : enumeration;
   }
 
-  /** The type with another state of the enumeration that it is of, or is an array of. */
-  public DataType with(EnumType current) {
-    return component != null ? array(component.with(current)) : of(current);
+  /** The catalog's id of the enumeration or composite type that it is; 0 for any other type. */
+  public long definedId() {
+    return enumeration != null ? enumeration.id() : row != null ? row.id() : 0;
+  }
+
+  /** The type itself and the types of its elements and fields, at any depth. */
+  public Stream<DataType> parts() {
+    List<DataType> inner = component != null ? List.of(component) : row != null ? row.types() : List.of();
+    return Stream.concat(Stream.of(this), inner.stream().flatMap(DataType::parts));
+  }
+
+  /** Whether the enumeration or composite type with an id is among its {@link #parts}. */
+  public boolean uses(long typeId) {
+    return parts().anyMatch(part -> part.definedId() == typeId);
+  }
+
+  /** The type with another state of an enumeration or composite type wherever it uses that. */
+  public DataType with(DataType current) {
+    if (definedId() == current.definedId()) {
+      return current;
+    } else if (row == null) {
+      return component == null ? this : array(component.with(current));
+    }
+    List<RowType.Field> fields =
+        row.fields().stream().map(field -> new RowType.Field(field.name(), field.type().with(current))).toList();
+    return of(new RowType(row.id(), row.name(), row.sql(), fields));
   }
 
   /** The type in which values leave the engine: labels of enumerations are text. */

@@ -55,7 +55,7 @@ final class JsonLines implements RecordText {
       out.append(']');
       return;
     }
-    String text = Objects.requireNonNull(CastText.text(column, row, zone));
+    String text = Objects.requireNonNull(CastText.exactText(column, row, zone));
     switch (column.type().kind()) {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR -> out.append(text);
       case REAL, DOUBLE, EXTENDED -> {

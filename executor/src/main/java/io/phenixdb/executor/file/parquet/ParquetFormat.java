@@ -109,7 +109,7 @@ public final class ParquetFormat implements FileFormat {
       OutputStream out, List<FileColumn> columns, FileOptions options, ZoneId zone)
       throws IOException {
     options.requireOnly(Set.of(), "a Parquet file, which describes itself,");
-    return new ParquetWriter(out, columns);
+    return new StandardRowWriter(out, columns, zone);
   }
 
   private static void requireAll(

@@ -74,7 +74,7 @@ final class CsvText implements RecordText {
         out.append(dialect.delimiter());
       }
       ColumnVector column = batch.column(i);
-      String text = CastText.text(column, row, zone);
+      String text = CastText.exactText(column, row, zone);
       if (text == null) {
         out.append(dialect.nullTexts().getFirst());
       } else {

@@ -53,7 +53,7 @@ final class TabText implements RecordText {
       if (i > 0) {
         out.append(delimiter);
       }
-      String text = CastText.text(batch.column(i), row, zone);
+      String text = CastText.exactText(batch.column(i), row, zone);
       out.append(text == null ? nullText : escaped(text));
     }
   }

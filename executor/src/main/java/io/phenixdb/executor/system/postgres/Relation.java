@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -30,7 +31,7 @@ record Relation(
   static final char MATERIALIZED_VIEW = 'm';
   static final char INDEX = 'i';
   static final char SEQUENCE = 'S';
-  static final char GRAPH = 'g';
+  static final char GRAPH = 'g'; static final char COMPOSITE = 'c';
 
   Relation {
     columns = List.copyOf(columns);
@@ -44,6 +45,11 @@ record Relation(
       }
     }
     return 0;
+  }
+
+  /** The type of its rows, or 0. A composite type and its relation have the same OID. */
+  long typeOid() {
+    return hasRows() ? ObjectIds.rowOf(oid) : kind == COMPOSITE ? oid : 0;
   }
 
   /** Whether it has rows of columns, so that there is a type of them. */

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.type.RowType;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.system.ObjectIds;
@@ -55,7 +57,7 @@ final class RelationReader {
           List.of(),
           new GraphText(catalog::table).of(graph));
     }
-    SystemTableDefinitions.all().forEach(this::systemTable);
+    catalog.types().values().forEach(this::composite); SystemTableDefinitions.all().forEach(this::systemTable);
     return relations;
   }
 
@@ -111,6 +113,17 @@ final class RelationReader {
     boolean open = column.type().kind() == TypeKind.DECIMAL && column.table().isEmpty();
     DataType type = open ? PostgresType.NUMERIC.columnType() : column.type();
     return Attribute.plain(number, column.label(), PostgresType.oid(type), type);
+  }
+
+  private void composite(TypeDefinition type) {
+    RowType row = type.type().row();
+    if (row != null && !type.isDomain()) {
+      List<Attribute> columns = new ArrayList<>();
+      for (RowType.Field field : row.fields()) {
+        columns.add(Attribute.plain(columns.size() + 1, field.name(), PostgresType.oid(field.type()), field.type()));
+      }
+      relations.add(new Relation(ObjectIds.of(type.id()), type.name(), Relation.COMPOSITE, null, columns, null, null, null));
+    }
   }
 
   private void index(TableIndex index) {

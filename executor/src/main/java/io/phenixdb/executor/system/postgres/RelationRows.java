@@ -57,7 +57,7 @@ final class RelationRows {
           "relnamespace",
           objects.schemaOid(relation.name().schema()),
           "reltype",
-          relation.hasRows() ? ObjectIds.rowOf(relation.oid()) : 0,
+          relation.typeOid(),
           "relowner",
           objects.principals().ownerOid(relation.secured()),
           "relam",

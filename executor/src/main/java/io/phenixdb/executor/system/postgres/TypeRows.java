@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -73,14 +74,14 @@ final class TypeRows {
         .forEach((oid, type) -> {
           if (type.isDomain()) {
             domain(rows, oid, type);
-          } else {
+          } else if (type.type().row() != null) { array(rows, ObjectIds.arrayOf(oid), "_" + type.name().name(), objects.schemaOid(type.name().schema()), oid); } else {
             enumeration(rows, oid, type);
           }
         });
     for (Relation relation : objects.relations()) {
-      if (relation.hasRows()) {
-        rows.add(
-            "oid", ObjectIds.rowOf(relation.oid()),
+      if (relation.typeOid() != 0) { rows.add(
+ "oid", relation.typeOid(),
+ "typarray", relation.hasRows() ? 0 : ObjectIds.arrayOf(relation.oid()),
             "typname", relation.name().name(),
             "typnamespace", objects.schemaOid(relation.name().schema()),
             "typowner", objects.principals().ownerOid(relation.secured()),
@@ -277,14 +278,22 @@ final class TypeRows {
         type.defaultSql());
   }
 
+  static void ranges(CatalogRows rows) {
+    for (ExtendedKind kind : ExtendedKind.values()) {
+      DataType bound = kind.boundType();
+      if (bound != null) {
+        rows.add("rngtypid", PostgresType.oid(DataType.of(kind)), "rngsubtype", PostgresType.oid(bound));
+      }
+    }
+  }
+
   void labels(CatalogRows rows) {
     NamedIds ids = new NamedIds();
     objects
         .types()
         .forEach((oid, type) -> {
           EnumType enumeration = type.type().enumeration();
-          if (!type.isDomain()) {
-            List<EnumType.Label> labels = Objects.requireNonNull(enumeration).labels();
+          if (enumeration != null && !type.isDomain()) { List<EnumType.Label> labels = enumeration.labels();
             // Some clients order labels by their OIDs.
             long[] oids =
                 labels.stream()

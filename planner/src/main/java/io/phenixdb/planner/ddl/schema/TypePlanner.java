@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.schema;
 
+import java.util.Objects;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.parser.ddl.DropStatement;
@@ -101,8 +102,7 @@ public final class TypePlanner {
   public Command alter(AlterType statement) {
     TypeDefinition type = find(statement.name());
     EnumType enumeration = type.type().enumeration();
-    if (enumeration == null || type.isDomain()) {
-      throw StatementErrors.at(
+    if (type.isDomain()) { throw StatementErrors.at(
           statement.name(),
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + type.name().name() + "\" is a domain, no enumeration",
@@ -117,10 +117,11 @@ public final class TypePlanner {
       List<CatalogChange> texts =
           new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
       texts.addAll(renaming.functions());
-      EnumType renamed =
-          new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels());
-      return followed(statement, texts, TypeDefinition.of(name, renamed), type.name().name());
-    }
+      TypeDefinition renamed = enumeration == null
+ ? CompositePlanner.definition(type.id(), name, Objects.requireNonNull(type.type().row()).fields())
+ : TypeDefinition.of(name, new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels()));
+ return followed(statement, texts, renamed, type.name().name()); }
+ if (enumeration == null) { throw StatementErrors.at(statement.name(), SqlState.WRONG_OBJECT_TYPE, "\"" + type.name().name() + "\" is no enumeration"); }
     String label = Options.text(statement.subject(), statement.subject());
     SqlNode other = statement.other();
     boolean renames = statement.action() == AlterType.Action.RENAME_LABEL;
@@ -214,8 +215,7 @@ public final class TypePlanner {
   }
 
   private static boolean uses(ColumnDefinition column, TypeDefinition type) {
-    EnumType used = column.type().anyEnumeration();
-    return column.domainId() == type.id() || (used != null && used.id() == type.id());
+    return column.domainId() == type.id() || column.type().uses(type.id());
   }
 
   /** Refuses to drop a type (2BP01) that a stored text names. */

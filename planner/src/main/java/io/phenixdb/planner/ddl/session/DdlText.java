@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.session;
 
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -324,7 +325,10 @@ public final class DdlText {
               .map(label -> ObjectText.literal(label.text()))
               .collect(Collectors.joining(", ", " AS ENUM (", ")"));
     }
-    StringBuilder text = new StringBuilder("CREATE DOMAIN ");
+    RowType row = type.type().row();
+ if (row != null && !type.isDomain()) {
+ return "CREATE TYPE " + ObjectText.name(type.name()) + row.fields().stream().map(field -> Identifiers.text(field.name()) + " " + field.type()).collect(Collectors.joining(", ", " AS (", ")")); }
+ StringBuilder text = new StringBuilder("CREATE DOMAIN ");
     text.append(ObjectText.name(type.name())).append(" AS ").append(type.type());
     if (type.defaultSql() != null) {
       text.append(" DEFAULT ").append(type.defaultSql());

@@ -1,0 +1,61 @@
+package io.phenixdb.executor.file.parquet;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.CastText;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.planner.file.FileColumn;
+import java.util.List;
+import java.nio.charset.StandardCharsets;
+import io.phenixdb.executor.value.extended.StandardTypes;
+import java.time.ZoneId;
+import io.phenixdb.executor.file.RowWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** Writes a Parquet file in which NUMERIC is a decimal and every other extended type is text. */
+final class StandardRowWriter implements RowWriter {
+  private final RowWriter file;
+  private final ZoneId zone;
+
+  StandardRowWriter(OutputStream out, List<FileColumn> columns, ZoneId zone) throws IOException {
+    this.file =
+        new ParquetWriter(
+            out,
+            columns.stream()
+                .map(column -> new FileColumn(column.name(), isInterval(column.type()) ? DataType.VARCHAR : StandardTypes.of(column.type())))
+                .toList());
+    this.zone = zone;
+  }
+
+  private static boolean isInterval(DataType type) {
+    return type.parts().anyMatch(part -> part.is(ExtendedKind.INTERVAL));
+  }
+
+  @Override
+  public void write(Batch batch) throws IOException {
+    ColumnVector[] columns = new ColumnVector[batch.width()];
+    for (int i = 0; i < columns.length; i++) {
+      ColumnVector column = batch.column(i);
+      columns[i] = isInterval(column.type()) ? texts(column) : StandardTypes.converted(column, zone);
+    }
+    file.write(Batch.of(batch.size(), columns));
+  }
+
+  private ColumnVector texts(ColumnVector column) {
+    ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, column.size());
+    for (int row = 0; row < column.size(); row++) {
+      String text = CastText.exactText(column, row, zone);
+      BoxedValues.append(texts, text == null ? null : text.getBytes(StandardCharsets.UTF_8));
+    }
+    return texts.build();
+  }
+
+  @Override
+  public void finish() throws IOException {
+    file.finish();
+  }
+}

@@ -1,0 +1,49 @@
+package io.phenixdb.planner.ddl.schema;
+
+import java.util.ArrayList;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.parser.ddl.CreateComposite;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import java.util.List;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.type.RowType;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.parser.ddl.ColumnDefinition;
+
+/** Plans composite types. */
+public final class CompositePlanner {
+  private final DdlScope scope;
+
+  /** Plans with the catalog and the names of a statement. */
+  public CompositePlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** Plans CREATE TYPE ... AS (...). */
+  public Command create(CreateComposite statement) {
+    QualifiedName name = scope.names().created(statement.name());
+    new TypePlanner(scope).requireFree(statement.name(), name);
+    scope.requireFree(statement.name(), name);
+    List<RowType.Field> fields = new ArrayList<>();
+    for (ColumnDefinition field : statement.fields()) {
+      String fieldName = CatalogNames.last(field.name());
+      if (RowType.of(fields).position(fieldName) >= 0) {
+        throw StatementErrors.at(field, SqlState.DUPLICATE_COLUMN, "field \"" + fieldName + "\" is named twice");
+      } else if (scope.domain(field.type()) != null) {
+        throw StatementErrors.unsupported(field.type(), "a field cannot be of a domain", "name the domain's own type");
+      }
+      fields.add(new RowType.Field(fieldName, scope.queries().type(field.type())));
+    }
+    TypeDefinition type = definition(scope.newId(), name, fields);
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutType(type)));
+  }
+
+  static TypeDefinition definition(long id, QualifiedName name, List<RowType.Field> fields) {
+    return TypeDefinition.of(name, new RowType(id, name.name(), ObjectText.name(name), fields));
+  }
+}

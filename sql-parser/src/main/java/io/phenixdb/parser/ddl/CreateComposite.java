@@ -1,0 +1,62 @@
+package io.phenixdb.parser.ddl;
+
+import io.phenixdb.parser.tree.Children;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/** {@code CREATE TYPE name AS (field type, ...)}. */
+public final class CreateComposite extends Statement {
+  private final SqlIdentifier name;
+  private final SqlNodeList fields;
+
+  /**
+   * Creates the node.
+   *
+   * @param fields {@link ColumnDefinition}s without properties, perhaps none
+   */
+  public CreateComposite(SqlParserPos position, SqlIdentifier name, SqlNodeList fields) {
+    super(position);
+    this.name = name;
+    this.fields = fields;
+  }
+
+  /** Returns the name, perhaps with its schema. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  /** Returns the fields in their order. */
+  public List<ColumnDefinition> fields() {
+    return fields.stream().map(ColumnDefinition.class::cast).toList();
+  }
+
+  @Override
+  public String title() {
+    return "CREATE TYPE";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name, fields);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new CreateComposite(position, children.name(0), children.list(1));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.write(writer, name);
+    Texts.listClause(writer, "AS", fields);
+  }
+}
