@@ -70,7 +70,9 @@ public final class AggregateRun {
         boolean average = function == AggregateFunction.AVG;
         if (call.type().is(ExtendedKind.INTERVAL)) {
           yield new IntervalAccumulator(argument, call.type(), average);
-        } else if (type.is(ExtendedKind.VECTOR) || type.is(ExtendedKind.HALFVEC)) { yield new OpenVectorAccumulator(argument, call.type(), average); }
+        } else if (type.is(ExtendedKind.VECTOR) || type.is(ExtendedKind.HALFVEC)) {
+          yield new OpenVectorAccumulator(argument, call.type(), average);
+        }
         yield switch (type.layout()) {
           case DOUBLE -> new DoubleSumAccumulator(argument, call.type(), average);
           case VECTOR -> new VectorAccumulator(argument, call.type(), average);

@@ -1,17 +1,18 @@
 package io.phenixdb.executor.aggregate;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.executor.value.BoxedValues;
-import java.util.Collections;
+import io.phenixdb.executor.value.extended.VectorCodec;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import java.util.List;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.executor.value.extended.VectorCodec;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
 /** The component-wise sum or mean of vectors whose type has no dimension. A group has one. */
 final class OpenVectorAccumulator implements Accumulator {
   private final int argument;
@@ -51,7 +52,8 @@ final class OpenVectorAccumulator implements Accumulator {
     double[] sum = sums.get(group);
     if (sum.length != vector.length) {
       throw new DatabaseException(
-          SqlState.DATA_EXCEPTION, "vector has " + vector.length + " dimensions, " + sum.length + " are needed");
+          SqlState.DATA_EXCEPTION,
+          "vector has " + vector.length + " dimensions, " + sum.length + " are needed");
     }
     Arrays.setAll(sum, i -> sum[i] + vector[i]);
   }

@@ -1,9 +1,7 @@
 package io.phenixdb.executor.function;
 
-import java.util.ArrayList;
-import io.phenixdb.executor.value.BoxedValues;
-import java.util.List;
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
@@ -16,6 +14,8 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;

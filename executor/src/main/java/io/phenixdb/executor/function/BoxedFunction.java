@@ -4,6 +4,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** A function that returns an object for each row, for those whose speed is not bound by that. */
 @FunctionalInterface
 public interface BoxedFunction extends RowFunction.Factory {

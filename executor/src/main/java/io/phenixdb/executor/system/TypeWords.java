@@ -71,7 +71,8 @@ record TypeWords(
           schemaOfElements(type, reading),
           "_" + elements(type));
     }
-    boolean ofExtension = type.kind() == TypeKind.VECTOR || known.oid() >= PostgresType.VECTOR.oid();
+    boolean ofExtension =
+        type.kind() == TypeKind.VECTOR || known.oid() >= PostgresType.VECTOR.oid();
     boolean limited = type.precision() != DataType.UNBOUNDED;
     boolean decimal =
         known == PostgresType.NUMERIC && PostgresType.modifier(type) != PostgresType.NO_MODIFIER;
@@ -103,11 +104,14 @@ record TypeWords(
     DataType element = element(array);
     PostgresType known = PostgresType.of(element);
     EnumType enumeration = element.enumeration();
-    return element.row() != null ? element.row().name() : known != null ? known.typeName() : enumeration == null ? "" : enumeration.name();
+    return element.row() != null
+        ? element.row().name()
+        : known != null ? known.typeName() : enumeration == null ? "" : enumeration.name();
   }
 
   private static String schemaOfElements(DataType array, Reading reading) {
-    long id = element(array).definedId(); TypeDefinition own = id == 0 ? null : reading.catalog().type(id);
+    long id = element(array).definedId();
+    TypeDefinition own = id == 0 ? null : reading.catalog().type(id);
     return own == null ? SystemTableDefinitions.PG_CATALOG : reading.schema(own.name().schema());
   }
 

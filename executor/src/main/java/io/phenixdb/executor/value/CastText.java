@@ -1,11 +1,11 @@
 package io.phenixdb.executor.value;
 
-import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.storage.type.VectorElement;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.value;
 
-import io.phenixdb.executor.value.extended.ZonedTime;
 import static io.phenixdb.executor.value.DateTimes.MICROS_PER_DAY;
 
+import io.phenixdb.executor.value.extended.ZonedTime;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.parser.datetime.DatetimeFields;
 import io.phenixdb.parser.datetime.DatetimeFields.Word;

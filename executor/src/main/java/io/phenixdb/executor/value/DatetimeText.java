@@ -36,7 +36,7 @@ public final class DatetimeText {
   }
 
   /** A time of day. */
- public static String time(long micros) {
+  public static String time(long micros) {
     StringBuilder out = new StringBuilder(15);
     appendTime(out, micros);
     return out.toString();

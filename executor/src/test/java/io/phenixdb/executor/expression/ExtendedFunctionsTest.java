@@ -98,14 +98,16 @@ class ExtendedFunctionsTest {
   private static Expression call(String name, List<Expression> arguments) {
     List<DataType> types = arguments.stream().map(Expression::type).toList();
     for (ScalarFunction function : ExtendedFunction.all()) {
-      for (Declaration declaration : ((ExtendedFunction) function).overloads()) { if (declaration.names().contains(name.toUpperCase(Locale.ROOT))
-          && takes(declaration.parameters(), types)) {
-        DataType result =
-            declaration.result() instanceof ResultType.Fixed fixed
-                ? fixed.type()
-                : types.getFirst();
-        return new Expression.Call(function, arguments, result);
-      } }
+      for (Declaration declaration : ((ExtendedFunction) function).overloads()) {
+        if (declaration.names().contains(name.toUpperCase(Locale.ROOT))
+            && takes(declaration.parameters(), types)) {
+          DataType result =
+              declaration.result() instanceof ResultType.Fixed fixed
+                  ? fixed.type()
+                  : types.getFirst();
+          return new Expression.Call(function, arguments, result);
+        }
+      }
     }
     throw new AssertionError("no function " + name + types);
   }

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.VARBIT;
-import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
-import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.VARBIT;
 
 /** Functions and operators of bit strings. Two operands of a bitwise operator have one length. */
 public enum BitStringFunction implements ExtendedFunction {

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.VARCHAR;
-import static io.phenixdb.storage.type.DataType.REAL;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.VARBINARY;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.REAL;
+import static io.phenixdb.storage.type.DataType.VARBINARY;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** The functions of PostgreSQL's extensions pg_trgm and pgcrypto. */
 public enum ContribFunction implements ExtendedFunction {
@@ -21,8 +21,10 @@ public enum ContribFunction implements ExtendedFunction {
   IS_SIMILAR(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%")),
   IS_SIMILAR_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("<%")),
   HAS_SIMILAR_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%>")),
-  IS_SIMILAR_STRICT_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("<<%")),
-  HAS_SIMILAR_STRICT_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%>>")),
+  IS_SIMILAR_STRICT_WORD(
+      takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("<<%")),
+  HAS_SIMILAR_STRICT_WORD(
+      takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%>>")),
   /** One minus the similarity. */
   TRIGRAM_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<->")),
   WORD_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<<->")),

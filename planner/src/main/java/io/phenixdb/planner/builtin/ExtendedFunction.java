@@ -8,7 +8,17 @@ import java.util.List;
  * its overloads; an operator is named by its symbol.
  */
 public sealed interface ExtendedFunction extends ScalarFunction
-    permits NumericFunction, IntervalFunction, RowValueFunction, OpenVectorFunction, BitStringFunction, HstoreFunction, NetworkFunction, RangeFunction, ZonedTimeFunction, ContribFunction, StandardFunction {
+    permits NumericFunction,
+        IntervalFunction,
+        RowValueFunction,
+        OpenVectorFunction,
+        BitStringFunction,
+        HstoreFunction,
+        NetworkFunction,
+        RangeFunction,
+        ZonedTimeFunction,
+        ContribFunction,
+        StandardFunction {
   /** Its declarations, where one computation serves several signatures. */
   default List<Declaration> overloads() {
     return List.of(declaration());

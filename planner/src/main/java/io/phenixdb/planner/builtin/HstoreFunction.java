@@ -1,12 +1,12 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.HSTORE;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.HSTORE;
 import static io.phenixdb.storage.type.DataType.JSON;
 import static io.phenixdb.storage.type.DataType.JSONB;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions and operators of HSTORE. */
 public enum HstoreFunction implements ExtendedFunction {

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.INET;
-import static io.phenixdb.storage.type.DataType.CIDR;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.CIDR;
+import static io.phenixdb.storage.type.DataType.INET;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
-import static io.phenixdb.planner.builtin.Parameters.takes;
 
 /** Functions and operators of INET. A CIDR converts to INET implicitly. */
 public enum NetworkFunction implements ExtendedFunction {

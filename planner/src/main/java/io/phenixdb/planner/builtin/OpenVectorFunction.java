@@ -1,13 +1,14 @@
 package io.phenixdb.planner.builtin;
 
-import io.phenixdb.storage.type.DataType;
-import java.util.function.Function;
-import java.util.List;
-import java.util.stream.Stream;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.VARBIT;
+
+import io.phenixdb.storage.type.DataType;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * pgvector's functions and operators of vectors whose type has no dimension, and of sparse vectors.

@@ -1,19 +1,21 @@
 package io.phenixdb.planner.builtin;
 
-import java.util.Arrays;
-import java.util.function.BiFunction;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
-import java.util.List;
-import java.util.Objects;
+import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
-import static io.phenixdb.planner.builtin.Parameters.takes;
+
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
 
 /** Functions and operators of the range types. Each has an overload for each of them. */
 public enum RangeFunction implements ExtendedFunction {
   /** Arguments: lower bound, upper bound [, brackets]; a bound that is NULL is missing. */
-  RANGE_OF((r, e) -> takes(e, e, VARCHAR).requiring(2).gives(r).neverNull().seesNulls().named(r.toString())),
+  RANGE_OF((r, e) ->
+      takes(e, e, VARCHAR).requiring(2).gives(r).neverNull().seesNulls().named(r.toString())),
   RANGE_LOWER((r, e) -> takes(r).gives(e).nullable().named("LOWER")),
   RANGE_UPPER((r, e) -> takes(r).gives(e).nullable().named("UPPER")),
   ISEMPTY((r, _) -> takes(r).gives(BOOLEAN)),
@@ -44,7 +46,13 @@ public enum RangeFunction implements ExtendedFunction {
 
   /** Declares a function for a range type and the type of its bounds. */
   RangeFunction(BiFunction<DataType, DataType, Declaration> declaration) {
-    this.overloads = Arrays.stream(ExtendedKind.values()).filter(kind -> kind.boundType() != null).map(kind -> declaration.apply(DataType.of(kind), Objects.requireNonNull(kind.boundType()))).map(each -> each.of(name())).toList();
+    this.overloads =
+        Arrays.stream(ExtendedKind.values())
+            .filter(kind -> kind.boundType() != null)
+            .map(kind ->
+                declaration.apply(DataType.of(kind), Objects.requireNonNull(kind.boundType())))
+            .map(each -> each.of(name()))
+            .toList();
   }
 
   @Override

@@ -1,14 +1,14 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.VARCHAR;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.VARBINARY;
-import static io.phenixdb.storage.type.DataType.BIGINT;
-import static io.phenixdb.storage.type.DataType.DOUBLE;
-import static io.phenixdb.storage.type.DataType.TIMESTAMP;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.TIMESTAMP;
+import static io.phenixdb.storage.type.DataType.VARBINARY;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions of the SQL standard, of JDBC's escapes and of Calcite that PostgreSQL 15 lacks. */
 public enum StandardFunction implements ExtendedFunction {
@@ -42,13 +42,19 @@ public enum StandardFunction implements ExtendedFunction {
    * JSON_VALUE with its clauses. Arguments: text, path, then for ON EMPTY and for ON ERROR one of
    * NULL, ERROR and DEFAULT, and the default. The call and the defaults have the RETURNING type.
    */
-  JSON_VALUE_CLAUSES(takes(VARCHAR, VARCHAR, VARCHAR, ANY, VARCHAR, ANY).gives(ResultType.typeOf(3)).nullable().seesNulls().hidden()),
+  JSON_VALUE_CLAUSES(
+      takes(VARCHAR, VARCHAR, VARCHAR, ANY, VARCHAR, ANY)
+          .gives(ResultType.typeOf(3))
+          .nullable()
+          .seesNulls()
+          .hidden()),
   /**
-   * JSON_QUERY with its clauses. Arguments: text, path, one of WITHOUT_ARRAY, WITH_CONDITIONAL_ARRAY
-   * and WITH_UNCONDITIONAL_ARRAY, then for ON EMPTY and for ON ERROR one of NULL, ERROR, EMPTY_ARRAY
-   * and EMPTY_OBJECT.
+   * JSON_QUERY with its clauses. Arguments: text, path, one of WITHOUT_ARRAY,
+   * WITH_CONDITIONAL_ARRAY and WITH_UNCONDITIONAL_ARRAY, then for ON EMPTY and for ON ERROR one of
+   * NULL, ERROR, EMPTY_ARRAY and EMPTY_OBJECT.
    */
-  JSON_QUERY_CLAUSES(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
+  JSON_QUERY_CLAUSES(
+      takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
   /** JSON_EXISTS. Arguments: text, path, for ON ERROR one of FALSE, TRUE, UNKNOWN and ERROR. */
   JSON_EXISTS_CLAUSES(takes(VARCHAR, VARCHAR, VARCHAR).gives(BOOLEAN).nullable().hidden()),
   /** These take a text, and give NULL for one that is no JSON. */

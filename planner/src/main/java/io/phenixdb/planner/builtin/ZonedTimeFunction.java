@@ -1,11 +1,11 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.storage.type.DataType.TIMETZ;
-import static io.phenixdb.storage.type.DataType.INTERVAL;
-import static io.phenixdb.storage.type.DataType.DATE;
-import static io.phenixdb.storage.type.DataType.TIMESTAMP_TZ;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.DATE;
+import static io.phenixdb.storage.type.DataType.INTERVAL;
+import static io.phenixdb.storage.type.DataType.TIMESTAMP_TZ;
+import static io.phenixdb.storage.type.DataType.TIMETZ;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions and operators of TIME WITH TIME ZONE. EXTRACT takes it too. */
 public enum ZonedTimeFunction implements ExtendedFunction {
@@ -13,7 +13,8 @@ public enum ZonedTimeFunction implements ExtendedFunction {
   TIMETZ_MINUS_INTERVAL(takes(TIMETZ, INTERVAL).gives(TIMETZ).named("-")),
   DATE_PLUS_TIMETZ(takes(DATE, TIMETZ).gives(TIMESTAMP_TZ).named("+")),
   /** Arguments: zone, time; the same instant with the offset that the zone has at present. */
-  TIMETZ_IN_ZONE(takes(VARCHAR, TIMETZ).gives(TIMETZ).varying(Stability.STATEMENT).named("TIMEZONE"));
+  TIMETZ_IN_ZONE(
+      takes(VARCHAR, TIMETZ).gives(TIMETZ).varying(Stability.STATEMENT).named("TIMEZONE"));
 
   private final Declaration declaration;
 

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl;
 
-import io.phenixdb.planner.ddl.schema.CompositePlanner;
-import io.phenixdb.parser.ddl.CreateComposite;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -13,6 +11,7 @@ import io.phenixdb.parser.ddl.AlterDomain;
 import io.phenixdb.parser.ddl.AlterSequence;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CommentOn;
+import io.phenixdb.parser.ddl.CreateComposite;
 import io.phenixdb.parser.ddl.CreateDomain;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.parser.ddl.CreateIndex;
@@ -84,6 +83,7 @@ import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.ddl.alter.TierPolicyPlanner;
 import io.phenixdb.planner.ddl.graph.AlterGraphPlanner;
 import io.phenixdb.planner.ddl.graph.GraphPlanner;
+import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
 import io.phenixdb.planner.ddl.schema.FunctionPlanner;
@@ -153,7 +153,8 @@ public final class CommandPlanner {
       case CreateSchema create -> SchemaPlanner.create(create, scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
-      case CreateEnum create -> new TypePlanner(scope).create(create); case CreateComposite create -> new CompositePlanner(scope).create(create);
+      case CreateEnum create -> new TypePlanner(scope).create(create);
+      case CreateComposite create -> new CompositePlanner(scope).create(create);
       case CreateDomain create -> new DomainPlanner(scope).create(create);
       case AlterDomain alter -> new DomainPlanner(scope).alter(alter);
       case AlterType alter -> new TypePlanner(scope).alter(alter);

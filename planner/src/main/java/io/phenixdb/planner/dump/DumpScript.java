@@ -136,7 +136,10 @@ public final class DumpScript {
         .forEach(sequence -> add(text.of(sequence)));
     List<TypeDefinition> types = permanent(catalog.types());
     // A composite type is younger than the types of its fields.
- types.stream().filter(type -> !type.isDomain()).sorted(Comparator.comparingLong(TypeDefinition::id)).forEach(type -> add(text.of(type)));
+    types.stream()
+        .filter(type -> !type.isDomain())
+        .sorted(Comparator.comparingLong(TypeDefinition::id))
+        .forEach(type -> add(text.of(type)));
     for (TypeDefinition domain : types.stream().filter(TypeDefinition::isDomain).toList()) {
       String defaultSql = callsFunction(domain.defaultSql()) ? null : domain.defaultSql();
       add(

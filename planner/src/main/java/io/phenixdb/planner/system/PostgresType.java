@@ -60,22 +60,22 @@ public enum PostgresType {
   REGROLE(4096, 4097, 4, 'N', "regrole", DataType.BIGINT),
   VECTOR(16001, 16002, -1, 'U', "vector", DataType.OPEN_VECTOR),
   HALFVEC(16003, 16004, -1, 'U', "halfvec", DataType.OPEN_HALFVEC),
-SPARSEVEC(16005, 16006, -1, 'U', "sparsevec", DataType.SPARSEVEC),
-CITEXT(16007, 16008, -1, 'S', "citext", DataType.CITEXT),
-HSTORE(16009, 16010, -1, 'U', "hstore", DataType.HSTORE),
-CIDR(650, 651, -1, 'I', "cidr", DataType.CIDR),
-MACADDR(829, 1040, 6, 'U', "macaddr", DataType.MACADDR),
-INET(869, 1041, -1, 'I', "inet", DataType.INET),
-TIMETZ(1266, 1270, 12, 'D', "time with time zone", DataType.TIMETZ),
-VARBIT(1562, 1563, -1, 'V', "bit varying", DataType.VARBIT),
-TSVECTOR(3614, 3643, -1, 'U', "tsvector", DataType.TSVECTOR),
-TSQUERY(3615, 3645, -1, 'U', "tsquery", DataType.TSQUERY),
-INT4RANGE(3904, 3905, -1, 'R', "int4range", DataType.of(ExtendedKind.INT4RANGE)),
-NUMRANGE(3906, 3907, -1, 'R', "numrange", DataType.of(ExtendedKind.NUMRANGE)),
-TSRANGE(3908, 3909, -1, 'R', "tsrange", DataType.of(ExtendedKind.TSRANGE)),
-TSTZRANGE(3910, 3911, -1, 'R', "tstzrange", DataType.of(ExtendedKind.TSTZRANGE)),
-DATERANGE(3912, 3913, -1, 'R', "daterange", DataType.of(ExtendedKind.DATERANGE)),
-INT8RANGE(3926, 3927, -1, 'R', "int8range", DataType.of(ExtendedKind.INT8RANGE));
+  SPARSEVEC(16005, 16006, -1, 'U', "sparsevec", DataType.SPARSEVEC),
+  CITEXT(16007, 16008, -1, 'S', "citext", DataType.CITEXT),
+  HSTORE(16009, 16010, -1, 'U', "hstore", DataType.HSTORE),
+  CIDR(650, 651, -1, 'I', "cidr", DataType.CIDR),
+  MACADDR(829, 1040, 6, 'U', "macaddr", DataType.MACADDR),
+  INET(869, 1041, -1, 'I', "inet", DataType.INET),
+  TIMETZ(1266, 1270, 12, 'D', "time with time zone", DataType.TIMETZ),
+  VARBIT(1562, 1563, -1, 'V', "bit varying", DataType.VARBIT),
+  TSVECTOR(3614, 3643, -1, 'U', "tsvector", DataType.TSVECTOR),
+  TSQUERY(3615, 3645, -1, 'U', "tsquery", DataType.TSQUERY),
+  INT4RANGE(3904, 3905, -1, 'R', "int4range", DataType.of(ExtendedKind.INT4RANGE)),
+  NUMRANGE(3906, 3907, -1, 'R', "numrange", DataType.of(ExtendedKind.NUMRANGE)),
+  TSRANGE(3908, 3909, -1, 'R', "tsrange", DataType.of(ExtendedKind.TSRANGE)),
+  TSTZRANGE(3910, 3911, -1, 'R', "tstzrange", DataType.of(ExtendedKind.TSTZRANGE)),
+  DATERANGE(3912, 3913, -1, 'R', "daterange", DataType.of(ExtendedKind.DATERANGE)),
+  INT8RANGE(3926, 3927, -1, 'R', "int8range", DataType.of(ExtendedKind.INT8RANGE));
 
   /** The modifier of a type without parameters. */
   public static final int NO_MODIFIER = -1;
@@ -122,7 +122,10 @@ INT8RANGE(3926, 3927, -1, 'R', "int8range", DataType.of(ExtendedKind.INT8RANGE))
 
   /** The built-in type whose arrays have an OID, or null. */
   public static @Nullable PostgresType elementOf(long arrayOid) {
-    return Arrays.stream(values()).filter(type -> arrayOid != 0 && type.arrayOid == arrayOid).findFirst().orElse(null);
+    return Arrays.stream(values())
+        .filter(type -> arrayOid != 0 && type.arrayOid == arrayOid)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The type that values of one of ours have there; null for arrays and enumerations. */

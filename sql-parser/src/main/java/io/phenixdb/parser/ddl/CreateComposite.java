@@ -1,16 +1,16 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.tree.Children;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
+import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE TYPE name AS (field type, ...)}. */
 public final class CreateComposite extends Statement {

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.batch;
 
-import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.storage.type.Layout;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -131,7 +131,8 @@ public final class ColumnBuilder {
   /** Appends text to a BYTES column. For an extended type the text is the key of the value. */
   public void appendString(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    byte[] stored = type.extension() == null ? utf8 : ExtendedValues.of(utf8); appendBytes(stored, 0, stored.length);
+    byte[] stored = type.extension() == null ? utf8 : ExtendedValues.of(utf8);
+    appendBytes(stored, 0, stored.length);
   }
 
   /** Appends a copy of {@code dimension} components to a VECTOR column. */

@@ -5,7 +5,6 @@ import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -383,7 +382,8 @@ final class CatalogEditor {
     requireSchema(type.name());
     types.values().removeIf(old -> old.id() == type.id());
     types.put(type.name(), type);
-    if (!type.isDomain()) { types.replaceAll((name, user) -> user.with(type.type()));
+    if (!type.isDomain()) {
+      types.replaceAll((name, user) -> user.with(type.type()));
       tables.replaceAll((name, table) -> TypeUses.current(table, types.values()));
     }
   }

@@ -1,14 +1,14 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
+import io.phenixdb.storage.type.RowType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type that users have defined: an enumeration, a composite type, or a domain, which is another type with a default
- * and conditions of its own. Immutable.
+ * A type that users have defined: an enumeration, a composite type, or a domain, which is another
+ * type with a default and conditions of its own. Immutable.
  *
  * @param id unique among all catalog objects, never used again
  * @param type the enumeration or composite type itself, or what a domain is based on
@@ -48,6 +48,10 @@ public record TypeDefinition(
     return type.definedId() != id;
   }
 
-  /** The definition with another state of an enumeration or composite type that it uses. */ TypeDefinition with(DataType current) { return !type.uses(current.definedId()) ? this : new TypeDefinition(id, name, type.with(current), nullable, defaultSql, checks, comment);
+  /** The definition with another state of an enumeration or composite type that it uses. */
+  TypeDefinition with(DataType current) {
+    return !type.uses(current.definedId())
+        ? this
+        : new TypeDefinition(id, name, type.with(current), nullable, defaultSql, checks, comment);
   }
 }

@@ -4,16 +4,17 @@ import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 
 /** Keeps columns in step with the types that users have defined. Stateless. */
 final class TypeUses {
   private TypeUses() {}
 
-  /** The table with its enumerations and composite types as they are now; 42704 when a type is not there any more. */
+  /**
+   * The table with its enumerations and composite types as they are now; 42704 when a type is not
+   * there any more.
+   */
   static TableDefinition current(TableDefinition table, Collection<TypeDefinition> types) {
     if (table.columns().stream()
         .allMatch(column -> column.domainId() == 0 && definedId(column.type()) == 0)) {
@@ -25,7 +26,11 @@ final class TypeUses {
               if (column.domainId() != 0) {
                 find(column.domainId(), types, column);
               }
-              long used = definedId(column.type()); if (used == 0) { return column; } DataType current = column.type().with(find(used, types, column).type());
+              long used = definedId(column.type());
+              if (used == 0) {
+                return column;
+              }
+              DataType current = column.type().with(find(used, types, column).type());
               return column
                   .withType(current)
                   .withInitial(InitialValue.withCodes(column.initial(), current));
@@ -64,7 +69,8 @@ final class TypeUses {
       }
     }
     for (TypeDefinition type : types) {
-      if (type.id() != typeId && type.type().uses(typeId)) { throw needed((type.isDomain() ? "domain " : "type ") + type.name());
+      if (type.id() != typeId && type.type().uses(typeId)) {
+        throw needed((type.isDomain() ? "domain " : "type ") + type.name());
       }
     }
   }

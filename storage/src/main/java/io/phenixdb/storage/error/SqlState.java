@@ -15,8 +15,8 @@ public enum SqlState {
   DATA_EXCEPTION("22000"),
   STRING_DATA_RIGHT_TRUNCATION("22001"),
   NUMERIC_VALUE_OUT_OF_RANGE("22003"),
- /** Two bit strings that are combined have different lengths. */
- STRING_DATA_LENGTH_MISMATCH("22026"),
+  /** Two bit strings that are combined have different lengths. */
+  STRING_DATA_LENGTH_MISMATCH("22026"),
   NULL_VALUE_NOT_ALLOWED("22004"),
   INVALID_DATETIME_FORMAT("22007"),
   DATETIME_FIELD_OVERFLOW("22008"),
@@ -38,8 +38,8 @@ public enum SqlState {
   ARRAY_ELEMENT_ERROR("2202E"),
   INVALID_JSON_DATETIME("22031"),
   INVALID_JSON_SUBSCRIPT("22033"),
- /** A JSON path gives no value, and the call says ERROR ON EMPTY. */
- NO_JSON_ITEM("22035"),
+  /** A JSON path gives no value, and the call says ERROR ON EMPTY. */
+  NO_JSON_ITEM("22035"),
   NON_NUMERIC_JSON_ITEM("22036"),
   SINGLE_JSON_ITEM_REQUIRED("22038"),
   JSON_ARRAY_NOT_FOUND("22039"),

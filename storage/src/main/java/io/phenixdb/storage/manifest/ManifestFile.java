@@ -1,16 +1,16 @@
 package io.phenixdb.storage.manifest;
 
-import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.CatalogContents;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
+import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -86,7 +86,11 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (hasExtendedType(catalog)) { return FORMAT_VERSION; } if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) { return ELEVENTH_VERSION;
+    if (hasExtendedType(catalog)) {
+      return FORMAT_VERSION;
+    }
+    if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
+      return ELEVENTH_VERSION;
     }
     if (catalog.tables().stream()
         .anyMatch(table -> table.continuous() != null || table.partitioning() != null)) {
@@ -124,7 +128,9 @@ public final class ManifestFile {
 
   private static boolean hasExtendedType(CatalogContents catalog) {
     return Stream.concat(
-            catalog.tables().stream().flatMap(table -> table.columns().stream()).map(ColumnDefinition::type),
+            catalog.tables().stream()
+                .flatMap(table -> table.columns().stream())
+                .map(ColumnDefinition::type),
             catalog.types().stream().map(TypeDefinition::type))
         .flatMap(DataType::parts)
         .anyMatch(type -> type.extension() != null);

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.type;
 
-import java.util.List;
-import java.util.stream.Stream;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,19 +73,19 @@ public record DataType(
   public static final DataType INTERVAL = of(ExtendedKind.INTERVAL);
 
   public static final DataType OPEN_VECTOR = of(ExtendedKind.VECTOR);
-public static final DataType OPEN_HALFVEC = of(ExtendedKind.HALFVEC);
-public static final DataType SPARSEVEC = of(ExtendedKind.SPARSEVEC);
-public static final DataType VARBIT = of(ExtendedKind.VARBIT);
-public static final DataType TSVECTOR = of(ExtendedKind.TSVECTOR);
-public static final DataType TSQUERY = of(ExtendedKind.TSQUERY);
-public static final DataType CITEXT = of(ExtendedKind.CITEXT);
-public static final DataType HSTORE = of(ExtendedKind.HSTORE);
-public static final DataType INET = of(ExtendedKind.INET);
-public static final DataType CIDR = of(ExtendedKind.CIDR);
-public static final DataType MACADDR = of(ExtendedKind.MACADDR);
-public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
+  public static final DataType OPEN_HALFVEC = of(ExtendedKind.HALFVEC);
+  public static final DataType SPARSEVEC = of(ExtendedKind.SPARSEVEC);
+  public static final DataType VARBIT = of(ExtendedKind.VARBIT);
+  public static final DataType TSVECTOR = of(ExtendedKind.TSVECTOR);
+  public static final DataType TSQUERY = of(ExtendedKind.TSQUERY);
+  public static final DataType CITEXT = of(ExtendedKind.CITEXT);
+  public static final DataType HSTORE = of(ExtendedKind.HSTORE);
+  public static final DataType INET = of(ExtendedKind.INET);
+  public static final DataType CIDR = of(ExtendedKind.CIDR);
+  public static final DataType MACADDR = of(ExtendedKind.MACADDR);
+  public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
 
-/** The result of AGE: an INTERVAL that JDBC returns as a string. */
+  /** The result of AGE: an INTERVAL that JDBC returns as a string. */
   public static final DataType INTERVAL_IN_WORDS = interval(IntervalRange.WORDS, UNBOUNDED);
 
   public DataType {
@@ -194,7 +194,8 @@ public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
 
   /** The type itself and the types of its elements and fields, at any depth. */
   public Stream<DataType> parts() {
-    List<DataType> inner = component != null ? List.of(component) : row != null ? row.types() : List.of();
+    List<DataType> inner =
+        component != null ? List.of(component) : row != null ? row.types() : List.of();
     return Stream.concat(Stream.of(this), inner.stream().flatMap(DataType::parts));
   }
 
@@ -211,7 +212,9 @@ public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
       return component == null ? this : array(component.with(current));
     }
     List<RowType.Field> fields =
-        row.fields().stream().map(field -> new RowType.Field(field.name(), field.type().with(current))).toList();
+        row.fields().stream()
+            .map(field -> new RowType.Field(field.name(), field.type().with(current)))
+            .toList();
     return of(new RowType(row.id(), row.name(), row.sql(), fields));
   }
 

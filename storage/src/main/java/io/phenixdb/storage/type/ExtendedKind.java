@@ -1,7 +1,7 @@
 package io.phenixdb.storage.type;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The types of the kind {@link TypeKind#EXTENDED}. Storage treats them alike, as {@link

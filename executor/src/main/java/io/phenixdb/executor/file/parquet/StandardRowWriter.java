@@ -1,20 +1,20 @@
 package io.phenixdb.executor.file.parquet;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.file.RowWriter;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.extended.StandardTypes;
+import io.phenixdb.planner.file.FileColumn;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.planner.file.FileColumn;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import io.phenixdb.executor.value.extended.StandardTypes;
-import java.time.ZoneId;
-import io.phenixdb.executor.file.RowWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.List;
 
 /** Writes a Parquet file in which NUMERIC is a decimal and every other extended type is text. */
 final class StandardRowWriter implements RowWriter {
@@ -26,7 +26,12 @@ final class StandardRowWriter implements RowWriter {
         new ParquetWriter(
             out,
             columns.stream()
-                .map(column -> new FileColumn(column.name(), isInterval(column.type()) ? DataType.VARCHAR : StandardTypes.of(column.type())))
+                .map(column ->
+                    new FileColumn(
+                        column.name(),
+                        isInterval(column.type())
+                            ? DataType.VARCHAR
+                            : StandardTypes.of(column.type())))
                 .toList());
     this.zone = zone;
   }
@@ -40,7 +45,8 @@ final class StandardRowWriter implements RowWriter {
     ColumnVector[] columns = new ColumnVector[batch.width()];
     for (int i = 0; i < columns.length; i++) {
       ColumnVector column = batch.column(i);
-      columns[i] = isInterval(column.type()) ? texts(column) : StandardTypes.converted(column, zone);
+      columns[i] =
+          isInterval(column.type()) ? texts(column) : StandardTypes.converted(column, zone);
     }
     file.write(Batch.of(batch.size(), columns));
   }

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
@@ -8,6 +7,7 @@ import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -163,9 +163,12 @@ interface Conversion {
   }
 
   private static String text(ColumnVector column, int row, DataType to, EvaluationContext context) {
- if (column.type().extension() != null) {
-   String own = TypeCodec.of(column.type()).castText(((BytesColumn) column).get(row), to);
-   if (own != null) { return own; } }
+    if (column.type().extension() != null) {
+      String own = TypeCodec.of(column.type()).castText(((BytesColumn) column).get(row), to);
+      if (own != null) {
+        return own;
+      }
+    }
     DatetimeOutput styles = column.type().extension() == null ? null : context.postgresOutput();
     return Objects.requireNonNull(
         styles == null

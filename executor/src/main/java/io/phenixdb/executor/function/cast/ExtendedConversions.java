@@ -1,17 +1,16 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.executor.value.extended.TypeCodec;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.RowType;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +55,8 @@ final class ExtendedConversions {
             out, conversion.apply(Objects.requireNonNull(BoxedValues.get(column, row))));
   }
 
-  private static UnaryOperator<Object> ofCodecs(DataType from, DataType to, DatetimeInput datetimes) {
+  private static UnaryOperator<Object> ofCodecs(
+      DataType from, DataType to, DatetimeInput datetimes) {
     if (from.extension() == to.extension()) {
       TypeCodec codec = TypeCodec.of(to);
       return value -> codec.fit((byte[]) value, to);

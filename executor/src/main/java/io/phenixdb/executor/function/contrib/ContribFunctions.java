@@ -1,23 +1,23 @@
 package io.phenixdb.executor.function.contrib;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.Arrays;
-import java.math.BigInteger;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.planner.builtin.ContribFunction;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.builtin.ContribFunction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.type.DataType;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.security.MessageDigest;
-import java.util.regex.Pattern;
-import java.security.SecureRandom;
 import java.util.TreeSet;
-import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
@@ -25,10 +25,14 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 /** The functions of pg_trgm and pgcrypto. */
 public final class ContribFunctions {
   private static final Map<String, String> DIGESTS =
-      Map.of("md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384", "SHA-384", "sha512", "SHA-512");
+      Map.of(
+          "md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384",
+          "SHA-384", "sha512", "SHA-512");
   private static final int MAX_RANDOM_BYTES = 1_024;
-  private static final Pattern BCRYPT_SALT = Pattern.compile("\\$(2[aby])\\$(\\d\\d)\\$([./A-Za-z0-9]{22}).*");
-  private static final String BCRYPT_DIGITS = "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+  private static final Pattern BCRYPT_SALT =
+      Pattern.compile("\\$(2[aby])\\$(\\d\\d)\\$([./A-Za-z0-9]{22}).*");
+  private static final String BCRYPT_DIGITS =
+      "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
   private static final int SALT_BYTES = 16;
   private static final int MIN_COST = 4;
   private static final int DEFAULT_COST = 6;
@@ -44,16 +48,23 @@ public final class ContribFunctions {
       case SIMILARITY -> (args, row) -> (double) similarity(args, row);
       case WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, false);
       case STRICT_WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, true);
-      case SHOW_TRGM -> (args, row) -> Trigrams.of(args.string(0, row)).all().stream().distinct().sorted().toList();
+      case SHOW_TRGM ->
+          (args, row) ->
+              Trigrams.of(args.string(0, row)).all().stream().distinct().sorted().toList();
       case IS_SIMILAR -> (args, row) -> similarity(args, row) >= threshold(args, "", 0.3);
-      case IS_SIMILAR_WORD -> (args, row) -> best(args, row, 0, false) >= threshold(args, "word_", 0.6);
-      case HAS_SIMILAR_WORD -> (args, row) -> best(args, row, 1, false) >= threshold(args, "word_", 0.6);
-      case IS_SIMILAR_STRICT_WORD -> (args, row) -> best(args, row, 0, true) >= threshold(args, "strict_word_", 0.5);
-      case HAS_SIMILAR_STRICT_WORD -> (args, row) -> best(args, row, 1, true) >= threshold(args, "strict_word_", 0.5);
+      case IS_SIMILAR_WORD ->
+          (args, row) -> best(args, row, 0, false) >= threshold(args, "word_", 0.6);
+      case HAS_SIMILAR_WORD ->
+          (args, row) -> best(args, row, 1, false) >= threshold(args, "word_", 0.6);
+      case IS_SIMILAR_STRICT_WORD ->
+          (args, row) -> best(args, row, 0, true) >= threshold(args, "strict_word_", 0.5);
+      case HAS_SIMILAR_STRICT_WORD ->
+          (args, row) -> best(args, row, 1, true) >= threshold(args, "strict_word_", 0.5);
       case TRIGRAM_DISTANCE -> (args, row) -> (double) (1 - similarity(args, row));
       case WORD_DISTANCE -> (args, row) -> (double) (1 - best(args, row, 0, false));
       case STRICT_WORD_DISTANCE -> (args, row) -> (double) (1 - best(args, row, 0, true));
-      case DIGEST, DIGEST_OF_BYTES -> (args, row) -> digest(args.string(1, row), args.value(0, row));
+      case DIGEST, DIGEST_OF_BYTES ->
+          (args, row) -> digest(args.string(1, row), args.value(0, row));
       case HMAC, HMAC_OF_BYTES -> ContribFunctions::hmac;
       case GEN_RANDOM_BYTES -> (args, row) -> randomBytes(args.intAt(0, row));
       case GEN_SALT -> ContribFunctions::salt;
@@ -67,7 +78,8 @@ public final class ContribFunctions {
 
   private static float best(Arguments args, int row, int word, boolean wholeWords) {
     return Trigrams.of(args.string(word, row))
-        .bestSimilarity(Trigrams.of(args.string(1 - word, row)), wholeWords, args.context()::checkCancelled);
+        .bestSimilarity(
+            Trigrams.of(args.string(1 - word, row)), wholeWords, args.context()::checkCancelled);
   }
 
   private static double threshold(Arguments args, String kind, double unset) {
@@ -83,7 +95,8 @@ public final class ContribFunctions {
   private static String algorithm(String name) {
     String algorithm = DIGESTS.get(name.toLowerCase(Locale.ROOT));
     if (algorithm == null) {
-      throw Errors.invalidArgument("'" + name + "' is no digest; use one of " + new TreeSet<>(DIGESTS.keySet()));
+      throw Errors.invalidArgument(
+          "'" + name + "' is no digest; use one of " + new TreeSet<>(DIGESTS.keySet()));
     }
     return algorithm;
   }
@@ -112,7 +125,8 @@ public final class ContribFunctions {
 
   private static byte[] randomBytes(int count) {
     if (count < 1 || count > MAX_RANDOM_BYTES) {
-      throw Errors.invalidArgument("GEN_RANDOM_BYTES makes 1 to " + MAX_RANDOM_BYTES + " bytes, not " + count);
+      throw Errors.invalidArgument(
+          "GEN_RANDOM_BYTES makes 1 to " + MAX_RANDOM_BYTES + " bytes, not " + count);
     }
     byte[] bytes = new byte[count];
     new SecureRandom().nextBytes(bytes);
@@ -121,7 +135,8 @@ public final class ContribFunctions {
 
   private static int cost(int cost) {
     if (cost < MIN_COST || cost > MAX_COST) {
-      throw Errors.invalidArgument("the cost of bcrypt is " + MIN_COST + " to " + MAX_COST + ", not " + cost);
+      throw Errors.invalidArgument(
+          "the cost of bcrypt is " + MIN_COST + " to " + MAX_COST + ", not " + cost);
     }
     return cost;
   }
@@ -131,20 +146,25 @@ public final class ContribFunctions {
       throw Errors.notSupported("GEN_SALT supports only the algorithm 'bf'");
     }
     int cost = cost(args.count() > 1 ? args.intAt(1, row) : DEFAULT_COST);
-    String digits = OpenBSDBCrypt.generate("2a", new byte[0], randomBytes(SALT_BYTES), MIN_COST).substring(7, 29);
+    String digits =
+        OpenBSDBCrypt.generate("2a", new byte[0], randomBytes(SALT_BYTES), MIN_COST)
+            .substring(7, 29);
     return String.format(Locale.ROOT, "$2a$%02d$%s", cost, digits);
   }
 
   private static String crypt(Arguments args, int row) {
     Matcher salt = BCRYPT_SALT.matcher(args.string(1, row));
     if (!salt.matches()) {
-      throw Errors.notSupported("CRYPT supports only salts of bcrypt; make one with GEN_SALT('bf')");
+      throw Errors.notSupported(
+          "CRYPT supports only salts of bcrypt; make one with GEN_SALT('bf')");
     }
     BigInteger bits = BigInteger.ONE;
     for (int i = 0; i < salt.group(3).length(); i++) {
-      bits = bits.shiftLeft(6).add(BigInteger.valueOf(BCRYPT_DIGITS.indexOf(salt.group(3).charAt(i))));
+      bits =
+          bits.shiftLeft(6).add(BigInteger.valueOf(BCRYPT_DIGITS.indexOf(salt.group(3).charAt(i))));
     }
     byte[] bytes = Arrays.copyOfRange(bits.shiftRight(4).toByteArray(), 1, 1 + SALT_BYTES);
-    return OpenBSDBCrypt.generate(salt.group(1), args.value(0, row), bytes, cost(Integer.parseInt(salt.group(2))));
+    return OpenBSDBCrypt.generate(
+        salt.group(1), args.value(0, row), bytes, cost(Integer.parseInt(salt.group(2))));
   }
 }

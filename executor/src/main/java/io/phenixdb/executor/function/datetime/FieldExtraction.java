@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.datetime;
 
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.executor.value.extended.ZonedTime;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
@@ -9,10 +7,12 @@ import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.executor.value.extended.NumericCodec;
+import io.phenixdb.executor.value.extended.ZonedTime;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.Layout;
@@ -39,8 +39,11 @@ final class FieldExtraction {
         append(out, ofInterval(field, args.interval(1, row), args.type(1)));
         return;
       }
-      if (args.type(1).is(ExtendedKind.TIMETZ)) { append(out, ofZonedTime(field, ZonedTime.decode(args.value(1, row)))); return; }
-if (!(args.column(1) instanceof LongColumn)) {
+      if (args.type(1).is(ExtendedKind.TIMETZ)) {
+        append(out, ofZonedTime(field, ZonedTime.decode(args.value(1, row))));
+        return;
+      }
+      if (!(args.column(1) instanceof LongColumn)) {
         throw Errors.invalidArgument("EXTRACT from a value of " + args.type(1));
       }
       long value = args.longAt(1, row);
@@ -116,7 +119,11 @@ if (!(args.column(1) instanceof LongColumn)) {
       case TIMEZONE -> BigDecimal.valueOf(offsetSeconds);
       case TIMEZONE_HOUR -> BigDecimal.valueOf(offsetSeconds / 3600);
       case TIMEZONE_MINUTE -> BigDecimal.valueOf(offsetSeconds / 60 % 60);
-      default -> timePart(field, field == DatetimeField.EPOCH ? time.utcMicros() : time.micros(), DataType.TIMETZ);
+      default ->
+          timePart(
+              field,
+              field == DatetimeField.EPOCH ? time.utcMicros() : time.micros(),
+              DataType.TIMETZ);
     };
   }
 

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.datetime;
 
-import java.time.ZoneOffset;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.DateTimes;
@@ -13,9 +12,11 @@ import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.function.IntFunction;
 
-/** DATE_TRUNC, and FLOOR and CEIL to a unit. */ public final class Truncation {
+/** DATE_TRUNC, and FLOOR and CEIL to a unit. */
+public final class Truncation {
   private Truncation() {}
 
   static RowFunction truncate(Arguments args) {
@@ -55,8 +56,12 @@ import java.util.function.IntFunction;
       return value;
     }
     long days = field == DatetimeField.WEEK ? 7 : field == DatetimeField.DAY ? 1 : 0;
-    long next = IntervalArithmetic.shifted(floor, Interval.of(months(field), days, days == 0 ? field.micros() : 0), zone);
-    return kind == TypeKind.DATE ? DateTimes.day(next) : kind == TypeKind.TIME ? next % DateTimes.MICROS_PER_DAY : next;
+    long next =
+        IntervalArithmetic.shifted(
+            floor, Interval.of(months(field), days, days == 0 ? field.micros() : 0), zone);
+    return kind == TypeKind.DATE
+        ? DateTimes.day(next)
+        : kind == TypeKind.TIME ? next % DateTimes.MICROS_PER_DAY : next;
   }
 
   private static long months(DatetimeField field) {

@@ -2,12 +2,13 @@ package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.TimeZones;
-import java.time.ZoneOffset;
 import io.phenixdb.executor.value.extended.ZonedTime;
 import io.phenixdb.planner.builtin.ZonedTimeFunction;
+import io.phenixdb.storage.type.DataType;
+import java.time.ZoneOffset;
+
 /** The functions and operators of TIME WITH TIME ZONE. */
 public final class ZonedTimeFunctions {
   private ZonedTimeFunctions() {}
@@ -17,7 +18,11 @@ public final class ZonedTimeFunctions {
     return switch (function) {
       case TIMETZ_PLUS_INTERVAL -> (args, row) -> shifted(args, row, 1);
       case TIMETZ_MINUS_INTERVAL -> (args, row) -> shifted(args, row, -1);
-      case DATE_PLUS_TIMETZ -> (args, row) -> DateTimes.plus(DateTimes.midnight(args.longAt(0, row)), ZonedTime.decode(args.value(1, row)).utcMicros());
+      case DATE_PLUS_TIMETZ ->
+          (args, row) ->
+              DateTimes.plus(
+                  DateTimes.midnight(args.longAt(0, row)),
+                  ZonedTime.decode(args.value(1, row)).utcMicros());
       case TIMETZ_IN_ZONE -> ZonedTimeFunctions::inZone;
     };
   }
@@ -29,7 +34,11 @@ public final class ZonedTimeFunctions {
   }
 
   private static byte[] inZone(Arguments args, int row) {
-    ZoneOffset offset = TimeZones.require(args.string(0, row)).getRules().getOffset(args.context().statementStart());
-    return ZonedTime.at(ZonedTime.decode(args.value(1, row)).utcMicros(), offset).encode(DataType.TIMETZ);
+    ZoneOffset offset =
+        TimeZones.require(args.string(0, row))
+            .getRules()
+            .getOffset(args.context().statementStart());
+    return ZonedTime.at(ZonedTime.decode(args.value(1, row)).utcMicros(), offset)
+        .encode(DataType.TIMETZ);
   }
 }

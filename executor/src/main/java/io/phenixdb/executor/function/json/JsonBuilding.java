@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.executor.value.extended.HstoreCodec;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
@@ -10,6 +8,7 @@ import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
 import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.executor.value.extended.HstoreCodec;
 import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -17,6 +16,7 @@ import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Numerics;
 import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
@@ -173,7 +173,9 @@ final class JsonBuilding {
         value(out.append(':'), BoxedValues.repeat(field.type(), fields[i], 1), 0, zone);
       }
       out.append('}');
-    } else if (type.is(ExtendedKind.HSTORE)) { out.append(HstoreCodec.json(value)); } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
+    } else if (type.is(ExtendedKind.HSTORE)) {
+      out.append(HstoreCodec.json(value));
+    } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
       out.append(finite.toPlainString());
     } else {
       JsonText.quote(out, PostgresValues.text(type, value, DatetimeOutput.in(zone)));

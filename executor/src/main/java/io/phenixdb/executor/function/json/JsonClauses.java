@@ -1,18 +1,19 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.ArrayList;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.error.SqlState;
+
 /**
- * JSON_VALUE, JSON_QUERY and JSON_EXISTS with the standard's clauses for wrappers, empty results and
- * errors. A text that is no JSON is such an error; a malformed path is not.
+ * JSON_VALUE, JSON_QUERY and JSON_EXISTS with the standard's clauses for wrappers, empty results
+ * and errors. A text that is no JSON is such an error; a malformed path is not.
  */
 public final class JsonClauses {
   private JsonClauses() {}
@@ -25,10 +26,12 @@ public final class JsonClauses {
             JsonItem.of(document),
             path.strict(),
             new PathEvaluation.Environment(JsonItem.of("{}"), null, args.context()::checkCancelled))
-        .run(path.expression(), item -> {
-          HeapLimits.requireFew(items.size(), "values of the JSON path");
-          return items.add(item);
-        });
+        .run(
+            path.expression(),
+            item -> {
+              HeapLimits.requireFew(items.size(), "values of the JSON path");
+              return items.add(item);
+            });
     return items;
   }
 
@@ -54,7 +57,8 @@ public final class JsonClauses {
     try {
       List<JsonItem> items = items(args, args.string(0, row), path);
       if (items.size() > 1 || items.stream().anyMatch(item -> item.isArray() || item.isObject())) {
-        throw new DatabaseException(SqlState.SINGLE_JSON_ITEM_REQUIRED, "JSON_VALUE needs a single scalar");
+        throw new DatabaseException(
+            SqlState.SINGLE_JSON_ITEM_REQUIRED, "JSON_VALUE needs a single scalar");
       } else if (!items.isEmpty()) {
         String text = JsonPath.scalar(items.getFirst().text());
         return text == null ? null : CastText.parse(text, type, args.context().datetimeInput());
@@ -73,13 +77,17 @@ public final class JsonClauses {
     String wrapper = args.string(2, row);
     try {
       List<JsonItem> items = items(args, args.string(0, row), path);
-      boolean single = items.size() == 1 && (items.getFirst().isArray() || items.getFirst().isObject());
+      boolean single =
+          items.size() == 1 && (items.getFirst().isArray() || items.getFirst().isObject());
       if (single && !wrapper.equals("WITH_UNCONDITIONAL_ARRAY")) {
         return JsonDocuments.compact(items.getFirst().text());
       } else if (!items.isEmpty() && wrapper.equals("WITHOUT_ARRAY")) {
-        throw new DatabaseException(SqlState.SINGLE_JSON_ITEM_REQUIRED, "JSON_QUERY without a wrapper needs a single array or object");
+        throw new DatabaseException(
+            SqlState.SINGLE_JSON_ITEM_REQUIRED,
+            "JSON_QUERY without a wrapper needs a single array or object");
       } else if (!items.isEmpty()) {
-        return JsonDocuments.compact(JsonEditing.array(items.stream().map(JsonItem::text).toList()));
+        return JsonDocuments.compact(
+            JsonEditing.array(items.stream().map(JsonItem::text).toList()));
       }
     } catch (DatabaseException e) {
       requireHandled(e, args.string(4, row));

@@ -1,32 +1,35 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.function.Arguments;
-import java.util.ArrayList;
-import java.math.BigInteger;
-import java.util.stream.Collectors;
-import io.phenixdb.storage.error.DatabaseException;
-import java.util.function.Function;
-import io.phenixdb.executor.value.JsonText;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Set;
-import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** IS JSON, and MySQL's functions of whole JSON texts. Those give NULL for a text that is no JSON. */
+/**
+ * IS JSON, and MySQL's functions of whole JSON texts. Those give NULL for a text that is no JSON.
+ */
 public final class JsonDocuments {
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private JsonDocuments() {}
 
-  private static @Nullable Object ofDocument(Arguments args, int row, Function<JsonItem, @Nullable Object> function) {
+  private static @Nullable Object ofDocument(
+      Arguments args, int row, Function<JsonItem, @Nullable Object> function) {
     String text = args.string(0, row);
     try {
       JsonText.validate(text);
@@ -38,15 +41,21 @@ public final class JsonDocuments {
 
   /** Arguments: text, one of VALUE, OBJECT, ARRAY and SCALAR. */
   public static boolean isJson(Arguments args, int row) {
-    Object kind = ofDocument(args, row, item -> item.isObject() ? "OBJECT" : item.isArray() ? "ARRAY" : "SCALAR");
-    return kind != null && (args.string(1, row).equals("VALUE") || args.string(1, row).equals(kind));
+    Object kind =
+        ofDocument(
+            args, row, item -> item.isObject() ? "OBJECT" : item.isArray() ? "ARRAY" : "SCALAR");
+    return kind != null
+        && (args.string(1, row).equals("VALUE") || args.string(1, row).equals(kind));
   }
 
   /** The values of an object's members or of an array's elements. */
   private static List<JsonItem> children(JsonItem item) {
     List<JsonItem> children = new ArrayList<>(item.isArray() ? item.elements() : List.of());
     if (item.isObject()) {
-      JsonPath.members(item.document(), item.start(), (_, start) -> children.add(new JsonItem(item.document(), start)));
+      JsonPath.members(
+          item.document(),
+          item.start(),
+          (_, start) -> children.add(new JsonItem(item.document(), start)));
     }
     return children;
   }
@@ -62,14 +71,18 @@ public final class JsonDocuments {
 
   /** JSON_LENGTH. */
   public static @Nullable Object length(Arguments args, int row) {
-    return ofDocument(args, row, document -> {
-      List<JsonItem> items = args.count() == 1 ? List.of(document) : at(args, document.text(), 1, row);
-      if (items.size() != 1) {
-        return items.isEmpty() ? null : items.size();
-      }
-      JsonItem item = items.getFirst();
-      return item.isArray() || item.isObject() ? children(item).size() : 1;
-    });
+    return ofDocument(
+        args,
+        row,
+        document -> {
+          List<JsonItem> items =
+              args.count() == 1 ? List.of(document) : at(args, document.text(), 1, row);
+          if (items.size() != 1) {
+            return items.isEmpty() ? null : items.size();
+          }
+          JsonItem item = items.getFirst();
+          return item.isArray() || item.isObject() ? children(item).size() : 1;
+        });
   }
 
   private static List<JsonItem> at(Arguments args, String document, int path, int row) {
@@ -93,7 +106,8 @@ public final class JsonDocuments {
 
   /** JSON_STORAGE_SIZE: the bytes of the text without white space. */
   public static @Nullable Object storageSize(Arguments args, int row) {
-    return ofDocument(args, row, item -> compact(item.text()).getBytes(StandardCharsets.UTF_8).length);
+    return ofDocument(
+        args, row, item -> compact(item.text()).getBytes(StandardCharsets.UTF_8).length);
   }
 
   /** JSON_PRETTY. */
@@ -103,14 +117,18 @@ public final class JsonDocuments {
 
   /** JSON_REMOVE. */
   public static @Nullable Object without(Arguments args, int row) {
-    return ofDocument(args, row, document -> {
-      String text = compact(document.text());
-      for (int path = 1; path < args.count(); path++) {
-        Set<Integer> removed = at(args, text, path, row).stream().map(JsonItem::start).collect(Collectors.toSet());
-        text = without(JsonItem.of(text), removed);
-      }
-      return text;
-    });
+    return ofDocument(
+        args,
+        row,
+        document -> {
+          String text = compact(document.text());
+          for (int path = 1; path < args.count(); path++) {
+            Set<Integer> removed =
+                at(args, text, path, row).stream().map(JsonItem::start).collect(Collectors.toSet());
+            text = without(JsonItem.of(text), removed);
+          }
+          return text;
+        });
   }
 
   /** The text of a value without the values that start at some positions. */
@@ -124,12 +142,15 @@ public final class JsonDocuments {
       return item.text();
     }
     StringBuilder out = new StringBuilder("{");
-    JsonPath.members(item.document(), item.start(), (name, start) -> {
-      if (!removed.contains(start)) {
-        JsonText.quote(out.append(out.length() == 1 ? "" : ","), name);
-        out.append(':').append(without(new JsonItem(item.document(), start), removed));
-      }
-    });
+    JsonPath.members(
+        item.document(),
+        item.start(),
+        (name, start) -> {
+          if (!removed.contains(start)) {
+            JsonText.quote(out.append(out.length() == 1 ? "" : ","), name);
+            out.append(':').append(without(new JsonItem(item.document(), start), removed));
+          }
+        });
     return out.append('}').toString();
   }
 
@@ -153,7 +174,8 @@ public final class JsonDocuments {
         }
       }
     } catch (IOException e) {
-      throw new DatabaseException(SqlState.PROGRAM_LIMIT_EXCEEDED, "the JSON value is too large: " + e.getMessage(), e);
+      throw new DatabaseException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "the JSON value is too large: " + e.getMessage(), e);
     }
     return text.toString();
   }

@@ -1,14 +1,15 @@
 package io.phenixdb.executor.function.network;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.function.BiFunction;
-import java.math.BigInteger;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.Errors;
-import java.util.function.Function;
 import io.phenixdb.executor.value.extended.Network;
 import io.phenixdb.planner.builtin.NetworkFunction;
+import io.phenixdb.storage.type.DataType;
+import java.math.BigInteger;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
 /** The functions and operators of INET and CIDR. */
 public final class NetworkFunctions {
   private NetworkFunctions() {}
@@ -22,10 +23,14 @@ public final class NetworkFunctions {
       case INET_CONTAINS_OR_EQUAL -> binary(Network::contains);
       case INET_OVERLAPS -> binary((a, b) -> a.contains(b) || b.contains(a));
       case INET_NOT -> unary(a -> with(a, a.address().xor(allBits(a)), a.prefix()));
-      case INET_AND -> binary((a, b) -> with(a, a.address().and(alike(a, b)), Math.max(a.prefix(), b.prefix())));
-      case INET_OR -> binary((a, b) -> with(a, a.address().or(alike(a, b)), Math.max(a.prefix(), b.prefix())));
-      case INET_PLUS -> (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)));
-      case INET_MINUS -> (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)).negate());
+      case INET_AND ->
+          binary((a, b) -> with(a, a.address().and(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+      case INET_OR ->
+          binary((a, b) -> with(a, a.address().or(alike(a, b)), Math.max(a.prefix(), b.prefix())));
+      case INET_PLUS ->
+          (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)));
+      case INET_MINUS ->
+          (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)).negate());
       case INET_DIFFERENCE -> binary(NetworkFunctions::difference);
       case HOST -> unary(Network::host);
       case FAMILY -> unary(a -> a.width() == Network.IPV4_BITS ? 4 : 6);
@@ -35,7 +40,8 @@ public final class NetworkFunctions {
       case NETWORK -> unary(a -> a.network().encode());
       case BROADCAST -> unary(a -> with(a, a.address().or(a.hostMask()), a.prefix()));
       case SET_MASKLEN -> (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).encode();
-      case CIDR_SET_MASKLEN -> (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).network().encode();
+      case CIDR_SET_MASKLEN ->
+          (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).network().encode();
       case INET_SAME_FAMILY -> binary((a, b) -> a.width() == b.width());
       case INET_MERGE -> binary(NetworkFunctions::merged);
     };
@@ -94,6 +100,8 @@ public final class NetworkFunctions {
 
   private static byte[] merged(Network first, Network second) {
     int common = first.width() - first.address().xor(alike(first, second)).bitLength();
-    return withPrefix(first, Math.min(common, Math.min(first.prefix(), second.prefix()))).network().encode();
+    return withPrefix(first, Math.min(common, Math.min(first.prefix(), second.prefix())))
+        .network()
+        .encode();
   }
 }

@@ -1,27 +1,27 @@
 package io.phenixdb.executor.function.standard;
 
-import io.phenixdb.executor.function.datetime.Truncation;
 import io.phenixdb.executor.function.Arguments;
-import java.math.BigInteger;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.contrib.ContribFunctions;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.function.datetime.Truncation;
+import io.phenixdb.executor.function.json.JsonClauses;
+import io.phenixdb.executor.function.json.JsonDocuments;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
-import java.util.HexFormat;
-import java.util.stream.IntStream;
-import io.phenixdb.executor.function.json.JsonClauses;
-import io.phenixdb.executor.function.json.JsonDocuments;
+import io.phenixdb.planner.builtin.StandardFunction;
+import io.phenixdb.storage.type.DataType;
+import java.math.BigInteger;
 import java.time.LocalDateTime;
+import java.time.format.TextStyle;
+import java.util.HexFormat;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Random;
-import io.phenixdb.planner.builtin.StandardFunction;
-import java.time.format.TextStyle;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The computations of {@link StandardFunction}. */
 public final class StandardFunctions {
@@ -36,8 +36,11 @@ public final class StandardFunctions {
   public static BoxedFunction of(StandardFunction function, DataType type) {
     return switch (function) {
       case SOUNDEX -> (args, row) -> soundex(args.string(0, row));
-      case DIFFERENCE -> (args, row) -> agreement(soundex(args.string(0, row)), soundex(args.string(1, row)));
-      case SHA1, SHA1_OF_BYTES -> (args, row) -> HexFormat.of().formatHex(ContribFunctions.digest("sha1", args.value(0, row)));
+      case DIFFERENCE ->
+          (args, row) -> agreement(soundex(args.string(0, row)), soundex(args.string(1, row)));
+      case SHA1, SHA1_OF_BYTES ->
+          (args, row) ->
+              HexFormat.of().formatHex(ContribFunctions.digest("sha1", args.value(0, row)));
       case BITCOUNT -> (args, row) -> Long.bitCount(args.longAt(0, row));
       case BITCOUNT_OF_BYTES -> (args, row) -> new BigInteger(1, args.value(0, row)).bitCount();
       case SPACE -> (args, row) -> spaces(args.intAt(0, row));
@@ -49,8 +52,12 @@ public final class StandardFunctions {
       case SECH -> (args, row) -> 1 / Math.cosh(args.doubleAt(0, row));
       case RAND -> random(0);
       case RAND_INTEGER -> random(1);
-      case DAYNAME -> (args, row) -> moment(args, row).getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
-      case MONTHNAME -> (args, row) -> moment(args, row).getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+      case DAYNAME ->
+          (args, row) ->
+              moment(args, row).getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+      case MONTHNAME ->
+          (args, row) ->
+              moment(args, row).getMonth().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
       case DATE_CEIL -> Truncation::ceiling;
       case IS_JSON -> JsonDocuments::isJson;
       case JSON_VALUE_CLAUSES -> (args, row) -> JsonClauses.value(args, row, type);
@@ -82,7 +89,9 @@ public final class StandardFunctions {
   }
 
   private static long agreement(String left, String right) {
-    return IntStream.range(0, Math.min(left.length(), right.length())).filter(i -> left.charAt(i) == right.charAt(i)).count();
+    return IntStream.range(0, Math.min(left.length(), right.length()))
+        .filter(i -> left.charAt(i) == right.charAt(i))
+        .count();
   }
 
   private static String spaces(int count) {
@@ -101,7 +110,8 @@ public final class StandardFunctions {
       Random random = ThreadLocalRandom.current();
       if (args.count() > bounds) {
         int seed = args.intAt(0, row);
-        seeded.compareAndSet(null, new Random(bounds == 0 ? seed ^ (seed << 16) : seed)); random = Objects.requireNonNull(seeded.get());
+        seeded.compareAndSet(null, new Random(bounds == 0 ? seed ^ (seed << 16) : seed));
+        random = Objects.requireNonNull(seeded.get());
       }
       if (bounds == 0) {
         return random.nextDouble();

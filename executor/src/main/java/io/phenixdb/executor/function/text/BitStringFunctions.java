@@ -1,14 +1,15 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.planner.builtin.BitStringFunction;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.value.Errors;
-import java.util.function.IntBinaryOperator;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.builtin.BitStringFunction;
 import io.phenixdb.planner.builtin.TextFunction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.function.IntBinaryOperator;
+
 /** The functions of bit strings, which are held as texts of 0 and 1. */
 public final class BitStringFunctions {
   private BitStringFunctions() {}
@@ -19,20 +20,28 @@ public final class BitStringFunctions {
       case BITS_AND -> boxed((args, row) -> combined(args, row, (a, b) -> a & b));
       case BITS_OR -> boxed((args, row) -> combined(args, row, (a, b) -> a | b));
       case BITS_XOR -> boxed((args, row) -> combined(args, row, (a, b) -> a ^ b));
-      case BITS_NOT -> boxed((args, row) -> args.string(0, row).replace('0', '2').replace('1', '0').replace('2', '1'));
+      case BITS_NOT ->
+          boxed((args, row) ->
+              args.string(0, row).replace('0', '2').replace('1', '0').replace('2', '1'));
       case BITS_LEFT -> boxed((args, row) -> shifted(args.string(0, row), args.longAt(1, row)));
       case BITS_RIGHT -> boxed((args, row) -> shifted(args.string(0, row), -args.longAt(1, row)));
       case BITS_CONCAT -> boxed((args, row) -> args.string(0, row) + args.string(1, row));
       case BITS_LENGTH -> boxed((args, row) -> args.string(0, row).length());
-      case BITS_OCTET_LENGTH -> boxed((args, row) -> Math.ceilDiv(args.string(0, row).length(), Byte.SIZE));
+      case BITS_OCTET_LENGTH ->
+          boxed((args, row) -> Math.ceilDiv(args.string(0, row).length(), Byte.SIZE));
       case BITS_COUNT -> boxed((args, row) -> ones(args.string(0, row)));
       case BITS_GET -> boxed((args, row) -> args.string(0, row).charAt(position(args, row)) - '0');
       case BITS_SET -> boxed(BitStringFunctions::withBit);
       case BITS_SUBSTRING -> TextFunctions.of(TextFunction.SUBSTRING);
-      case BITS_HAMMING_DISTANCE -> boxed((args, row) -> (double) ones(combined(args, row, (a, b) -> a ^ b)));
+      case BITS_HAMMING_DISTANCE ->
+          boxed((args, row) -> (double) ones(combined(args, row, (a, b) -> a ^ b)));
       case BITS_JACCARD_DISTANCE -> boxed(BitStringFunctions::jaccardDistance);
-      case BITS_RESIZED -> boxed((args, row) -> (args.string(0, row) + "0".repeat(args.intAt(1, row))).substring(0, args.intAt(1, row)));
-      case BITS_OF_INTEGER -> boxed((args, row) -> lastBits(args.longAt(0, row), args.intAt(1, row)));
+      case BITS_RESIZED ->
+          boxed((args, row) ->
+              (args.string(0, row) + "0".repeat(args.intAt(1, row)))
+                  .substring(0, args.intAt(1, row)));
+      case BITS_OF_INTEGER ->
+          boxed((args, row) -> lastBits(args.longAt(0, row), args.intAt(1, row)));
     };
   }
 
@@ -45,7 +54,8 @@ public final class BitStringFunctions {
     String right = args.string(1, row);
     if (left.length != right.length()) {
       throw new DatabaseException(
-          SqlState.STRING_DATA_LENGTH_MISMATCH, "strings of " + left.length + " and " + right.length() + " bits cannot be combined");
+          SqlState.STRING_DATA_LENGTH_MISMATCH,
+          "strings of " + left.length + " and " + right.length() + " bits cannot be combined");
     }
     for (int i = 0; i < left.length; i++) {
       left[i] = (char) ('0' + operator.applyAsInt(left[i] - '0', right.charAt(i) - '0'));
@@ -56,7 +66,9 @@ public final class BitStringFunctions {
   private static String shifted(String bits, long left) {
     int count = (int) Math.min(Math.abs(left), bits.length());
     String zeros = "0".repeat(count);
-    return left >= 0 ? bits.substring(count) + zeros : zeros + bits.substring(0, bits.length() - count);
+    return left >= 0
+        ? bits.substring(count) + zeros
+        : zeros + bits.substring(0, bits.length() - count);
   }
 
   private static long ones(String bits) {
@@ -67,7 +79,8 @@ public final class BitStringFunctions {
     int position = args.intAt(1, row);
     int length = args.string(0, row).length();
     if (position < 0 || position >= length) {
-      throw new DatabaseException(SqlState.ARRAY_ELEMENT_ERROR, "a string of " + length + " bits has no bit " + position);
+      throw new DatabaseException(
+          SqlState.ARRAY_ELEMENT_ERROR, "a string of " + length + " bits has no bit " + position);
     }
     return position;
   }
@@ -78,7 +91,9 @@ public final class BitStringFunctions {
     if (bit != 0 && bit != 1) {
       throw Errors.invalidArgument("a bit is 0 or 1, not " + bit);
     }
-    return new StringBuilder(args.string(0, row)).replace(position, position + 1, Long.toString(bit)).toString();
+    return new StringBuilder(args.string(0, row))
+        .replace(position, position + 1, Long.toString(bit))
+        .toString();
   }
 
   private static double jaccardDistance(Arguments args, int row) {

@@ -1,20 +1,21 @@
 package io.phenixdb.executor.function.vector;
 
 import io.phenixdb.executor.function.Arguments;
-import java.util.Arrays;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.vector.Distance;
-import io.phenixdb.storage.vector.Distances;
-import java.util.function.DoubleBinaryOperator;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.SparseVector;
+import io.phenixdb.executor.value.extended.VectorCodec;
+import io.phenixdb.planner.builtin.OpenVectorFunction;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.ExtendedValues;
-import io.phenixdb.planner.builtin.OpenVectorFunction;
+import io.phenixdb.storage.vector.Distance;
+import io.phenixdb.storage.vector.Distances;
+import java.util.Arrays;
 import java.util.Set;
-import io.phenixdb.executor.value.extended.SparseVector;
 import java.util.TreeSet;
-import io.phenixdb.executor.value.extended.VectorCodec;
+import java.util.function.DoubleBinaryOperator;
+
 /** The functions of vectors whose type has no dimension, and of sparse vectors. */
 public final class OpenVectorFunctions {
   private OpenVectorFunctions() {}
@@ -29,14 +30,20 @@ public final class OpenVectorFunctions {
       case OPEN_INNER_PRODUCT -> (args, row) -> 0.0 - distance(Distance.DOT, args, row);
       case OPEN_NORM -> OpenVectorFunctions::norm;
       case OPEN_NORMALIZE -> (args, row) -> normalized(args, row, type);
-      case VECTOR_CMP -> (args, row) -> Integer.signum(ExtendedValues.compare(args.value(0, row), args.value(1, row)));
+      case VECTOR_CMP ->
+          (args, row) ->
+              Integer.signum(ExtendedValues.compare(args.value(0, row), args.value(1, row)));
       case OPEN_DIMENSIONS -> (args, row) -> dense(args, 0, row).length;
       case OPEN_ADD -> (args, row) -> combined(args, row, type, Double::sum);
       case OPEN_SUBTRACT -> (args, row) -> combined(args, row, type, (a, b) -> a - b);
       case OPEN_MULTIPLY -> (args, row) -> combined(args, row, type, (a, b) -> a * b);
-      case OPEN_CONCAT -> (args, row) -> VectorCodec.box(joined(dense(args, 0, row), dense(args, 1, row)), type);
+      case OPEN_CONCAT ->
+          (args, row) -> VectorCodec.box(joined(dense(args, 0, row), dense(args, 1, row)), type);
       case OPEN_QUANTIZE -> (args, row) -> signs(dense(args, 0, row));
-      case SUBVECTOR -> (args, row) -> VectorCodec.box(part(dense(args, 0, row), args.longAt(1, row), args.longAt(2, row)), type);
+      case SUBVECTOR ->
+          (args, row) ->
+              VectorCodec.box(
+                  part(dense(args, 0, row), args.longAt(1, row), args.longAt(2, row)), type);
     };
   }
 
@@ -72,9 +79,11 @@ public final class OpenVectorFunctions {
   }
 
   private static double norm(Arguments args, int row) {
-    SparseVector sparse = args.type(0).is(ExtendedKind.SPARSEVEC) ? SparseVector.decode(args.value(0, row)) : null;
+    SparseVector sparse =
+        args.type(0).is(ExtendedKind.SPARSEVEC) ? SparseVector.decode(args.value(0, row)) : null;
     double sum = 0;
-    for (double component : sparse == null ? dense(args, 0, row) : at(sparse, sparse.components().keySet())) {
+    for (double component :
+        sparse == null ? dense(args, 0, row) : at(sparse, sparse.components().keySet())) {
       sum += component * component;
     }
     return Math.sqrt(sum);
@@ -95,14 +104,18 @@ public final class OpenVectorFunctions {
     return VectorCodec.box(components, type);
   }
 
-  private static Object combined(Arguments args, int row, DataType type, DoubleBinaryOperator operator) {
+  private static Object combined(
+      Arguments args, int row, DataType type, DoubleBinaryOperator operator) {
     float[] left = dense(args, 0, row);
     float[] right = dense(args, 1, row);
     VectorFunctions.checkDimensions(left.length, right.length);
     for (int i = 0; i < left.length; i++) {
       double exact = operator.applyAsDouble(left[i], right[i]);
       left[i] = (float) exact;
-      float stored = type.is(ExtendedKind.HALFVEC) ? Float.float16ToFloat(Float.floatToFloat16(left[i])) : left[i];
+      float stored =
+          type.is(ExtendedKind.HALFVEC)
+              ? Float.float16ToFloat(Float.floatToFloat16(left[i]))
+              : left[i];
       if (Float.isInfinite(stored) || (stored == 0 && exact != 0)) {
         throw Errors.outOfRange(exact, type);
       }
@@ -126,6 +139,7 @@ public final class OpenVectorFunctions {
 
   private static float[] part(float[] components, long start, long count) {
     int from = Math.clamp(start - 1, 0, components.length);
-    return Arrays.copyOfRange(components, from, Math.clamp(start - 1 + count, from, components.length));
+    return Arrays.copyOfRange(
+        components, from, Math.clamp(start - 1 + count, from, components.length));
   }
 }

@@ -48,7 +48,6 @@ public final class PostgresCatalog {
           "pg_publication",
           "pg_publication_namespace",
           "pg_publication_rel",
-          
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
@@ -182,7 +181,8 @@ public final class PostgresCatalog {
       case "pg_constraint" -> constraints::constraints;
       case "pg_policy" -> constraints::policies;
       case "pg_type" -> types::types;
-      case "pg_enum" -> types::labels; case "pg_range" -> TypeRows::ranges;
+      case "pg_enum" -> types::labels;
+      case "pg_range" -> TypeRows::ranges;
       case "pg_proc" -> types::functions;
       case "pg_collation" -> TypeRows::collations;
       case "pg_language" -> TypeRows::languages;

@@ -31,7 +31,8 @@ record Relation(
   static final char MATERIALIZED_VIEW = 'm';
   static final char INDEX = 'i';
   static final char SEQUENCE = 'S';
-  static final char GRAPH = 'g'; static final char COMPOSITE = 'c';
+  static final char GRAPH = 'g';
+  static final char COMPOSITE = 'c';
 
   Relation {
     columns = List.copyOf(columns);

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.type.RowType;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.system.ObjectIds;
@@ -16,8 +14,10 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +57,8 @@ final class RelationReader {
           List.of(),
           new GraphText(catalog::table).of(graph));
     }
-    catalog.types().values().forEach(this::composite); SystemTableDefinitions.all().forEach(this::systemTable);
+    catalog.types().values().forEach(this::composite);
+    SystemTableDefinitions.all().forEach(this::systemTable);
     return relations;
   }
 
@@ -120,9 +121,20 @@ final class RelationReader {
     if (row != null && !type.isDomain()) {
       List<Attribute> columns = new ArrayList<>();
       for (RowType.Field field : row.fields()) {
-        columns.add(Attribute.plain(columns.size() + 1, field.name(), PostgresType.oid(field.type()), field.type()));
+        columns.add(
+            Attribute.plain(
+                columns.size() + 1, field.name(), PostgresType.oid(field.type()), field.type()));
       }
-      relations.add(new Relation(ObjectIds.of(type.id()), type.name(), Relation.COMPOSITE, null, columns, null, null, null));
+      relations.add(
+          new Relation(
+              ObjectIds.of(type.id()),
+              type.name(),
+              Relation.COMPOSITE,
+              null,
+              columns,
+              null,
+              null,
+              null));
     }
   }
 

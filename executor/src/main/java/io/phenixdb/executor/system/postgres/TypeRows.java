@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,30 +74,56 @@ final class TypeRows {
         .forEach((oid, type) -> {
           if (type.isDomain()) {
             domain(rows, oid, type);
-          } else if (type.type().row() != null) { array(rows, ObjectIds.arrayOf(oid), "_" + type.name().name(), objects.schemaOid(type.name().schema()), oid); } else {
+          } else if (type.type().row() != null) {
+            array(
+                rows,
+                ObjectIds.arrayOf(oid),
+                "_" + type.name().name(),
+                objects.schemaOid(type.name().schema()),
+                oid);
+          } else {
             enumeration(rows, oid, type);
           }
         });
     for (Relation relation : objects.relations()) {
-      if (relation.typeOid() != 0) { rows.add(
- "oid", relation.typeOid(),
- "typarray", relation.hasRows() ? 0 : ObjectIds.arrayOf(relation.oid()),
-            "typname", relation.name().name(),
-            "typnamespace", objects.schemaOid(relation.name().schema()),
-            "typowner", objects.principals().ownerOid(relation.secured()),
-            "typlen", -1,
-            "typtype", 'c',
-            "typcategory", 'C',
-            "typisdefined", true,
-            "typdelim", ',',
-            "typrelid", relation.oid(),
-            "typinput", TypeFunctions.of(PostgresType.RECORD, Use.INPUT),
-            "typoutput", TypeFunctions.of(PostgresType.RECORD, Use.OUTPUT),
-            "typreceive", TypeFunctions.of(PostgresType.RECORD, Use.RECEIVE),
-            "typsend", TypeFunctions.of(PostgresType.RECORD, Use.SEND),
-            "typalign", 'd',
-            "typstorage", 'x',
-            "typtypmod", -1);
+      if (relation.typeOid() != 0) {
+        rows.add(
+            "oid",
+            relation.typeOid(),
+            "typarray",
+            relation.hasRows() ? 0 : ObjectIds.arrayOf(relation.oid()),
+            "typname",
+            relation.name().name(),
+            "typnamespace",
+            objects.schemaOid(relation.name().schema()),
+            "typowner",
+            objects.principals().ownerOid(relation.secured()),
+            "typlen",
+            -1,
+            "typtype",
+            'c',
+            "typcategory",
+            'C',
+            "typisdefined",
+            true,
+            "typdelim",
+            ',',
+            "typrelid",
+            relation.oid(),
+            "typinput",
+            TypeFunctions.of(PostgresType.RECORD, Use.INPUT),
+            "typoutput",
+            TypeFunctions.of(PostgresType.RECORD, Use.OUTPUT),
+            "typreceive",
+            TypeFunctions.of(PostgresType.RECORD, Use.RECEIVE),
+            "typsend",
+            TypeFunctions.of(PostgresType.RECORD, Use.SEND),
+            "typalign",
+            'd',
+            "typstorage",
+            'x',
+            "typtypmod",
+            -1);
       }
     }
   }
@@ -282,7 +308,8 @@ final class TypeRows {
     for (ExtendedKind kind : ExtendedKind.values()) {
       DataType bound = kind.boundType();
       if (bound != null) {
-        rows.add("rngtypid", PostgresType.oid(DataType.of(kind)), "rngsubtype", PostgresType.oid(bound));
+        rows.add(
+            "rngtypid", PostgresType.oid(DataType.of(kind)), "rngsubtype", PostgresType.oid(bound));
       }
     }
   }
@@ -293,7 +320,8 @@ final class TypeRows {
         .types()
         .forEach((oid, type) -> {
           EnumType enumeration = type.type().enumeration();
-          if (enumeration != null && !type.isDomain()) { List<EnumType.Label> labels = enumeration.labels();
+          if (enumeration != null && !type.isDomain()) {
+            List<EnumType.Label> labels = enumeration.labels();
             // Some clients order labels by their OIDs.
             long[] oids =
                 labels.stream()

@@ -1,18 +1,19 @@
 package io.phenixdb.executor.value.extended;
 
-import java.math.BigInteger;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.type.ExtendedValues;
-import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedValues;
+import io.phenixdb.storage.type.VectorElement;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
-import io.phenixdb.storage.type.VectorElement;
+import org.jspecify.annotations.Nullable;
+
 /**
  * BIT VARYING. The key is the text of the bits, so the functions of texts apply. BIT(n) is a vector
  * of binary elements, and converts to and from it.
@@ -21,7 +22,8 @@ final class BitStringCodec implements TypeCodec {
   private static byte[] box(String bits, DataType type) {
     if (type.precision() != DataType.UNBOUNDED && bits.length() > type.precision()) {
       throw new DatabaseException(
-          SqlState.STRING_DATA_RIGHT_TRUNCATION, "a string of " + bits.length() + " bits is too long for " + type);
+          SqlState.STRING_DATA_RIGHT_TRUNCATION,
+          "a string of " + bits.length() + " bits is too long for " + type);
     }
     return ExtendedValues.of(bits.getBytes(StandardCharsets.US_ASCII));
   }
@@ -44,7 +46,9 @@ final class BitStringCodec implements TypeCodec {
     boolean hexadecimal = text.regionMatches(true, 0, "x", 0, 1);
     int radix = hexadecimal ? 16 : 2;
     StringBuilder bits = new StringBuilder();
-    for (int i = hexadecimal || text.regionMatches(true, 0, "b", 0, 1) ? 1 : 0; i < text.length(); i++) {
+    for (int i = hexadecimal || text.regionMatches(true, 0, "b", 0, 1) ? 1 : 0;
+        i < text.length();
+        i++) {
       int digit = text.charAt(i) < 0x80 ? Character.digit(text.charAt(i), radix) : -1;
       if (digit < 0) {
         throw Errors.badText(text, type);
@@ -65,7 +69,8 @@ final class BitStringCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     if (from.element() == VectorElement.BINARY) {
       return value -> box(bits((float[]) value), to);
     } else if (to.element() == VectorElement.BINARY) {

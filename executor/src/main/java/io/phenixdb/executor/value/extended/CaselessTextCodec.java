@@ -1,19 +1,21 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
-import java.util.Locale;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
+import java.util.Locale;
+
 /** CITEXT. The key is the text in lower case; the tail has the text where it differs from that. */
 final class CaselessTextCodec implements TypeCodec {
   @Override
   public byte[] parse(String text, DataType type, DatetimeInput datetimes) {
     String lower = text.toLowerCase(Locale.ROOT);
     return ExtendedValues.of(
-        lower.getBytes(StandardCharsets.UTF_8), lower.equals(text) ? new byte[0] : text.getBytes(StandardCharsets.UTF_8));
+        lower.getBytes(StandardCharsets.UTF_8),
+        lower.equals(text) ? new byte[0] : text.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

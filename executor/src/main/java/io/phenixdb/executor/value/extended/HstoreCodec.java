@@ -1,35 +1,40 @@
 package io.phenixdb.executor.value.extended;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedValues;
+import io.phenixdb.storage.type.TypeKind;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.util.regex.Pattern;
-import io.phenixdb.planner.system.PostgresType;
-import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import io.phenixdb.storage.type.TypeKind;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** HSTORE: {@code "a"=>"1", "b"=>NULL}. The key packs names and values, shorter names first. */
 public final class HstoreCodec implements TypeCodec {
-  private static final String TEXT = "(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:[^\"\\s%s\\\\]|\\\\.)(?:[^\\s%<s\\\\]++|\\\\.)*+))";
+  private static final String TEXT =
+      "(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:[^\"\\s%s\\\\]|\\\\.)(?:[^\\s%<s\\\\]++|\\\\.)*+))";
   private static final Pattern PAIR =
-      Pattern.compile("\\s*" + TEXT.formatted("=") + "\\s*=>\\s*" + TEXT.formatted(",") + "\\s*(?:,\\s*|$)", Pattern.DOTALL);
+      Pattern.compile(
+          "\\s*" + TEXT.formatted("=") + "\\s*=>\\s*" + TEXT.formatted(",") + "\\s*(?:,\\s*|$)",
+          Pattern.DOTALL);
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
   private static final Comparator<String> ORDER =
       Comparator.comparing(
           name -> name.getBytes(StandardCharsets.UTF_8),
-          Comparator.<byte[]>comparingInt(bytes -> bytes.length).thenComparing(Arrays::compareUnsigned));
+          Comparator.<byte[]>comparingInt(bytes -> bytes.length)
+              .thenComparing(Arrays::compareUnsigned));
 
   /** An empty map with the order of the names. */
   public static Map<String, @Nullable String> empty() {
@@ -69,14 +74,17 @@ public final class HstoreCodec implements TypeCodec {
         throw Errors.badText(text, type);
       }
       if (!pairs.containsKey(unescaped(pair, 1))) {
-        pairs.put(unescaped(pair, 1), "null".equalsIgnoreCase(pair.group(4)) ? null : unescaped(pair, 3));
+        pairs.put(
+            unescaped(pair, 1), "null".equalsIgnoreCase(pair.group(4)) ? null : unescaped(pair, 3));
       }
     }
     return box(pairs);
   }
 
   private static String unescaped(Matcher pair, int group) {
-    return ESCAPE.matcher(pair.group(pair.group(group) == null ? group + 1 : group)).replaceAll("$1");
+    return ESCAPE
+        .matcher(pair.group(pair.group(group) == null ? group + 1 : group))
+        .replaceAll("$1");
   }
 
   @Override
@@ -86,7 +94,8 @@ public final class HstoreCodec implements TypeCodec {
 
   private static String text(Map<String, @Nullable String> pairs) {
     StringJoiner text = new StringJoiner(", ");
-    pairs.forEach((name, value) -> text.add(quoted(name) + "=>" + (value == null ? "NULL" : quoted(value))));
+    pairs.forEach(
+        (name, value) -> text.add(quoted(name) + "=>" + (value == null ? "NULL" : quoted(value))));
     return text.toString();
   }
 
@@ -97,14 +106,15 @@ public final class HstoreCodec implements TypeCodec {
   /** The JSON object of a value, whose members are strings and nulls. */
   public static String json(byte[] value) {
     StringBuilder json = new StringBuilder("{");
-    pairs(value).forEach((name, text) -> {
-      JsonText.quote(json.append(json.length() == 1 ? "" : ", "), name);
-      if (text == null) {
-        json.append(": null");
-      } else {
-        JsonText.quote(json.append(": "), text);
-      }
-    });
+    pairs(value)
+        .forEach((name, text) -> {
+          JsonText.quote(json.append(json.length() == 1 ? "" : ", "), name);
+          if (text == null) {
+            json.append(": null");
+          } else {
+            JsonText.quote(json.append(": "), text);
+          }
+        });
     return json.append('}').toString();
   }
 

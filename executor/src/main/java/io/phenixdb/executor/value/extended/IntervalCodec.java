@@ -143,7 +143,8 @@ public final class IntervalCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     if (to.kind() == TypeKind.TIME) {
       return value ->
           DateTimes.roundToPrecision(

@@ -1,18 +1,21 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+
 /** MACADDR: {@code 08:00:2b:01:02:03}. The key has the six bytes. */
 final class MacAddressCodec implements TypeCodec {
   private static final HexFormat COLONS = HexFormat.ofDelimiter(":");
   private static final int LENGTH_BYTES = 6;
   private static final Pattern TEXT =
-      Pattern.compile("(?:xx([:-])(?:xx\\1){4}xx|x{6}[:-]?x{6}|x{4}([.-])x{4}\\2x{4})".replace("x", "[0-9a-fA-F]"));
+      Pattern.compile(
+          "(?:xx([:-])(?:xx\\1){4}xx|x{6}[:-]?x{6}|x{4}([.-])x{4}\\2x{4})"
+              .replace("x", "[0-9a-fA-F]"));
 
   @Override
   public byte[] parse(String text, DataType type, DatetimeInput datetimes) {

@@ -1,11 +1,12 @@
 package io.phenixdb.executor.value.extended;
 
-import java.util.Arrays;
+import io.phenixdb.storage.type.ExtendedValues;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import io.phenixdb.storage.type.ExtendedValues;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * A value of INET or CIDR. Its key has the family, the network, the prefix length and the address.
  *
@@ -20,7 +21,8 @@ public record Network(int width, BigInteger address, int prefix) {
   /** The value of a stored form. */
   public static Network decode(byte[] value) {
     int length = value[0];
-    return new Network(length * Byte.SIZE, new BigInteger(1, value, length + 2, length), value[length + 1] & 0xff);
+    return new Network(
+        length * Byte.SIZE, new BigInteger(1, value, length + 2, length), value[length + 1] & 0xff);
   }
 
   /** The stored form. */
@@ -47,7 +49,9 @@ public record Network(int width, BigInteger address, int prefix) {
 
   /** Whether another network is this one or a part of it. */
   public boolean contains(Network other) {
-    return width == other.width && prefix <= other.prefix && address.xor(other.address).bitLength() <= width - prefix;
+    return width == other.width
+        && prefix <= other.prefix
+        && address.xor(other.address).bitLength() <= width - prefix;
   }
 
   /** The address without the prefix length. IPv6 has the form of RFC 5952. */
@@ -56,7 +60,10 @@ public record Network(int width, BigInteger address, int prefix) {
       return dotted();
     }
     List<String> groups =
-        IntStream.range(0, GROUPS).mapToObj(i -> Integer.toHexString(address.shiftRight(width - 16 * (i + 1)).intValue() & 0xffff)).toList();
+        IntStream.range(0, GROUPS)
+            .mapToObj(i ->
+                Integer.toHexString(address.shiftRight(width - 16 * (i + 1)).intValue() & 0xffff))
+            .toList();
     int start = 0;
     int longest = 0;
     for (int i = 0, run = 0; i < GROUPS; i++) {
@@ -71,12 +78,20 @@ public record Network(int width, BigInteger address, int prefix) {
     } else if (start == 0 && (longest == 6 || (longest == 5 && groups.get(5).equals("ffff")))) {
       return (longest == 6 ? "::" : "::ffff:") + dotted();
     }
-    return String.join(":", groups.subList(0, start)) + "::" + String.join(":", groups.subList(start + longest, GROUPS));
+    return String.join(":", groups.subList(0, start))
+        + "::"
+        + String.join(":", groups.subList(start + longest, GROUPS));
   }
 
   private String dotted() {
     int bits = address.intValue();
-    return (bits >>> 24) + "." + (bits >> 16 & 0xff) + "." + (bits >> 8 & 0xff) + "." + (bits & 0xff);
+    return (bits >>> 24)
+        + "."
+        + (bits >> 16 & 0xff)
+        + "."
+        + (bits >> 8 & 0xff)
+        + "."
+        + (bits & 0xff);
   }
 
   /** The address with the prefix length. */

@@ -116,7 +116,8 @@ public final class NumericCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     if (!from.isNumeric() || !to.isNumeric()) {
       return null;
     } else if (from.layout() == Layout.DOUBLE) {

@@ -1,15 +1,16 @@
 package io.phenixdb.executor.value.extended;
 
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
-import java.util.function.Function;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.storage.type.DataType;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** The range types: {@code [1,5)}, {@code (,"2026-01-01 00:00:00"]} or {@code empty}. */
 final class RangeCodec implements TypeCodec {
   private static final String SPECIAL = "()[],";
@@ -30,7 +31,10 @@ final class RangeCodec implements TypeCodec {
       throw Errors.badText(text, type);
     }
     @Nullable Object[] bounds =
-        texts.stream().map(bound -> bound == null ? null : CastText.parse(bound, ValueRange.boundType(type), datetimes)).toArray();
+        texts.stream()
+            .map(bound ->
+                bound == null ? null : CastText.parse(bound, ValueRange.boundType(type), datetimes))
+            .toArray();
     String brackets = trimmed.charAt(0) + trimmed.substring(trimmed.length() - 1);
     return ValueRange.of(bounds[0], bounds[1], brackets, type).encode(type);
   }
@@ -39,7 +43,10 @@ final class RangeCodec implements TypeCodec {
   public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
     ValueRange range = ValueRange.decode(value);
     Function<ValueRange.Cut, @Nullable String> bound =
-        cut -> cut.bound() == null ? null : PostgresValues.text(ValueRange.boundType(type), cut.bound(), datetimes);
+        cut ->
+            cut.bound() == null
+                ? null
+                : PostgresValues.text(ValueRange.boundType(type), cut.bound(), datetimes);
     return text(flags(range), bound.apply(range.lower()), bound.apply(range.upper()));
   }
 

@@ -1,13 +1,14 @@
 package io.phenixdb.executor.value.extended;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.ExtendedValues;
-import java.util.SortedMap;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedValues;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.SortedMap;
 import java.util.TreeMap;
+
 /**
  * A value of SPARSEVEC. Its key orders it as the dense vector would be ordered, and then by its
  * dimension: each component is a sign, its index and its value, and a sign for zero ends them.
@@ -41,7 +42,8 @@ public record SparseVector(int dimension, SortedMap<Integer, Float> components) 
     for (int sign = in.get(); sign != END; sign = in.get()) {
       int index = sign == NEGATIVE ? in.getInt() : ~in.getInt();
       int ordered = in.getInt();
-      components.put(index, Float.intBitsToFloat(sign == NEGATIVE ? ~ordered : ordered ^ Integer.MIN_VALUE));
+      components.put(
+          index, Float.intBitsToFloat(sign == NEGATIVE ? ~ordered : ordered ^ Integer.MIN_VALUE));
     }
     return new SparseVector(in.getInt(), components);
   }
@@ -54,7 +56,8 @@ public record SparseVector(int dimension, SortedMap<Integer, Float> components) 
     components.forEach((index, component) -> {
       if (index < 0 || index >= dimension) {
         throw new DatabaseException(
-            SqlState.DATA_EXCEPTION, "a sparse vector of " + dimension + " dimensions has no index " + (index + 1L));
+            SqlState.DATA_EXCEPTION,
+            "a sparse vector of " + dimension + " dimensions has no index " + (index + 1L));
       }
       if (VectorCodec.finite(component) != 0) {
         key.put((byte) (component < 0 ? NEGATIVE : POSITIVE));

@@ -1,21 +1,22 @@
 package io.phenixdb.executor.value.extended;
 
-import java.util.ArrayList;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import io.phenixdb.executor.value.PostgresNumbers;
-import java.util.SortedMap;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** pgvector's SPARSEVEC: {@code {1:0.5,3:2}/5}, with indexes from 1. */
 final class SparseVectorCodec implements TypeCodec {
   private static final Pattern TEXT = Pattern.compile("\\s*\\{([^}]*)}\\s*/\\s*([+-]?\\d+)\\s*");
@@ -33,8 +34,10 @@ final class SparseVectorCodec implements TypeCodec {
       if (!parts.matches()) {
         throw Errors.badText(text, type);
       }
-      if (components.put(clamped(parts.group(1)) - 1, VectorCodec.component(parts.group(2))) != null) {
-        throw new DatabaseException(SqlState.DATA_EXCEPTION, "a sparse vector has the index " + parts.group(1) + " twice");
+      if (components.put(clamped(parts.group(1)) - 1, VectorCodec.component(parts.group(2)))
+          != null) {
+        throw new DatabaseException(
+            SqlState.DATA_EXCEPTION, "a sparse vector has the index " + parts.group(1) + " twice");
       }
     }
     return new SparseVector(clamped(whole.group(2)), components).encode(type);
@@ -48,7 +51,9 @@ final class SparseVectorCodec implements TypeCodec {
   public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
     SparseVector vector = SparseVector.decode(value);
     StringJoiner text = new StringJoiner(",", "{", "}/" + vector.dimension());
-    vector.components().forEach((index, component) -> text.add(index + 1 + ":" + PostgresNumbers.of(component)));
+    vector
+        .components()
+        .forEach((index, component) -> text.add(index + 1 + ":" + PostgresNumbers.of(component)));
     return text.toString();
   }
 
@@ -58,7 +63,8 @@ final class SparseVectorCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     return new VectorCodec().conversion(from, to, datetimes);
   }
 
@@ -72,7 +78,10 @@ final class SparseVectorCodec implements TypeCodec {
     SparseVector vector = SparseVector.decode(value);
     out.integer(vector.dimension(), 4).integer(vector.components().size(), 4).integer(0, 4);
     vector.components().keySet().forEach(index -> out.integer(index, 4));
-    vector.components().values().forEach(component -> out.integer(Float.floatToIntBits(component), 4));
+    vector
+        .components()
+        .values()
+        .forEach(component -> out.integer(Float.floatToIntBits(component), 4));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
@@ -57,7 +57,9 @@ public final class StandardTypes {
           .toArray();
     }
     UnaryOperator<Object> conversion =
-        of(type).isCharacter() ? null : TypeCodec.of(type).conversion(type, of(type), DatetimeInput.in(zone));
+        of(type).isCharacter()
+            ? null
+            : TypeCodec.of(type).conversion(type, of(type), DatetimeInput.in(zone));
     return conversion == null
         ? CastText.text(type, value, zone).getBytes(StandardCharsets.UTF_8)
         : conversion.apply(value);

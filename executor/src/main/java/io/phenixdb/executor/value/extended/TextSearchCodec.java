@@ -1,21 +1,22 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.storage.codec.ByteWriter;
-import java.util.stream.Collectors;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.ExtendedValues;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.StringJoiner;
+import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.text.TsQueries;
 import io.phenixdb.storage.text.TsQuery;
 import io.phenixdb.storage.text.WordList;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.ExtendedValues;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** TSVECTOR and TSQUERY. The key is the canonical text, which the functions of both read. */
 final class TextSearchCodec implements TypeCodec {
   private static final Pattern ENTRY = Pattern.compile("'((?:[^']++|'')*+)'(?::([\\dA-D,]+))?");
@@ -35,7 +36,10 @@ final class TextSearchCodec implements TypeCodec {
 
   @Override
   public byte[] parse(String text, DataType type, DatetimeInput datetimes) {
-    String canonical = type.is(ExtendedKind.TSVECTOR) ? WordList.read(text).toString() : TsQueries.read(text).text();
+    String canonical =
+        type.is(ExtendedKind.TSVECTOR)
+            ? WordList.read(text).toString()
+            : TsQueries.read(text).text();
     return ExtendedValues.of(canonical.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -98,7 +102,10 @@ final class TextSearchCodec implements TypeCodec {
       StringBuilder entry = new StringBuilder("'" + word(in).replace("'", "''") + "'");
       for (long i = 0, positions = in.integer(2); i < positions; i++) {
         int position = (int) in.integer(2) & 0xffff;
-        entry.append(i == 0 ? ':' : ',').append(position & MAX_POSITION).append(CLASSES.charAt(position >> CLASS_SHIFT));
+        entry
+            .append(i == 0 ? ':' : ',')
+            .append(position & MAX_POSITION)
+            .append(CLASSES.charAt(position >> CLASS_SHIFT));
       }
       text.add(entry);
     }
@@ -113,7 +120,9 @@ final class TextSearchCodec implements TypeCodec {
       long mask = in.integer(1);
       boolean prefix = in.integer(1) != 0;
       String classes =
-          Stream.of("A", "B", "C", "D").filter(name -> (mask >> CLASSES.indexOf(name) & 1) != 0).collect(Collectors.joining());
+          Stream.of("A", "B", "C", "D")
+              .filter(name -> (mask >> CLASSES.indexOf(name) & 1) != 0)
+              .collect(Collectors.joining());
       return new TsQuery.Lexeme(word(in), prefix, classes);
     }
     int operator = (int) in.integer(1);

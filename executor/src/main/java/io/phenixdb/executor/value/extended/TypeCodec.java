@@ -20,16 +20,16 @@ public interface TypeCodec {
       case NUMERIC -> new NumericCodec();
       case INTERVAL -> new IntervalCodec();
       case ROW -> new RowCodec();
- case VECTOR, HALFVEC -> new VectorCodec();
- case SPARSEVEC -> new SparseVectorCodec();
- case VARBIT -> new BitStringCodec();
- case TSVECTOR, TSQUERY -> new TextSearchCodec();
- case CITEXT -> new CaselessTextCodec();
- case HSTORE -> new HstoreCodec();
- case INET, CIDR -> new NetworkCodec();
- case MACADDR -> new MacAddressCodec();
- case TIMETZ -> new ZonedTimeCodec();
- case INT4RANGE, INT8RANGE, NUMRANGE, DATERANGE, TSRANGE, TSTZRANGE -> new RangeCodec();
+      case VECTOR, HALFVEC -> new VectorCodec();
+      case SPARSEVEC -> new SparseVectorCodec();
+      case VARBIT -> new BitStringCodec();
+      case TSVECTOR, TSQUERY -> new TextSearchCodec();
+      case CITEXT -> new CaselessTextCodec();
+      case HSTORE -> new HstoreCodec();
+      case INET, CIDR -> new NetworkCodec();
+      case MACADDR -> new MacAddressCodec();
+      case TIMETZ -> new ZonedTimeCodec();
+      case INT4RANGE, INT8RANGE, NUMRANGE, DATERANGE, TSRANGE, TSTZRANGE -> new RangeCodec();
     };
   }
 
@@ -60,7 +60,8 @@ public interface TypeCodec {
    *
    * @return null where there is no such conversion
    */
-  default @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  default @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     return null;
   }
 

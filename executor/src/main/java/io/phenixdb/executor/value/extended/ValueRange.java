@@ -1,17 +1,18 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.Integers;
+import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.ExtendedValues;
-import io.phenixdb.executor.value.Integers;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A value of a range type: all values between two cuts. Ranges of integers and dates are held as
  * {@code [lower, upper)}. The key has the cuts, and is empty for the empty range; the tail has the
@@ -56,9 +57,11 @@ public record ValueRange(Cut lower, Cut upper) {
    *
    * @param brackets one of {@code []}, {@code [)}, {@code (]} and {@code ()}
    */
-  public static ValueRange of(@Nullable Object lower, @Nullable Object upper, String brackets, DataType type) {
+  public static ValueRange of(
+      @Nullable Object lower, @Nullable Object upper, String brackets, DataType type) {
     if (new Cut(lower, false).compareTo(new Cut(upper, true)) > 0) {
-      throw new DatabaseException(SqlState.DATA_EXCEPTION, "the lower bound of a range is above its upper bound");
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION, "the lower bound of a range is above its upper bound");
     }
     Cut from = new Cut(lower, lower != null && brackets.startsWith("("));
     Cut to = new Cut(upper, upper == null || brackets.endsWith("]"));
@@ -72,10 +75,15 @@ public record ValueRange(Cut lower, Cut upper) {
 
   /** Just above a discrete value is just below the next one. */
   private static Cut canonical(Cut cut, DataType type) {
-    if (!cut.above || !(cut.bound instanceof Long bound) || type.is(ExtendedKind.TSRANGE) || type.is(ExtendedKind.TSTZRANGE)) {
+    if (!cut.above
+        || !(cut.bound instanceof Long bound)
+        || type.is(ExtendedKind.TSRANGE)
+        || type.is(ExtendedKind.TSTZRANGE)) {
       return cut;
     } else if (type.is(ExtendedKind.DATERANGE)) {
-      return DateTimes.isInfiniteDate(bound) ? cut : new Cut(DateTimes.finiteDate(bound + 1), false);
+      return DateTimes.isInfiniteDate(bound)
+          ? cut
+          : new Cut(DateTimes.finiteDate(bound + 1), false);
     } else if (bound == Integers.max(boundType(type))) {
       throw Errors.resultOutOfRange("a range", boundType(type));
     }
@@ -98,7 +106,9 @@ public record ValueRange(Cut lower, Cut upper) {
       key.putByte(cut.above ? 1 : 0);
     }
     long above = (lower.above ? 1L : 0L) | (upper.above ? 2L : 0L);
-    return ExtendedValues.of(key.toByteArray(), PackedValues.pack(new @Nullable Object[] {lower.bound, upper.bound, above}));
+    return ExtendedValues.of(
+        key.toByteArray(),
+        PackedValues.pack(new @Nullable Object[] {lower.bound, upper.bound, above}));
   }
 
   /** Whether it has no value. */

@@ -1,30 +1,31 @@
 package io.phenixdb.executor.value.extended;
 
-import java.nio.ByteBuffer;
-import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.executor.value.CastText;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.PostgresNumbers;
+import io.phenixdb.executor.value.VectorValues;
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.VectorColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.ExtendedValues;
-import java.util.stream.IntStream;
 import io.phenixdb.storage.type.Layout;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.type.Numerics;
-import io.phenixdb.executor.value.PostgresNumbers;
-import io.phenixdb.storage.error.SqlState;
-import java.util.StringJoiner;
 import io.phenixdb.storage.type.TypeKind;
-import java.util.function.UnaryOperator;
-import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.executor.value.VectorValues;
+import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /** Vectors whose type has no dimension. The key has the components, each as an ordered int. */
 public final class VectorCodec implements TypeCodec {
   /** The largest finite number of half precision. */
@@ -32,7 +33,9 @@ public final class VectorCodec implements TypeCodec {
 
   /** The components in a row of a column of vectors with or without a dimension. */
   public static float[] get(ColumnVector column, int row) {
-    return column instanceof VectorColumn vectors ? vectors.get(row) : components(((BytesColumn) column).get(row));
+    return column instanceof VectorColumn vectors
+        ? vectors.get(row)
+        : components(((BytesColumn) column).get(row));
   }
 
   private static float[] components(byte[] value) {
@@ -57,14 +60,18 @@ public final class VectorCodec implements TypeCodec {
     if (element == null) {
       return value instanceof float[] floats
           ? floats
-          : type.is(ExtendedKind.SPARSEVEC) ? SparseVector.decode((byte[]) value).dense() : components((byte[]) value);
+          : type.is(ExtendedKind.SPARSEVEC)
+              ? SparseVector.decode((byte[]) value).dense()
+              : components((byte[]) value);
     }
     @Nullable Object[] elements = (Object[]) value;
     float[] components = new float[elements.length];
     for (int i = 0; i < components.length; i++) {
       Number number =
           switch (elements[i]) {
-            case null -> throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "a vector cannot have a NULL component");
+            case null ->
+                throw new DatabaseException(
+                    SqlState.NULL_VALUE_NOT_ALLOWED, "a vector cannot have a NULL component");
             case Double floating -> floating;
             case byte[] bytes when element.extension() != null -> Numerics.decode(bytes);
             case Object exact -> Decimals.of(exact, element);
@@ -79,7 +86,10 @@ public final class VectorCodec implements TypeCodec {
     DataType element = type.component();
     return element != null
         ? element.isNumeric()
-        : type.kind() == TypeKind.VECTOR || type.is(ExtendedKind.VECTOR) || type.is(ExtendedKind.HALFVEC) || type.is(ExtendedKind.SPARSEVEC);
+        : type.kind() == TypeKind.VECTOR
+            || type.is(ExtendedKind.VECTOR)
+            || type.is(ExtendedKind.HALFVEC)
+            || type.is(ExtendedKind.SPARSEVEC);
   }
 
   /** Components in the layout of any type of vectors; 22000 or 22003 if they do not fit. */
@@ -111,7 +121,8 @@ public final class VectorCodec implements TypeCodec {
 
   static float finite(float component) {
     if (!Float.isFinite(component)) {
-      throw new DatabaseException(SqlState.DATA_EXCEPTION, "vector component " + component + " is not finite");
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION, "vector component " + component + " is not finite");
     }
     return component;
   }
@@ -120,7 +131,8 @@ public final class VectorCodec implements TypeCodec {
   static void requireDimension(int dimension, DataType type) {
     if (type.precision() != DataType.UNBOUNDED && type.precision() != dimension) {
       throw new DatabaseException(
-          SqlState.DATA_EXCEPTION, "vector has " + dimension + " dimensions, " + type.precision() + " are needed");
+          SqlState.DATA_EXCEPTION,
+          "vector has " + dimension + " dimensions, " + type.precision() + " are needed");
     }
   }
 
@@ -168,9 +180,12 @@ public final class VectorCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     DataType element = to.component();
-    if (!hasComponents(from) || !hasComponents(to) || (element != null && element.layout() != Layout.DOUBLE)) {
+    if (!hasComponents(from)
+        || !hasComponents(to)
+        || (element != null && element.layout() != Layout.DOUBLE)) {
       return null;
     }
     return value -> {
@@ -205,7 +220,9 @@ public final class VectorCodec implements TypeCodec {
     in.integer(2);
     for (int i = 0; i < components.length; i++) {
       components[i] =
-          type.is(ExtendedKind.HALFVEC) ? Float.float16ToFloat((short) in.integer(2)) : Float.intBitsToFloat((int) in.integer(4));
+          type.is(ExtendedKind.HALFVEC)
+              ? Float.float16ToFloat((short) in.integer(2))
+              : Float.intBitsToFloat((int) in.integer(4));
     }
     return components;
   }

@@ -1,14 +1,16 @@
 package io.phenixdb.executor.value.extended;
 
-import java.nio.ByteBuffer;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.DatetimeText;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
+import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+
 /**
- * A value of TIME WITH TIME ZONE. Its key is the time in UTC, and then the offset from east to west.
+ * A value of TIME WITH TIME ZONE. Its key is the time in UTC, and then the offset from east to
+ * west.
  *
  * @param micros since midnight, up to and including 24:00
  */

@@ -1,15 +1,16 @@
 package io.phenixdb.executor.value.extended;
 
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.DatetimeText;
-import org.jspecify.annotations.Nullable;
-import java.time.OffsetTime;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
-import java.util.function.UnaryOperator;
+import java.time.OffsetTime;
 import java.time.ZoneOffset;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /** TIME WITH TIME ZONE; {@link ZonedTime} describes its values. */
 final class ZonedTimeCodec implements TypeCodec {
   @Override
@@ -28,13 +29,16 @@ final class ZonedTimeCodec implements TypeCodec {
   }
 
   @Override
-  public @Nullable UnaryOperator<Object> conversion(DataType from, DataType to, DatetimeInput datetimes) {
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
     if (to.kind() == TypeKind.TIME) {
-      return value -> DateTimes.roundToPrecision(ZonedTime.decode((byte[]) value).micros(), to.precision());
+      return value ->
+          DateTimes.roundToPrecision(ZonedTime.decode((byte[]) value).micros(), to.precision());
     }
     return switch (from.kind()) {
       case TIME -> value -> datetimes.zonedTime(DatetimeText.time((Long) value)).encode(to);
-      case TIMESTAMP_TZ -> value -> ZonedTime.at(DateTimes.finite((Long) value), datetimes.zone()).encode(to);
+      case TIMESTAMP_TZ ->
+          value -> ZonedTime.at(DateTimes.finite((Long) value), datetimes.zone()).encode(to);
       default -> null;
     };
   }
@@ -56,7 +60,9 @@ final class ZonedTimeCodec implements TypeCodec {
   public Object receive(DataType type, BinaryInput in) {
     long micros = in.integer(8);
     long west = in.integer(4);
-    if (micros < 0 || micros > DateTimes.MICROS_PER_DAY || Math.abs(west) > ZoneOffset.MAX.getTotalSeconds()) {
+    if (micros < 0
+        || micros > DateTimes.MICROS_PER_DAY
+        || Math.abs(west) > ZoneOffset.MAX.getTotalSeconds()) {
       throw BinaryInput.malformed(type, "has a time or an offset out of range");
     }
     return new ZonedTime(micros, ZoneOffset.ofTotalSeconds((int) -west)).text();

@@ -1,19 +1,19 @@
 package io.phenixdb.planner.ddl.schema;
 
-import java.util.ArrayList;
-import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.parser.ddl.CreateComposite;
-import io.phenixdb.planner.ddl.scope.DdlScope;
-import java.util.List;
-import io.phenixdb.planner.ddl.scope.ObjectText;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.type.RowType;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.parser.ddl.ColumnDefinition;
+import io.phenixdb.parser.ddl.CreateComposite;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.RowType;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Plans composite types. */
 public final class CompositePlanner {
@@ -33,9 +33,11 @@ public final class CompositePlanner {
     for (ColumnDefinition field : statement.fields()) {
       String fieldName = CatalogNames.last(field.name());
       if (RowType.of(fields).position(fieldName) >= 0) {
-        throw StatementErrors.at(field, SqlState.DUPLICATE_COLUMN, "field \"" + fieldName + "\" is named twice");
+        throw StatementErrors.at(
+            field, SqlState.DUPLICATE_COLUMN, "field \"" + fieldName + "\" is named twice");
       } else if (scope.domain(field.type()) != null) {
-        throw StatementErrors.unsupported(field.type(), "a field cannot be of a domain", "name the domain's own type");
+        throw StatementErrors.unsupported(
+            field.type(), "a field cannot be of a domain", "name the domain's own type");
       }
       fields.add(new RowType.Field(fieldName, scope.queries().type(field.type())));
     }

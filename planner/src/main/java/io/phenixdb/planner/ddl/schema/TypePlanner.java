@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.schema;
 
-import java.util.Objects;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.parser.ddl.DropStatement;
@@ -29,6 +28,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +102,8 @@ public final class TypePlanner {
   public Command alter(AlterType statement) {
     TypeDefinition type = find(statement.name());
     EnumType enumeration = type.type().enumeration();
-    if (type.isDomain()) { throw StatementErrors.at(
+    if (type.isDomain()) {
+      throw StatementErrors.at(
           statement.name(),
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + type.name().name() + "\" is a domain, no enumeration",
@@ -117,11 +118,22 @@ public final class TypePlanner {
       List<CatalogChange> texts =
           new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
       texts.addAll(renaming.functions());
-      TypeDefinition renamed = enumeration == null
- ? CompositePlanner.definition(type.id(), name, Objects.requireNonNull(type.type().row()).fields())
- : TypeDefinition.of(name, new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels()));
- return followed(statement, texts, renamed, type.name().name()); }
- if (enumeration == null) { throw StatementErrors.at(statement.name(), SqlState.WRONG_OBJECT_TYPE, "\"" + type.name().name() + "\" is no enumeration"); }
+      TypeDefinition renamed =
+          enumeration == null
+              ? CompositePlanner.definition(
+                  type.id(), name, Objects.requireNonNull(type.type().row()).fields())
+              : TypeDefinition.of(
+                  name,
+                  new EnumType(
+                      type.id(), name.name(), ObjectText.name(name), enumeration.labels()));
+      return followed(statement, texts, renamed, type.name().name());
+    }
+    if (enumeration == null) {
+      throw StatementErrors.at(
+          statement.name(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + type.name().name() + "\" is no enumeration");
+    }
     String label = Options.text(statement.subject(), statement.subject());
     SqlNode other = statement.other();
     boolean renames = statement.action() == AlterType.Action.RENAME_LABEL;

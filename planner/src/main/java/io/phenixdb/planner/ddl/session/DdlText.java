@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.session;
 
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -30,6 +29,7 @@ import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.type.EnumType;
+import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -326,9 +326,14 @@ public final class DdlText {
               .collect(Collectors.joining(", ", " AS ENUM (", ")"));
     }
     RowType row = type.type().row();
- if (row != null && !type.isDomain()) {
- return "CREATE TYPE " + ObjectText.name(type.name()) + row.fields().stream().map(field -> Identifiers.text(field.name()) + " " + field.type()).collect(Collectors.joining(", ", " AS (", ")")); }
- StringBuilder text = new StringBuilder("CREATE DOMAIN ");
+    if (row != null && !type.isDomain()) {
+      return "CREATE TYPE "
+          + ObjectText.name(type.name())
+          + row.fields().stream()
+              .map(field -> Identifiers.text(field.name()) + " " + field.type())
+              .collect(Collectors.joining(", ", " AS (", ")"));
+    }
+    StringBuilder text = new StringBuilder("CREATE DOMAIN ");
     text.append(ObjectText.name(type.name())).append(" AS ").append(type.type());
     if (type.defaultSql() != null) {
       text.append(" DEFAULT ").append(type.defaultSql());

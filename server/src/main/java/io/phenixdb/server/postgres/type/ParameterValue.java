@@ -1,8 +1,8 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -68,8 +68,10 @@ public final class ParameterValue {
   private static Object scalar(ClientMessage value, int oid) {
     WireType type = WireType.of(oid);
     PostgresType other = type == null ? PostgresType.of(oid) : null;
- if (other != null && other.columnType().extension() != null) { return ExtendedForms.read(value, other.columnType()); }
- if (type == null) {
+    if (other != null && other.columnType().extension() != null) {
+      return ExtendedForms.read(value, other.columnType());
+    }
+    if (type == null) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "the binary form of the type with OID " + oid + " is not known; send text");
