@@ -128,14 +128,14 @@ final class FunctionCompiler {
       case NumericFunction numeric -> NumericFunctions.of(numeric);
       case IntervalFunction interval -> IntervalFunctions.of(interval);
       case RowValueFunction row -> RowValueFunctions.of(row);
-      case OpenVectorFunction vector -> OpenVectorFunctions.of(vector, type);
+      case OpenVectorFunction vector -> OpenVectorFunctions.of(vector, type).appending();
       case BitStringFunction bits -> BitStringFunctions.of(bits);
-      case HstoreFunction hstore -> HstoreFunctions.of(hstore);
-      case NetworkFunction network -> NetworkFunctions.of(network);
-      case RangeFunction range -> RangeFunctions.of(range, type);
-      case ZonedTimeFunction time -> ZonedTimeFunctions.of(time);
-      case ContribFunction contrib -> ContribFunctions.of(contrib);
-      case StandardFunction standard -> StandardFunctions.of(standard, type);
+      case HstoreFunction hstore -> HstoreFunctions.of(hstore).appending();
+      case NetworkFunction network -> NetworkFunctions.of(network).appending();
+      case RangeFunction range -> RangeFunctions.of(range, type).appending();
+      case ZonedTimeFunction time -> ZonedTimeFunctions.of(time).appending();
+      case ContribFunction contrib -> ContribFunctions.of(contrib).appending();
+      case StandardFunction standard -> StandardFunctions.of(standard, type).appending();
     };
   }
 

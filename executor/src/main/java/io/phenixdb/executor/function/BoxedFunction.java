@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A function that returns an object for each row, for those whose speed is not bound by that. */
 @FunctionalInterface
-public interface BoxedFunction extends RowFunction.Factory {
+public interface BoxedFunction {
   /**
    * The result: null, a Boolean, an Integer, a String, a List of such elements of an array, or a
    * value in the layout of the result's type.
    */
   @Nullable Object apply(Arguments args, int row);
 
-  @Override
-  default RowFunction open(Arguments args) {
-    return (row, out) -> append(out, apply(args, row));
+  /** The same as a function that appends its results. */
+  default RowFunction.Factory appending() {
+    return args -> (row, out) -> append(out, apply(args, row));
   }
 
   private static void append(ColumnBuilder out, @Nullable Object value) {

@@ -46,7 +46,7 @@ public final class BitStringFunctions {
   }
 
   private static RowFunction.Factory boxed(BoxedFunction function) {
-    return function;
+    return function.appending();
   }
 
   private static String combined(Arguments args, int row, IntBinaryOperator operator) {
