@@ -1,6 +1,14 @@
 package io.phenixdb.planner.builtin;
 
-/** Functions of row values. The binder makes their calls and gives them their types. */
+import static io.phenixdb.planner.builtin.Parameters.ANY;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.JSON;
+
+/**
+ * Functions of row values. The binder makes the calls of those without parameters, and gives them
+ * their types.
+ */
 public enum RowValueFunction implements ExtendedFunction {
   /** Arguments: the fields, in the types that the call's row type has for them. */
   ROW(Declaration.operator().seesNulls().neverNull()),
@@ -9,7 +17,19 @@ public enum RowValueFunction implements ExtendedFunction {
   /** Whether a row is NULL or all of its fields are. */
   ROW_IS_NULL(Declaration.operator().seesNulls().neverNull()),
   /** Whether neither a row nor any of its fields is NULL. */
-  ROW_IS_NOT_NULL(Declaration.operator().seesNulls().neverNull());
+  ROW_IS_NOT_NULL(Declaration.operator().seesNulls().neverNull()),
+  /** Arguments: a row [, whether its fields stand on separate lines]. */
+  ROW_TO_JSON(takes(ANY, BOOLEAN).requiring(1).gives(JSON)),
+  /** Arguments: a row, which may be NULL; a JSON object whose members replace its fields. */
+  JSON_POPULATE_RECORD(
+      takes(ANY, JSON)
+          .gives(ResultType.typeOf(0))
+          .nullable()
+          .seesNulls()
+          .named("JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD")),
+  /** The same for each object of a JSON array; an array of rows. */
+  JSON_POPULATE_RECORDS(
+      takes(ANY, JSON).gives(ResultType.Derived.ARRAY_OF_FIRST).nullable().seesNulls().hidden());
 
   private final Declaration declaration;
 

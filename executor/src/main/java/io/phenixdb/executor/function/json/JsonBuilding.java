@@ -2,14 +2,12 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
 import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.executor.value.extended.HstoreCodec;
-import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -18,13 +16,11 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Numerics;
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Functions that make JSON of values: numbers and truth values as they are, arrays as arrays,
@@ -128,7 +124,7 @@ final class JsonBuilding {
     value(out, args.column(argument), args.position(argument, row), args.context().zone());
   }
 
-  private static void value(StringBuilder out, ColumnVector column, int row, ZoneId zone) {
+  static void value(StringBuilder out, ColumnVector column, int row, ZoneId zone) {
     if (column.isNull(row)) {
       out.append("null");
       return;
@@ -163,16 +159,8 @@ final class JsonBuilding {
   }
 
   private static void extended(StringBuilder out, DataType type, byte[] value, ZoneId zone) {
-    RowType row = type.row();
-    if (row != null) {
-      @Nullable Object[] fields = RowCodec.fields(value);
-      out.append('{');
-      for (int i = 0; i < fields.length; i++) {
-        RowType.Field field = row.fields().get(i);
-        JsonText.quote(out.append(i == 0 ? "" : ","), field.name());
-        value(out.append(':'), BoxedValues.repeat(field.type(), fields[i], 1), 0, zone);
-      }
-      out.append('}');
+    if (type.row() != null) {
+      JsonRecords.append(out, type, value, ",", zone);
     } else if (type.is(ExtendedKind.HSTORE)) {
       out.append(HstoreCodec.json(value));
     } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {

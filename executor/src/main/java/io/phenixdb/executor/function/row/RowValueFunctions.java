@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.row;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.json.JsonRecords;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.extended.RowCodec;
@@ -21,6 +22,9 @@ public final class RowValueFunctions {
       case ROW -> RowValueFunctions::row;
       case FIELD ->
           args -> (row, out) -> BoxedValues.append(out, fields(args, row)[args.intAt(1, row)]);
+      case ROW_TO_JSON -> JsonRecords::toJson;
+      case JSON_POPULATE_RECORD -> JsonRecords::populate;
+      case JSON_POPULATE_RECORDS -> JsonRecords::populateAll;
       case ROW_IS_NULL ->
           args ->
               (row, out) ->

@@ -131,6 +131,20 @@ final class NumberFormat {
     return new Writing(whole, fraction, value.signum() < 0 && shown.signum() != 0).text();
   }
 
+  /** NaN or an infinity by its name, where that fits into the places of the whole digits. */
+  String write(double special) {
+    String sign = special < 0 ? "-" : filled ? " " : "";
+    if (has("EEEE")) {
+      return " " + "#".repeat(wholePlaces) + "." + "#".repeat(fractionPlaces + "EEEE".length());
+    } else if (has("RN")) {
+      return "#".repeat(ROMAN_WIDTH);
+    }
+    String name = Double.toString(Math.abs(special));
+    return name.length() > wholePlaces
+        ? new Writing("#".repeat(wholePlaces), "#".repeat(fractionPlaces), special < 0).text()
+        : (filled ? " ".repeat(wholePlaces - name.length()) : "") + sign + name;
+  }
+
   /** Puts the digits of one number into their places. */
   private final class Writing {
     private final String whole;

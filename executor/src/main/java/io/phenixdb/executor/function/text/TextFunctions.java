@@ -6,7 +6,6 @@ import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Decimals;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -153,7 +152,7 @@ public final class TextFunctions {
             default ->
                 IntervalCodec.isInterval(args.type(0))
                     ? TimestampText.ofInterval(shownInterval(args, row), format)
-                    : NumberFormat.of(format).write(number(args, row));
+                    : number(args, row, NumberFormat.of(format));
           });
     };
   }
@@ -166,16 +165,15 @@ public final class TextFunctions {
         : interval;
   }
 
-  private static BigDecimal number(Arguments args, int row) {
-    int at = args.position(0, row);
-    if (args.column(0) instanceof DoubleColumn doubles) {
-      double value = doubles.get(at);
-      if (!Double.isFinite(value)) {
-        throw Errors.invalidArgument("TO_CHAR of " + value);
-      }
-      return BigDecimal.valueOf(value);
+  private static String number(Arguments args, int row, NumberFormat format) {
+    Number value = args.number(0, row);
+    if (!(value instanceof BigDecimal finite)) {
+      return format.write(value.doubleValue());
     }
-    return Decimals.get(args.column(0), at);
+    return format.write(
+        args.column(0) instanceof DoubleColumn
+            ? BigDecimal.valueOf(args.doubleAt(0, row))
+            : finite);
   }
 
   static RowFunction hex(Arguments args) {
