@@ -196,6 +196,7 @@ public final class CalcitePlanner implements StatementPlanner {
     TableDefinition table =
         switch (plan) {
           case PhysicalPlan.SegmentScan scan -> scan.table();
+          case PhysicalPlan.IndexScan index -> index.scan().table();
           case PhysicalPlan.KeyLookupJoin join -> join.table();
           case PhysicalPlan.VectorSearch search -> search.table();
           case PhysicalPlan.TextSearch search -> search.table();

@@ -136,6 +136,7 @@ final class ModificationCompiler {
     return SubqueryPlans.of(plan).isEmpty()
         && switch (plan) {
           case PhysicalPlan.SegmentScan scan -> true;
+          case PhysicalPlan.IndexScan index -> index.order() == null;
           case PhysicalPlan.KeyLookup lookup -> lookup.index() == null;
           case PhysicalPlan.Filter filter -> readsOnce(filter.input());
           case PhysicalPlan.Project project -> readsOnce(project.input());
@@ -159,6 +160,7 @@ final class ModificationCompiler {
           case PhysicalPlan.WorkingTable table -> true;
           case PhysicalPlan.TableFunction function -> true;
           case PhysicalPlan.SegmentScan scan -> scan.table().id() != tableId;
+          case PhysicalPlan.IndexScan index -> index.scan().table().id() != tableId;
           default -> false;
         };
     return itself

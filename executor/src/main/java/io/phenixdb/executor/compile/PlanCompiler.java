@@ -16,6 +16,8 @@ import io.phenixdb.executor.graph.PathExpandOperator;
 import io.phenixdb.executor.graph.PathProgram;
 import io.phenixdb.executor.graph.PatternCountOperator;
 import io.phenixdb.executor.graph.PatternMatchOperator;
+import io.phenixdb.executor.index.IndexScanOperator;
+import io.phenixdb.executor.index.OrderedScanOperator;
 import io.phenixdb.executor.join.AsofFilter;
 import io.phenixdb.executor.join.AsofJoinOperator;
 import io.phenixdb.executor.join.HashJoinOperator;
@@ -32,9 +34,6 @@ import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.UnionAllOperator;
 import io.phenixdb.executor.operator.ValuesOperator;
-import io.phenixdb.executor.order.KeyOrderOperator;
-import io.phenixdb.executor.order.KeyOrders;
-import io.phenixdb.executor.order.KeyedScan;
 import io.phenixdb.executor.program.RowProgramOperator;
 import io.phenixdb.executor.program.TableFunctionOperator;
 import io.phenixdb.executor.scan.KeyLookupOperator;
@@ -62,10 +61,10 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles physical plans to operators: the one implementation of {@link PlanRunner}. */
@@ -76,25 +75,20 @@ public final class PlanCompiler implements PlanRunner {
   private final @Nullable RepeatedParts repeated;
 
   private final RecentFilters recentFilters;
-  private final KeyOrders keyOrders;
 
   /** A compiler for any number of statements, of one database. Thread-safe. */
   public PlanCompiler() {
-    this(null, new RecentFilters(), new KeyOrders());
+    this(null, new RecentFilters());
   }
 
-  private PlanCompiler(
-      @Nullable RepeatedParts repeated, RecentFilters recentFilters, KeyOrders keyOrders) {
+  private PlanCompiler(@Nullable RepeatedParts repeated, RecentFilters recentFilters) {
     this.repeated = repeated;
     this.recentFilters = recentFilters;
-    this.keyOrders = keyOrders;
   }
 
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
-    return repeated == null
-        ? new PlanCompiler(RepeatedParts.of(statement), recentFilters, keyOrders)
-        : this;
+    return repeated == null ? new PlanCompiler(RepeatedParts.of(statement), recentFilters) : this;
   }
 
   @Override
@@ -134,9 +128,8 @@ public final class PlanCompiler implements PlanRunner {
 
   private Operator unmeasured(PhysicalPlan plan, ReadColumns read) {
     return switch (plan) {
-      case PhysicalPlan.SegmentScan scan ->
-          new SegmentScanOperator(
-              scan, ranges(scan.ranges()), expressions.compileOptional(scan.filter()));
+      case PhysicalPlan.SegmentScan scan -> scan(scan, scan, expressions);
+      case PhysicalPlan.IndexScan index -> indexScan(index);
       case PhysicalPlan.KeyLookup lookup ->
           new KeyLookupOperator(
               lookup,
@@ -241,7 +234,13 @@ public final class PlanCompiler implements PlanRunner {
               window.orderBy(),
               window.calls(),
               types(window.input()));
-      case PhysicalPlan.Sort sort -> sort(sort);
+      case PhysicalPlan.Sort sort ->
+          new SortOperator(
+              operator(sort.input()),
+              sort.keys(),
+              expressions.compileOptional(sort.limit()),
+              expressions.compileOptional(sort.offset()),
+              types(sort.input()));
       case PhysicalPlan.Limit limit ->
           new LimitOperator(
               operator(limit.input()),
@@ -299,35 +298,20 @@ public final class PlanCompiler implements PlanRunner {
     return measured(project, new ProjectOperator(input, evaluators, cheap));
   }
 
-  /** A sort; one that wants the first rows by a table's key may do without most of its input. */
-  private Operator sort(PhysicalPlan.Sort sort) {
-    Evaluator limit = expressions.compileOptional(sort.limit());
-    Evaluator offset = expressions.compileOptional(sort.offset());
-    List<DataType> types = types(sort.input());
-    UnaryOperator<Operator> sortOf =
-        input -> new SortOperator(input, sort.keys(), limit, offset, types);
-    Operator sortOfAll = sortOf.apply(operator(sort.input()));
-    KeyedScan keyed = KeyedScan.below(sort);
-    if (keyed == null || ThreadBound.by(keyed.scan()) || ThreadBound.by(sort.input())) {
-      return sortOfAll;
-    }
-    PhysicalPlan.SegmentScan scan = keyed.scan();
-    PhysicalPlan.Project project = keyed.project();
-    List<Evaluator> projected =
-        project == null ? List.of() : typed(project.expressions(), project.columns(), expressions);
-    return new KeyOrderOperator(
-        keyed,
-        new KeyOrderOperator.Evaluators(
-            ranges(scan.ranges()), expressions.compileOptional(scan.filter()), limit, offset),
-        sortOfAll,
-        rows -> {
-          Operator read = new ProfiledOperator(scan, rows);
-          return sortOf.apply(
-              project == null
-                  ? read
-                  : new ProfiledOperator(project, new ProjectOperator(read, projected)));
-        },
-        keyOrders);
+  private SegmentScanOperator scan(
+      PhysicalPlan.SegmentScan scan, PhysicalPlan counted, ExpressionCompiler compiler) {
+    return new SegmentScanOperator(
+        scan, counted, ranges(scan.ranges(), compiler), compiler.compileOptional(scan.filter()));
+  }
+
+  private Operator indexScan(PhysicalPlan.IndexScan plan) {
+    // A subquery stands in the filter and in the bounds, and must run once for both.
+    Map<PhysicalPlan, CompiledPlan> subqueries = new IdentityHashMap<>();
+    ExpressionCompiler shared =
+        new ExpressionCompiler(subquery -> subqueries.computeIfAbsent(subquery, this::compile));
+    PhysicalPlan.SegmentScan scan = plan.order() == null ? plan.scan() : plan.scan().withRowIds();
+    IndexScanOperator rows = new IndexScanOperator(plan, scan(scan, plan, shared), shared::compile);
+    return plan.order() == null ? rows : new OrderedScanOperator(plan, rows, shared::compile);
   }
 
   private @Nullable Evaluator radius(@Nullable Expression radius) {
@@ -397,12 +381,13 @@ public final class PlanCompiler implements PlanRunner {
     return SearchFilter.of(
         search,
         expressions::compile,
-        ranges(search.filterAccess().ranges()),
+        ranges(search.filterAccess().ranges(), expressions),
         lookup == null ? null : operator(lookup),
         recentFilters);
   }
 
-  private List<SegmentScanOperator.Range> ranges(List<PhysicalPlan.Range> ranges) {
+  private static List<SegmentScanOperator.Range> ranges(
+      List<PhysicalPlan.Range> ranges, ExpressionCompiler expressions) {
     List<SegmentScanOperator.Range> out = new ArrayList<>();
     for (PhysicalPlan.Range range : ranges) {
       out.add(

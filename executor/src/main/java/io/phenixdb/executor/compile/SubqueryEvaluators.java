@@ -30,7 +30,7 @@ final class SubqueryEvaluators {
         return Columns.nulls(type, 0);
       }
       ExecutionContext execution = (ExecutionContext) context;
-      return Columns.broadcast(execution.once(this, () -> run(execution)), input.size());
+      return Columns.broadcast(execution.once(plan, () -> run(execution)), input.size());
     }
 
     private ColumnVector run(ExecutionContext context) {
@@ -77,7 +77,7 @@ final class SubqueryEvaluators {
         return Columns.nulls(DataType.BOOLEAN, 0);
       }
       ExecutionContext execution = (ExecutionContext) context;
-      return Columns.broadcast(execution.once(this, () -> run(execution)), input.size());
+      return Columns.broadcast(execution.once(plan, () -> run(execution)), input.size());
     }
 
     private ColumnVector run(ExecutionContext context) {

@@ -18,6 +18,7 @@ final class ThreadBound {
   static boolean by(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.SegmentScan scan -> by(scan.filter());
+      case PhysicalPlan.IndexScan index -> by(index.scan());
       case PhysicalPlan.Filter filter -> by(filter.condition());
       case PhysicalPlan.Project project -> by(project.expressions());
       case PhysicalPlan.HashJoin join -> by(join.condition());

@@ -6,6 +6,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
@@ -79,6 +80,7 @@ record KeyedRow(
     return switch (lookup.index()) {
       case null -> lookup.table().keys().get(lookup.key()).columns();
       case IndexDefinition index -> index.columns();
+      case IndexPrefix prefix -> prefix.columns();
       case EdgeEnd _ -> null;
     };
   }

@@ -2,6 +2,8 @@ package io.phenixdb.executor.explain;
 
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.AsofCondition;
+import io.phenixdb.planner.physical.IndexAccess;
+import io.phenixdb.planner.physical.IndexOrder;
 import io.phenixdb.planner.physical.JoinSearch;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PathSpecification;
@@ -16,6 +18,7 @@ import io.phenixdb.storage.pgm.path.PathSearch;
 import io.phenixdb.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,6 +64,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
               .with("ranges", ranges(scan))
               .with("filter", condition(scan.filter(), names(scan)))
               .with("tiers", tiers(scan.tiers()));
+      case PhysicalPlan.IndexScan index -> indexScan(index);
       case PhysicalPlan.KeyLookup lookup ->
           of(
                   "KeyLookup",
@@ -419,6 +423,26 @@ record OperatorText(String name, String subject, Map<String, String> details) {
   private static String table(TableDefinition table) {
     String schema = table.name().schema();
     return schema.equals("main") ? table.name().name() : table.name().toString();
+  }
+
+  private static OperatorText indexScan(PhysicalPlan.IndexScan index) {
+    PhysicalPlan.SegmentScan scan = index.scan();
+    IndexOrder order = index.order();
+    Set<String> ways = new LinkedHashSet<>();
+    if (order != null) {
+      ways.add(key(scan.table(), -1, order.access().index()));
+    }
+    for (List<IndexAccess> union : index.alternatives()) {
+      ways.add(
+          union.stream()
+              .map(access -> key(scan.table(), -1, access.index()))
+              .distinct()
+              .collect(Collectors.joining(" and ")));
+    }
+    return of("IndexScan", table(scan.table()) + " by " + String.join(" or ", ways))
+        .with("order", order == null ? null : ExpressionText.keys(order.keys(), names(scan)))
+        .with("filter", condition(scan.filter(), names(scan)))
+        .with("tiers", tiers(scan.tiers()));
   }
 
   private static String key(TableDefinition table, int key, @Nullable LookupIndex index) {

@@ -41,15 +41,24 @@ public final class SegmentScanOperator implements Operator {
   private static final long LEAST_ROWS = 32_768;
 
   private final PhysicalPlan.SegmentScan plan;
+  private final PhysicalPlan counted;
   private final List<Range> ranges;
   private final @Nullable Evaluator filter;
   private final int[] columns;
   private final ScanRequest plain;
 
-  /** A scan; the filter reads the scan's output columns. */
+  /**
+   * A scan; the filter reads the scan's output columns.
+   *
+   * @param counted the operator in whose statistics the rows are counted
+   */
   public SegmentScanOperator(
-      PhysicalPlan.SegmentScan plan, List<Range> ranges, @Nullable Evaluator filter) {
+      PhysicalPlan.SegmentScan plan,
+      PhysicalPlan counted,
+      List<Range> ranges,
+      @Nullable Evaluator filter) {
     this.plan = plan;
+    this.counted = counted;
     this.ranges = List.copyOf(ranges);
     this.filter = filter;
     this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
@@ -63,7 +72,7 @@ public final class SegmentScanOperator implements Operator {
       return Cursors.empty();
     }
     TableReader table = context.transaction().read(plan.table());
-    BatchCursor rows = table.scan(request, context.statistics(plan));
+    BatchCursor rows = table.scan(request, context.statistics(counted));
     long count = table.estimatedRows();
     if (count >= LEAST_ROWS) {
       context.progress().scans(count);
@@ -99,9 +108,25 @@ public final class SegmentScanOperator implements Operator {
       @Override
       public BatchCursor open(int part, ExecutionContext own) {
         return filtered(
-            new ScannedRows(scan.open(part, own.statistics(plan)), share, own.progress()), own);
+            new ScannedRows(scan.open(part, own.statistics(counted)), share, own.progress()), own);
       }
     };
+  }
+
+  /** The ordinals of the columns that it reads. Not to be changed. */
+  public int[] columns() {
+    return columns;
+  }
+
+  /** The condition over these columns, or null. */
+  public @Nullable Evaluator filter() {
+    return filter;
+  }
+
+  /** About how many rows a run would examine. */
+  public long rowsToRead(ExecutionContext context) {
+    ScanRequest request = request(context);
+    return request == null ? 0 : context.transaction().read(plan.table()).estimatedRows(request);
   }
 
   private BatchCursor filtered(BatchCursor cursor, ExecutionContext context) {

@@ -3,6 +3,7 @@ package io.phenixdb.planner.joinorder;
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.calcite.rex.RexCall;
@@ -126,8 +127,10 @@ final class JoinCost {
         }
       }
     }
+    Set<Integer> known = new HashSet<>(columns);
+    known.addAll(path.fixedColumns());
     for (KeyDefinition key : path.table().keys()) {
-      if (columns.containsAll(key.columns())) {
+      if (known.containsAll(key.columns()) && !Collections.disjoint(columns, key.columns())) {
         return true;
       }
     }

@@ -2,11 +2,14 @@ package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.adapter.segment.SegmentScan;
+import io.phenixdb.planner.adapter.segment.TableIndexes;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.selectivity.KnownColumn;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.type.DataType;
@@ -82,14 +85,35 @@ final class LookupJoin {
         return lookups(key, null, values, "by unique key " + unique.get(key).name());
       }
     }
-    for (LookupIndex index : lowering.context().catalog().lookupIndexesOf(path.table().id())) {
+    LookupIndex best = null;
+    double bestCost = table;
+    for (LookupIndex index : indexes()) {
       double cost = input * (1 + table / distinct(index.columns())) * ROWS_AN_INDEX_LOOKUP;
-      Values values = cost > table ? null : values(index.columns());
-      if (values != null) {
-        return lookups(-1, index, values, "by " + index.description());
+      if ((best == null ? cost <= bestCost : cost < bestCost) && values(index.columns()) != null) {
+        best = index;
+        bestCost = cost;
       }
     }
-    return null;
+    return best == null
+        ? null
+        : lookups(
+            -1, best, Objects.requireNonNull(values(best.columns())), "by " + best.description());
+  }
+
+  /** The indexes of the table, and the longest prefix of each whose values are known. */
+  private List<LookupIndex> indexes() {
+    Catalog catalog = lowering.context().catalog();
+    List<LookupIndex> indexes = new ArrayList<>(catalog.lookupIndexesOf(path.table().id()));
+    for (IndexPrefix index : TableIndexes.of(path.table(), catalog)) {
+      int width = TableIndexes.isPartial(path.table(), index) ? 0 : index.columns().size();
+      while (width > 0 && values(index.columns().subList(0, width)) == null) {
+        width--;
+      }
+      if (width > 0) {
+        indexes.add(new IndexPrefix(index.columns().subList(0, width), index.description()));
+      }
+    }
+    return indexes;
   }
 
   private static double rows(RelNode rel) {
@@ -113,15 +137,15 @@ final class LookupJoin {
    */
   private record Values(List<Expression> expressions, List<RexNode> used) {}
 
-  /** The values for all columns of a key, or null when the join does not tell one of them. */
+  /** The values for all columns of a key, or null when one is unknown or none is from the left. */
   private @Nullable Values values(List<Integer> columns) {
     Values values = new Values(new ArrayList<>(), new ArrayList<>());
     for (int column : columns) {
-      if (!addValue(column, values)) {
+      if (!addValue(column, values) && !addConstant(column, values)) {
         return null;
       }
     }
-    return values;
+    return values.used().isEmpty() ? null : values;
   }
 
   private boolean addValue(int column, Values values) {
@@ -138,6 +162,12 @@ final class LookupJoin {
       }
     }
     return false;
+  }
+
+  /** Takes a value that the filter of the table gives a column. The filter is still applied. */
+  private boolean addConstant(int column, Values values) {
+    Expression value = path.constantOf(column, lowering);
+    return value != null && values.expressions().add(value);
   }
 
   /** Whether a value finds its equals in a column without a cast. */

@@ -4,6 +4,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.adapter.rpi.UnusedIndex;
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.adapter.segment.SegmentScan;
+import io.phenixdb.planner.adapter.segment.WantedOrder;
 import io.phenixdb.planner.adapter.text.TextSearchRel;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
@@ -19,6 +20,7 @@ import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,13 +183,13 @@ public final class RelLowering implements PlanLowering {
       }
       groupingSets.add(positions);
     }
+    PhysicalPlan input = IndexOrderLowering.extremes(this, aggregate);
+    if (input == null) {
+      input =
+          readsNothing(aggregate) ? lowerRows(aggregate.getInput()) : lower(aggregate.getInput());
+    }
     return new PhysicalPlan.Aggregate(
-        readsNothing(aggregate) ? lowerRows(aggregate.getInput()) : lower(aggregate.getInput()),
-        groupBy,
-        groupingSets,
-        calls,
-        columns(aggregate.getRowType()),
-        notes(aggregate));
+        input, groupBy, groupingSets, calls, columns(aggregate.getRowType()), notes(aggregate));
   }
 
   private static boolean readsNothing(Aggregate aggregate) {
@@ -210,11 +212,11 @@ public final class RelLowering implements PlanLowering {
   }
 
   private PhysicalPlan sort(Sort sort) {
-    PhysicalPlan input = lower(sort.getInput());
     Expression limit = sort.fetch == null ? null : bigint(sort.fetch);
     Expression offset = sort.offset == null ? null : bigint(sort.offset);
     List<RelFieldCollation> collations = sort.getCollation().getFieldCollations();
     if (collations.isEmpty()) {
+      PhysicalPlan input = lower(sort.getInput());
       return new PhysicalPlan.Limit(input, limit, offset, input.columns(), notes(sort));
     }
     List<SortKey> keys = new ArrayList<>();
@@ -228,9 +230,21 @@ public final class RelLowering implements PlanLowering {
           };
       keys.add(new SortKey(collation.getFieldIndex(), descending, nullsFirst));
     }
+    WantedOrder wanted = new WantedOrder(keys, limit, offset, limit != null || isLocking(sort));
+    PhysicalPlan byIndex = IndexOrderLowering.sort(this, sort, wanted);
+    if (byIndex != null) {
+      return byIndex;
+    }
+    PhysicalPlan input = lower(sort.getInput());
     String unused = UnusedIndex.remark(sort, context.catalog());
     PlanNotes notes = unused == null ? notes(sort) : notes(sort, unused);
     return new PhysicalPlan.Sort(input, keys, limit, offset, input.columns(), notes);
+  }
+
+  /** Whether a sort orders row ids for FOR UPDATE, which applies its limit as it locks them. */
+  private static boolean isLocking(Sort sort) {
+    AccessPath path = AccessPath.of(sort.getInput());
+    return path != null && path.columns().contains(ScanRequest.ROW_ID);
   }
 
   private Expression bigint(RexNode node) {

@@ -11,7 +11,10 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.vector.Distance;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -112,7 +115,35 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       @Nullable Expression filter,
       List<PlanColumn> columns,
       PlanNotes notes)
-      implements Leaf {}
+      implements Leaf {
+    /** The scan with the row id as one more column. */
+    public SegmentScan withRowIds() {
+      List<Integer> read = new ArrayList<>(tableColumns);
+      read.add(ScanRequest.ROW_ID);
+      List<PlanColumn> output = new ArrayList<>(columns);
+      output.add(new PlanColumn("$row_id", DataType.BIGINT, false));
+      return new SegmentScan(table, read, ranges, tiers, filter, output, notes);
+    }
+  }
+
+  /**
+   * Returns the rows of a table scan, but finds them through an index where that is cheaper.
+   *
+   * @param scan tells the columns and the filter; it runs when the indexes select too many rows
+   * @param alternatives each finds all rows that pass the filter, as a union of its accesses
+   * @param order of the result, or null for any
+   */
+  record IndexScan(
+      SegmentScan scan,
+      List<List<IndexAccess>> alternatives,
+      @Nullable IndexOrder order,
+      PlanNotes notes)
+      implements Leaf {
+    @Override
+    public List<PlanColumn> columns() {
+      return scan.columns();
+    }
+  }
 
   /**
    * Reads the row of a unique key, or the rows that an index finds.

@@ -12,6 +12,7 @@ public final class RepeatableRows {
     List<Integer> read =
         switch (plan) {
           case PhysicalPlan.SegmentScan scan -> scan.tableColumns();
+          case PhysicalPlan.IndexScan index -> index.scan().tableColumns();
           case PhysicalPlan.KeyLookup lookup -> lookup.tableColumns();
           case PhysicalPlan.KeyLookupJoin join -> join.tableColumns();
           default -> List.of();

@@ -27,6 +27,7 @@ public final class SubqueryPlans {
           Stream.concat(
               scan.ranges().stream().flatMap(r -> Stream.of(r.lower(), r.upper())),
               Stream.of(scan.filter()));
+      case PhysicalPlan.IndexScan index -> expressions(index.scan());
       case PhysicalPlan.KeyLookup lookup ->
           Stream.concat(lookup.keyValues().stream(), Stream.of(lookup.filter()));
       case PhysicalPlan.KeyLookupJoin join ->

@@ -36,6 +36,9 @@ public record ColumnDefinition(
   /** What the names of columns that keep the condition of partial indexes begin with. */
   public static final String INDEX_CONDITION = "$condition_";
 
+  /** What the names of columns that keep the terms of an inverted index begin with. */
+  public static final String INDEX_TERMS = "$terms_";
+
   /** A column that is not generated. */
   public ColumnDefinition(
       int id,
@@ -137,6 +140,11 @@ public record ColumnDefinition(
    */
   public boolean isIndexCondition() {
     return name.startsWith(INDEX_CONDITION);
+  }
+
+  /** Whether it keeps an array of terms, each of which is a key of an inverted index. */
+  public boolean isIndexTerms() {
+    return name.startsWith(INDEX_TERMS);
   }
 
   /** What users know it by: its name, or the expression that a hidden column keeps. */

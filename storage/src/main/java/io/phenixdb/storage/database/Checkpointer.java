@@ -20,6 +20,7 @@ import io.phenixdb.storage.manifest.ManifestFile;
 import io.phenixdb.storage.report.HeatClass;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
@@ -314,10 +315,22 @@ final class Checkpointer {
       state.tables().stream()
           .sorted(
               Comparator.comparingLong((TableStore store) -> store.keys().memoryBytes()).reversed())
-          .forEach(store -> store.keys().spill(oldest, this::betweenApplies));
+          .forEach(store -> store.keys().spill(this::betweenApplies));
     }
     state.hotBudget().frozen();
     publish();
+  }
+
+  /** Sorts and merges the keys of all tables. It does not wait for a checkpoint. */
+  void maintainKeys() {
+    for (TableStore store : state.tables()) {
+      SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
+      try {
+        store.keys().maintain(this::betweenApplies);
+      } finally {
+        state.snapshots().unpin(pin);
+      }
+    }
   }
 
   private void betweenApplies(Runnable action) {

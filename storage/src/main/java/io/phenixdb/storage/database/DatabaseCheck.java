@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.RowComparison;
+import io.phenixdb.storage.key.KeyDigest;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -20,6 +21,7 @@ import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
@@ -97,15 +99,15 @@ final class DatabaseCheck {
       columns[i] = i;
     }
     columns[width] = ScanRequest.ROW_ID;
-    KeyEncoder encoder = new KeyEncoder();
+
     List<StoredIndex> indexes = store.keys().all();
-    long[] digests = new long[indexes.size()];
+    List<KeyDigest> digests = indexes.stream().map(index -> index.index().digest()).toList();
     long visible = 0;
     try (BatchCursor cursor = scan(store, table, columns, snapshot)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         visible += batch.size();
-        for (int i = 0; i < digests.length; i++) {
-          digests[i] += digest(table, indexes.get(i), batch, encoder);
+        for (int i = 0; i < digests.size(); i++) {
+          expect(table, indexes.get(i).columns(), batch, digests.get(i));
         }
       }
     } catch (DatabaseException e) {
@@ -113,12 +115,12 @@ final class DatabaseCheck {
       return;
     }
     rows += visible;
-    for (int i = 0; i < digests.length; i++) {
+    for (int i = 0; i < digests.size(); i++) {
       StoredIndex index = indexes.get(i);
-      if (index.index().digest(rowId -> store.visible(rowId, snapshot)) != digests[i]) {
+      if (!digests.get(i).matches(rowId -> store.visible(rowId, snapshot))) {
         problems.add(
             "the index over the columns "
-                + java.util.Arrays.toString(index.columnIds())
+                + java.util.Arrays.toString(index.columns().ids())
                 + " of table "
                 + table.name()
                 + " has other rows or keys than the table; close the database, delete its folder"
@@ -149,23 +151,22 @@ final class DatabaseCheck {
         new ScanStatistics());
   }
 
-  /** The sum of the digests of a batch's rows, which does not depend on their order. */
-  private long digest(TableDefinition table, StoredIndex index, Batch batch, KeyEncoder encoder) {
-    ColumnVector[] key = new ColumnVector[index.columnIds().length];
-    for (int i = 0; i < key.length; i++) {
-      for (int j = 0; j < table.columns().size(); j++) {
-        if (table.columns().get(j).id() == index.columnIds()[i]) {
-          key[i] = batch.column(j);
-        }
+  /** Tells a digest the keys of a batch, whose columns are the table's and the row id. */
+  private void expect(TableDefinition table, IndexColumns columns, Batch batch, KeyDigest digest) {
+    ColumnVector[] all = new ColumnVector[table.columns().size()];
+    Arrays.setAll(all, batch::column);
+    ColumnVector[] key = columns.pick(table.columnIds(), all, batch.size());
+    LongColumn rowIds = (LongColumn) batch.column(batch.width() - 1);
+    KeyEncoder encoder = new KeyEncoder();
+    for (int row = 0; row < batch.size(); row++) {
+      for (int i = columns.keyCount(key, row) - 1; i >= 0; i--) {
+        digest.expect(columns.encode(key, row, i, encoder), rowIds.get(row));
+      }
+      if (encoder.encode(columns.types(), key, row)) {
+        digest.expectHashed(key, row, encoder, rowIds.get(row));
       }
     }
-    LongColumn rowIds = (LongColumn) batch.column(batch.width() - 1);
-    long sum = 0;
-    for (int row = 0; row < batch.size(); row++) {
-      sum += index.index().digest(key, row, encoder, rowIds.get(row));
-    }
     entries += batch.size();
-    return sum;
   }
 
   private long countNonNull(TableDefinition table, List<Integer> columns, long snapshot) {

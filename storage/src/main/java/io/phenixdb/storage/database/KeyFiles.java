@@ -6,8 +6,8 @@ import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.Disk.DiskFile;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
-import io.phenixdb.storage.key.KeyRun;
 import io.phenixdb.storage.key.KeyRuns;
+import io.phenixdb.storage.key.MappedRun;
 import io.phenixdb.storage.manifest.DurableFiles;
 import io.phenixdb.storage.manifest.Manifest;
 import io.phenixdb.storage.manifest.Manifest.TableFiles;
@@ -43,7 +43,7 @@ final class KeyFiles implements SavedKeys {
   private static final String FOLDER = "keys";
   private static final String LIST = "keys.json";
   private static final String ENDING = ".run";
-  private static final long FORMAT_VERSION = 1;
+  private static final long FORMAT_VERSION = 2;
   private static final int CHUNK_BYTES = 1 << 20;
 
   private final Encryption encryption;
@@ -53,9 +53,9 @@ final class KeyFiles implements SavedKeys {
   private final SavedIndexes saved;
 
   /** The files of runs that are in use, or were when they were looked at last. */
-  private Map<KeyRun, RunFile> files = new IdentityHashMap<>();
+  private Map<MappedRun, RunFile> files = new IdentityHashMap<>();
 
-  private Set<KeyRun> seen = Set.of();
+  private Set<MappedRun> seen = Set.of();
   private long nextNumber;
 
   /**
@@ -74,12 +74,7 @@ final class KeyFiles implements SavedKeys {
 
   /** The runs of one index, from the oldest rows to the newest. */
   record SavedIndex(
-      long tableId,
-      List<Long> columnIds,
-      List<String> types,
-      long below,
-      long maxKey,
-      List<RunFile> runs) {
+      long tableId, List<Long> columnIds, List<String> types, long below, List<RunFile> runs) {
     SavedIndex {
       columnIds = List.copyOf(columnIds);
       types = List.copyOf(types);
@@ -148,18 +143,18 @@ final class KeyFiles implements SavedKeys {
           && candidate.columnIds.equals(columnIds(index))
           && candidate.types.equals(types(index))
           && candidate.below <= frozenBelow(tableId)) {
-        return open(candidate, index);
+        return open(candidate);
       }
     }
     return KeyRuns.NONE;
   }
 
   private static List<Long> columnIds(StoredIndex index) {
-    return Arrays.stream(index.columnIds()).mapToObj(id -> (long) id).toList();
+    return Arrays.stream(index.columns().ids()).mapToObj(id -> (long) id).toList();
   }
 
   private static List<String> types(StoredIndex index) {
-    return index.types().stream().map(Object::toString).toList();
+    return index.columns().types().stream().map(Object::toString).toList();
   }
 
   private long frozenBelow(long tableId) {
@@ -170,8 +165,8 @@ final class KeyFiles implements SavedKeys {
         .orElse(0);
   }
 
-  private KeyRuns open(SavedIndex index, StoredIndex empty) {
-    List<KeyRun> runs = new ArrayList<>();
+  private KeyRuns open(SavedIndex index) {
+    List<MappedRun> runs = new ArrayList<>();
     for (RunFile file : index.runs) {
       try {
         MemorySegment content = disk.map(folder.resolve(file.file));
@@ -179,7 +174,7 @@ final class KeyFiles implements SavedKeys {
           LOGGER.warn("keys are sorted again, {} is damaged", folder.resolve(file.file));
           return KeyRuns.NONE;
         }
-        KeyRun run = KeyRun.over(content, empty.index().keepsBytes(), file.entries);
+        MappedRun run = new MappedRun(content, file.entries);
         runs.add(run);
         files.put(run, file);
       } catch (IOException | DatabaseException e) {
@@ -187,7 +182,7 @@ final class KeyFiles implements SavedKeys {
         return KeyRuns.NONE;
       }
     }
-    return KeyRuns.of(runs, index.below, index.maxKey);
+    return new KeyRuns(runs, index.below);
   }
 
   private static long crc(MemorySegment content) {
@@ -206,7 +201,7 @@ final class KeyFiles implements SavedKeys {
    * @param syncLog as for {@link #save}
    */
   synchronized void saveSettled(Collection<TableStore> tables, Runnable syncLog) {
-    Set<KeyRun> now = runs(tables);
+    Set<MappedRun> now = runs(tables);
     boolean settled = now.equals(seen) && !files.keySet().equals(now);
     seen = now;
     if (settled) {
@@ -214,11 +209,11 @@ final class KeyFiles implements SavedKeys {
     }
   }
 
-  private static Set<KeyRun> runs(Collection<TableStore> tables) {
-    Set<KeyRun> runs = new HashSet<>(); // Runs have no equals: each is itself.
+  private static Set<MappedRun> runs(Collection<TableStore> tables) {
+    Set<MappedRun> runs = new HashSet<>(); // Runs have no equals: each is itself.
     for (TableStore table : tables) {
       for (StoredIndex index : table.keys().all()) {
-        runs.addAll(index.index().runs().all());
+        runs.addAll(index.index().ordered().files().all());
       }
     }
     return runs;
@@ -240,13 +235,13 @@ final class KeyFiles implements SavedKeys {
     List<Taken> all = new ArrayList<>();
     for (TableStore table : tables) {
       for (StoredIndex index : table.keys().all()) {
-        all.add(new Taken(table.tableId(), index, index.index().runs()));
+        all.add(new Taken(table.tableId(), index, index.index().ordered().files()));
       }
     }
     syncLog.run(); // Behind the look at them: what they hold is durable then.
     try {
       disk.createFolders(folder);
-      Map<KeyRun, RunFile> kept = new IdentityHashMap<>();
+      Map<MappedRun, RunFile> kept = new IdentityHashMap<>();
       List<SavedIndex> indexes = new ArrayList<>();
       for (Taken taken : all) {
         if (!taken.runs.all().isEmpty()) {
@@ -264,10 +259,10 @@ final class KeyFiles implements SavedKeys {
     }
   }
 
-  private SavedIndex save(Taken taken, Map<KeyRun, RunFile> kept) throws IOException {
+  private SavedIndex save(Taken taken, Map<MappedRun, RunFile> kept) throws IOException {
     KeyRuns runs = taken.runs;
     List<RunFile> written = new ArrayList<>();
-    for (KeyRun run : runs.all()) {
+    for (MappedRun run : runs.all()) {
       RunFile file = files.get(run);
       if (file == null) {
         file = write(run, encryption.ofTable(taken.tableId));
@@ -276,15 +271,10 @@ final class KeyFiles implements SavedKeys {
       written.add(file);
     }
     return new SavedIndex(
-        taken.tableId,
-        columnIds(taken.index),
-        types(taken.index),
-        runs.below(),
-        runs.maxKey(),
-        written);
+        taken.tableId, columnIds(taken.index), types(taken.index), runs.below(), written);
   }
 
-  private RunFile write(KeyRun run, Disk to) throws IOException {
+  private RunFile write(MappedRun run, Disk to) throws IOException {
     String name = Long.toHexString(nextNumber++) + ENDING;
     MemorySegment content = run.content();
     CRC32C crc = new CRC32C();

@@ -99,7 +99,7 @@ final class RemoteUpkeep {
   private static Set<Integer> keys(TableStore store) {
     Set<Integer> columns = new HashSet<>();
     for (StoredIndex index : store.keys().all()) {
-      for (int column : index.columnIds()) {
+      for (int column : index.columns().ids()) {
         columns.add(column);
       }
     }

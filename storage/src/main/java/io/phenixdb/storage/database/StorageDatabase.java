@@ -70,6 +70,7 @@ final class StorageDatabase implements StorageEngine {
   private static final String MAINTENANCE = "maintenance";
   private static final long MAINTENANCE_PAUSE_MILLIS = 500;
   private static final long INDEX_PAUSE_MILLIS = 50;
+  private static final long KEY_MERGE_PAUSE_MILLIS = 200;
   private static final long JOURNAL_PAUSE_MILLIS = 100;
   private static final long LEARNING_PAUSE_MILLIS = 1_000;
   private static final long POLICY_PAUSE_MILLIS = 60_000;
@@ -258,6 +259,7 @@ final class StorageDatabase implements StorageEngine {
         background.finish("encryption", this::encryptNext);
       }
       background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, this::maintain);
+      background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, checkpointer::maintainKeys);
       background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
       JournalFeeder journal = parts.journal();
       if (journal != null) {

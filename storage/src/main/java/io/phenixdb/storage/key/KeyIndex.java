@@ -1,127 +1,137 @@
 package io.phenixdb.storage.key;
 
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An index from the values of some columns to row ids: unique keys, foreign keys and secondary
- * indexes alike. New rows are in hash tables; rows in segments can move to sorted files ({@link
- * KeyRuns}) when these tables take too much memory. One writer, readers without locks.
+ * An index from the values of some columns to the ids of row versions. Whether a version counts is
+ * decided by the reader's predicate. One writer, any number of readers.
  *
- * <p>Every row version with the key is on one chain, the newest first, so that a reader of now
- * finds its row at the head and a reader of an old snapshot walks on. Whether a row counts is the
- * reader's predicate. Rows that nobody can see any more leave their chain when another one with the
- * key comes, or at the latest with {@link #rebuild}. A row with a NULL among its key columns is not
- * in the index.
+ * <p>Every index is {@link #ordered}. A <em>hashed</em> one also has the rows that are not in files
+ * in a hash table, which answers a lookup of a whole key without sorting anything.
  */
-public abstract sealed class KeyIndex permits LongKeyIndex, BytesKeyIndex {
+public final class KeyIndex {
+  private final List<DataType> types;
+  private final OrderedIndex ordered;
+  private final @Nullable HashIndex hash;
 
-  /** An empty index over columns of the given types, whose rows do not end. */
-  public static KeyIndex over(List<DataType> types) {
-    return over(types, RowLiveness.ENDLESS);
+  /** An empty index over columns of the given types. */
+  public KeyIndex(List<DataType> types, boolean hashed, IndexedRows rows) {
+    this.types = types;
+    OrderedIndex sorted = new OrderedIndex(rows);
+    this.ordered = sorted;
+    this.hash =
+        hashed
+            ? new HashIndex(types, rowId -> rowId < sorted.files().below() || rows.isDead(rowId))
+            : null;
+  }
+
+  /** The keys in order. */
+  public OrderedIndex ordered() {
+    return ordered;
+  }
+
+  /** Whether it has a hash table, to which the writer must {@link #add} each row. */
+  public boolean isHashed() {
+    return hash != null;
   }
 
   /**
-   * An empty index over columns of the given types.
-   *
-   * @param life asked by the writer alone
+   * An accepted row whose leading columns equal one row of {@code key}, or 0. NULL equals nothing.
+   * Unless the hash table answers, the caller must hold a snapshot.
    */
-  public static KeyIndex over(List<DataType> types, RowLiveness life) {
-    if (types.size() == 1 && types.getFirst().layout() == Layout.LONG) {
-      return new LongKeyIndex(life);
+  public long find(ColumnVector[] key, int row, KeyEncoder encoder, LongPredicate accepts) {
+    if (hash == null || key.length < types.size()) {
+      return encoder.encode(types, key, row) ? KeyRuns.find(ordered.runs(), encoder, accepts) : 0;
     }
-    return new BytesKeyIndex(life);
+    long found = hash.find(key, row, encoder, accepts);
+    // Read second: a row leaves the hash table only after it is in the files.
+    KeyRuns files = ordered.files();
+    return found != 0 || files.all().isEmpty() || !encoder.encode(types, key, row)
+        ? found
+        : files.find(encoder, accepts);
   }
 
-  /** The newest accepted row with the key in {@code row} of {@code key}, or 0. */
-  public abstract long find(ColumnVector[] key, int row, KeyEncoder encoder, LongPredicate accepts);
-
-  /** Calls the consumer with every row that has the key, newest first, dead ones included. */
-  public abstract void forEach(
-      ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer);
-
-  /** Takes the entries of an index: the code of a key, which may be a hash, and a row. */
-  @FunctionalInterface
-  interface Entries {
-    void accept(long code, long rowId);
-  }
-
-  /** Calls the consumer with all entries in any order, dead ones included. */
-  abstract void forEachEntry(Entries consumer);
-
-  /** The sum of what {@link #digest(ColumnVector[], int, KeyEncoder, long)} says of some rows. */
-  public long digest(LongPredicate accepts) {
-    long[] sum = {0};
-    forEachEntry((code, rowId) -> {
-      if (accepts.test(rowId)) {
-        sum[0] += digest(code, rowId);
-      }
-    });
-    return sum[0];
-  }
-
-  /** A number that depends on a row and its key; 0 for a row without one. */
-  public long digest(ColumnVector[] key, int row, KeyEncoder encoder, long rowId) {
-    if (keepsBytes()) {
-      return encoder.encode(key, row) ? digest(encoder.hash(), rowId) : 0;
+  /** The same for a key of one column of layout LONG. */
+  public long find(long key, KeyEncoder encoder, LongPredicate accepts) {
+    if (hash == null || types.size() > 1) {
+      return KeyRuns.find(ordered.runs(), encoder.clear().appendLong(key), accepts);
     }
-    return key[0].isNull(row) ? 0 : digest(((LongColumn) key[0]).get(row), rowId);
+    long found = hash.find(key, accepts);
+    if (found != 0) {
+      return found;
+    }
+    KeyRuns files = ordered.files();
+    return files.all().isEmpty() ? 0 : files.find(encoder.clear().appendLong(key), accepts);
   }
 
-  private static long digest(long code, long rowId) {
-    long mixed = code ^ Long.rotateLeft(rowId * 0x9E3779B97F4A7C15L, 32);
-    mixed = (mixed ^ mixed >>> 33) * 0xFF51AFD7ED558CCDL;
-    mixed = (mixed ^ mixed >>> 33) * 0xC4CEB9FE1A85EC53L;
-    return mixed ^ mixed >>> 33;
-  }
-
-  /** Adds a row. Writer only. */
-  public abstract void add(ColumnVector[] key, int row, KeyEncoder encoder, long rowId);
-
-  /** Adds the rows {@code from} to {@code to}, exclusive, in order. Writer only. */
-  public void addAll(ColumnVector[] key, int from, int to, KeyEncoder encoder, long[] rowIds) {
-    for (int row = from; row < to; row++) {
-      add(key, row, encoder, rowIds[row]);
+  /** Calls the consumer once with each row that {@link #find} would consider. */
+  public void forEach(ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {
+    LongPredicate visit = visitAll(consumer);
+    if (hash == null || key.length < types.size()) {
+      long unused = find(key, row, encoder, visit);
+      return;
+    }
+    // A row may be in both parts for a while, so the hash table's are held back.
+    LongStream.Builder hashed = LongStream.builder();
+    long unused = hash.find(key, row, encoder, visitAll(hashed));
+    KeyRuns files = ordered.files();
+    hashed.build().filter(rowId -> rowId >= files.below()).forEach(consumer);
+    if (!files.all().isEmpty() && encoder.encode(types, key, row)) {
+      unused = files.find(encoder, visit);
     }
   }
 
-  /** Drops rows in memory that the predicate does not want. Linear in them. Writer only. */
-  public abstract void rebuild(LongPredicate keep);
+  /** Like {@link #forEach}, but only among the rows that are sorted already. Needs no snapshot. */
+  public void forEachSorted(
+      ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {
+    if (encoder.encode(types, key, row)) {
+      long unused = KeyRuns.find(ordered.sortedRuns(), encoder, visitAll(consumer));
+    }
+  }
 
-  abstract void rebuild(LongPredicate keep, KeyRuns runs);
+  private static LongPredicate visitAll(LongConsumer consumer) {
+    return rowId -> {
+      consumer.accept(rowId);
+      return false;
+    };
+  }
 
-  /** The rows that are in files. */
-  public abstract KeyRuns runs();
-
-  /** Whether an entry holds the bytes of its key beside a hash. */
-  public abstract boolean keepsBytes();
+  /** Adds a row to the hash table, if there is one. Writer only. */
+  public void add(ColumnVector[] key, int row, KeyEncoder encoder, long rowId) {
+    if (hash != null) {
+      hash.add(key, row, encoder, rowId);
+    }
+  }
 
   /**
-   * Begins to sort rows for files.
+   * Removes dead rows, and those that are in files, from one shard of the hash table. Writer only.
    *
-   * @param maxBytes memory that it may take, about
+   * @return whether that completed a round over all shards
    */
-  public KeyRunBuilder runBuilder(ScratchFiles files, long maxBytes) {
-    return new KeyRunBuilder(files, keepsBytes(), maxBytes);
+  public boolean sweep() {
+    return hash == null || hash.sweep(ordered.files().below());
   }
 
-  /** Has the rows below {@link KeyRuns#below} in files, and no longer in memory. Writer only. */
-  public void moveTo(KeyRuns runs) {
-    rebuild(rowId -> rowId >= runs.below(), runs);
+  /** Makes the next {@link #sweep} begin a round. Writer only. */
+  public void restartSweep() {
+    if (hash != null) {
+      hash.restartSweep();
+    }
   }
 
-  /** About how many rows there are, some dead ones included. Writer only. */
-  public abstract long entries();
+  /** Begins to compare the index with its rows. */
+  public KeyDigest digest() {
+    return new KeyDigest(ordered, hash);
+  }
 
-  /** Bytes held in memory. */
-  public abstract long memoryBytes();
-
-  /** Bytes of the larger tables that so many more rows need; 0 while the present ones do. */
-  public abstract long growthBytes(long rows);
+  /** Bytes of the heap. */
+  public long memoryBytes() {
+    return ordered.memoryBytes() + (hash == null ? 0 : hash.memoryBytes());
+  }
 }

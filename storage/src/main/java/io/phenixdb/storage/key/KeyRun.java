@@ -1,356 +1,62 @@
 package io.phenixdb.storage.key;
 
-import io.phenixdb.storage.file.ScratchFiles;
-import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of rows that no longer change, in a mapped file: entries by ascending code, those of one
- * code by ascending row id. The heap holds one code of {@value #PAGE_ENTRIES} entries, so a search
- * touches one or two pages of the file. Immutable.
+ * A sorted run: entries of an encoded key and a row id, by ascending key. The entries are
+ * immutable. Thread-safe.
  *
- * <p>The code of a key is the key itself where it is one long, else a hash; then the entry has the
- * place of the key's bytes, which stand behind the entries, each after their length.
+ * <p>Readers mark entries whose rows no snapshot can see, so that later readers skip them 64 at a
+ * time. The marks are hints and are written without synchronization: a lost one costs only time.
  */
-public final class KeyRun {
-  private static final ValueLayout.OfLong LONG =
-      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-  private static final ValueLayout.OfInt INT =
-      ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-  private static final int PAGE_ENTRIES = 256;
+public abstract sealed class KeyRun permits HeapRun, MappedRun {
+  private static final int MARK_PAGE_BITS = 12;
+  private static final int MARK_PAGE_WORDS = (1 << MARK_PAGE_BITS) / Long.SIZE;
 
-  /** Rows of a run that are looked at before it is copied as it is. */
+  /** Entries that are examined to estimate how many are dead. */
   private static final int SAMPLES = 64;
 
-  /** With this share of unwanted rows among them they are left out instead. */
-  private static final int MIN_UNWANTED_SHARE = 8;
+  private long @Nullable [] @Nullable [] deadMarks;
 
-  private static final int LONGS = 2;
-  private static final int LONGS_WITH_PLACE = 3;
+  /** The number of entries. */
+  public abstract long entries();
 
-  private final MemorySegment file;
-  private final boolean bytes;
-  private final int entryBytes;
-  private final long entries;
-  private final long[] fences;
-  private final long lastCode;
+  /** The first eight bytes of an entry's key. */
+  abstract long head(long entry);
 
-  private KeyRun(MemorySegment file, boolean bytes, long entries, long[] fences) {
-    this.file = file;
-    this.bytes = bytes;
-    this.entryBytes = entryBytes(bytes);
-    this.entries = entries;
-    this.fences = fences;
-    this.lastCode = entries == 0 ? 0 : code(entries - 1);
-  }
+  abstract long rowId(long entry);
 
-  /**
-   * A run that was written earlier, by this process or another one.
-   *
-   * @param file its {@link #content}
-   * @param bytes whether keys have bytes beside their code
-   */
-  public static KeyRun over(MemorySegment file, boolean bytes, long entries) {
-    int entryBytes = entryBytes(bytes);
-    long[] fences = new long[fences(entries)];
-    for (int page = 0; page < fences.length; page++) {
-      fences[page] = file.get(LONG, (long) page * PAGE_ENTRIES * entryBytes);
+  /** Makes {@code key} a view of an entry's key. */
+  abstract void load(long entry, EncodedKey key);
+
+  /** The bytes that all keys have beyond their heads. */
+  abstract long restBytes();
+
+  /** Bytes of the heap. */
+  abstract long memoryBytes();
+
+  /** The first entry whose key is not less than the target, or {@link #entries}. */
+  abstract long seek(EncodedKey target, EncodedKey scratch);
+
+  /** The same, when the result is known to be at or soon after {@code start}. */
+  final long seekFrom(long start, EncodedKey target, EncodedKey scratch) {
+    long low = start;
+    long step = 1;
+    while (low + step <= entries() && isLess(low + step - 1, target, scratch)) {
+      low += step;
+      step *= 4;
     }
-    return new KeyRun(file, bytes, entries, fences);
+    return search(low, Math.min(entries(), low + step - 1), target, scratch);
   }
 
-  /** All of its bytes. */
-  public MemorySegment content() {
-    return file;
-  }
-
-  private static int entryBytes(boolean bytes) {
-    return (bytes ? LONGS_WITH_PLACE : LONGS) * Long.BYTES;
-  }
-
-  /** Reads entries one after the other, in their order; each reading gives the same ones. */
-  interface Source {
-    /** Moves on to the next entry; false behind the last. */
-    boolean next();
-
-    long code();
-
-    long rowId();
-
-    /** The key's bytes, valid until the next call; empty where the code is the key. */
-    byte[] key();
-  }
-
-  /** Begins a reading. */
-  @FunctionalInterface
-  interface Sources {
-    Source open();
-  }
-
-  /**
-   * Writes a run.
-   *
-   * @param bytes whether keys have bytes beside their code
-   */
-  static KeyRun write(ScratchFiles files, boolean bytes, Sources sources) throws IOException {
-    long[][] fences = new long[1][];
-    long[] count = new long[1];
-    MemorySegment file =
-        files.write(out -> {
-          long[] found = new long[16];
-          int fenceCount = 0;
-          long entries = 0;
-          long place = 0;
-          for (Source source = sources.open(); source.next(); entries++) {
-            if (entries % PAGE_ENTRIES == 0) {
-              found = fenceCount == found.length ? Arrays.copyOf(found, 2 * fenceCount) : found;
-              found[fenceCount++] = source.code();
-            }
-            out.putLong(source.code());
-            out.putLong(source.rowId());
-            if (bytes) {
-              out.putLong(place);
-              place += Integer.BYTES + source.key().length;
-            }
-          }
-          if (bytes) {
-            for (Source source = sources.open(); source.next(); ) {
-              out.putInt(source.key().length);
-              out.putBytes(source.key(), 0, source.key().length);
-            }
-          }
-          fences[0] = Arrays.copyOf(found, fenceCount);
-          count[0] = entries;
-        });
-    return new KeyRun(file, bytes, count[0], fences[0]);
-  }
-
-  /**
-   * One run of several, whose rows ascend from one to the next. Most of the rows that are not
-   * wanted are left out.
-   */
-  static KeyRun merge(ScratchFiles files, List<KeyRun> runs, LongPredicate keep)
-      throws IOException {
-    List<KeyRun> filled = runs.stream().filter(run -> run.entries > 0).toList();
-    return ascend(filled) && areKept(filled, keep)
-        ? joined(files, filled)
-        : write(files, runs.getFirst().bytes, () -> new Merge(filled, keep));
-  }
-
-  /** Whether keys ascend from each run to the next, as numbers do that count rows. */
-  static boolean ascend(List<KeyRun> runs) {
-    boolean ascend = !runs.isEmpty() && !runs.getFirst().bytes;
-    for (int i = 0; i < runs.size() && ascend; i++) {
-      ascend =
-          runs.get(i).entries > 0
-              && (i == 0
-                  || Long.compareUnsigned(runs.get(i - 1).lastCode, runs.get(i).fences[0]) < 0);
-    }
-    return ascend;
-  }
-
-  /** Whether a code is so small or large that it is not here. */
-  private boolean isBeyond(long code) {
-    return entries == 0
-        || Long.compareUnsigned(code, fences[0]) < 0
-        || Long.compareUnsigned(code, lastCode) > 0;
-  }
-
-  /** Whether nearly all rows are wanted, by a sample of them. */
-  private static boolean areKept(List<KeyRun> runs, LongPredicate keep) {
-    int unwanted = 0;
-    for (KeyRun run : runs) {
-      for (int i = 0; i < SAMPLES; i++) {
-        unwanted += keep.test(run.rowId(run.entries * i / SAMPLES)) ? 0 : 1;
-      }
-    }
-    return unwanted * MIN_UNWANTED_SHARE < SAMPLES * runs.size();
-  }
-
-  /** Runs one behind the other. */
-  private static KeyRun joined(ScratchFiles files, List<KeyRun> runs) throws IOException {
-    long entries = runs.stream().mapToLong(run -> run.entries).sum();
-    long[] fences = new long[fences(entries)];
-    MemorySegment file =
-        files.write(out -> {
-          long before = 0;
-          for (KeyRun run : runs) {
-            long page = (before + PAGE_ENTRIES - 1) / PAGE_ENTRIES;
-            for (; page * PAGE_ENTRIES < before + run.entries; page++) {
-              fences[(int) page] = run.code(page * PAGE_ENTRIES - before);
-            }
-            out.putAll(run.file);
-            before += run.entries;
-          }
-        });
-    return new KeyRun(file, false, entries, fences);
-  }
-
-  private static int fences(long entries) {
-    return Math.toIntExact((entries + PAGE_ENTRIES - 1) / PAGE_ENTRIES);
-  }
-
-  /** The entries of several runs in order: a heap of the runs by their next entry. */
-  private static final class Merge implements Source {
-    private final LongPredicate keep;
-    private final Cursor[] heap;
-    private int size;
-    private boolean started;
-
-    Merge(List<KeyRun> runs, LongPredicate keep) {
-      this.keep = keep;
-      this.heap = new Cursor[runs.size()];
-      for (KeyRun run : runs) {
-        heap[size] = new Cursor(run, size);
-        size++;
-      }
-      for (int i = size / 2 - 1; i >= 0; i--) {
-        sink(i);
-      }
-    }
-
-    @Override
-    public boolean next() {
-      if (started) {
-        advance();
-      }
-      started = true;
-      while (size > 0 && !keep.test(rowId())) {
-        advance();
-      }
-      return size > 0;
-    }
-
-    private void advance() {
-      if (!heap[0].advance()) {
-        heap[0] = heap[--size];
-      }
-      sink(0);
-    }
-
-    private void sink(int from) {
-      int at = from;
-      while (2 * at + 1 < size) {
-        int child = 2 * at + 1;
-        if (child + 1 < size && heap[child + 1].isBefore(heap[child])) {
-          child++;
-        }
-        if (!heap[child].isBefore(heap[at])) {
-          return;
-        }
-        Cursor moved = heap[at];
-        heap[at] = heap[child];
-        heap[child] = moved;
-        at = child;
-      }
-    }
-
-    @Override
-    public long code() {
-      return heap[0].code;
-    }
-
-    @Override
-    public long rowId() {
-      return heap[0].run.rowId(heap[0].entry);
-    }
-
-    @Override
-    public byte[] key() {
-      return heap[0].run.key(heap[0].entry);
-    }
-  }
-
-  /** A place in a run that is being merged; the runs are numbered from the oldest. */
-  private static final class Cursor {
-    final KeyRun run;
-    final int number;
-    long entry;
-    long code;
-
-    Cursor(KeyRun run, int number) {
-      this.run = run;
-      this.number = number;
-      this.code = run.code(0);
-    }
-
-    boolean advance() {
-      if (++entry == run.entries) {
-        return false;
-      }
-      code = run.code(entry);
-      return true;
-    }
-
-    boolean isBefore(Cursor other) {
-      return code == other.code
-          ? number < other.number
-          : Long.compareUnsigned(code, other.code) < 0;
-    }
-  }
-
-  private long code(long entry) {
-    return file.get(LONG, entry * entryBytes);
-  }
-
-  private long rowId(long entry) {
-    return file.get(LONG, entry * entryBytes + Long.BYTES);
-  }
-
-  private long keyAt(long entry) {
-    return entries * entryBytes + file.get(LONG, entry * entryBytes + 2L * Long.BYTES);
-  }
-
-  private byte[] key(long entry) {
-    if (!bytes) {
-      return new byte[0];
-    }
-    long at = keyAt(entry);
-    return file.asSlice(at + Integer.BYTES, file.get(INT, at)).toArray(ValueLayout.JAVA_BYTE);
-  }
-
-  /** Whether an entry with the right code has the key that was encoded last; null: it has. */
-  private boolean matches(long entry, @Nullable KeyEncoder key) {
-    if (key == null) {
-      return true;
-    }
-    long at = keyAt(entry);
-    int length = file.get(INT, at);
-    return length == key.length()
-        && MemorySegment.mismatch(
-                file,
-                at + Integer.BYTES,
-                at + Integer.BYTES + length,
-                MemorySegment.ofArray(key.bytes()),
-                0,
-                length)
-            < 0;
-  }
-
-  /** The first entry with a larger code. */
-  private long behind(long code) {
-    int page = 0;
-    for (int low = 0, high = fences.length; low < high; ) {
-      int middle = (low + high) >>> 1;
-      if (Long.compareUnsigned(fences[middle], code) <= 0) {
-        page = middle;
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    long low = (long) page * PAGE_ENTRIES;
-    long high = Math.min(entries, low + PAGE_ENTRIES);
+  /** The first entry of {@code [from, to)} whose key is not less than the target, or {@code to}. */
+  final long search(long from, long to, EncodedKey target, EncodedKey scratch) {
+    long low = from;
+    long high = to;
     while (low < high) {
       long middle = (low + high) >>> 1;
-      if (Long.compareUnsigned(code(middle), code) <= 0) {
+      if (isLess(middle, target, scratch)) {
         low = middle + 1;
       } else {
         high = middle;
@@ -359,45 +65,79 @@ public final class KeyRun {
     return low;
   }
 
-  /** The newest accepted row with a key, or 0; {@code key} is null where the code says it all. */
-  long find(long code, @Nullable KeyEncoder key, LongPredicate accepts) {
-    if (isBeyond(code)) {
+  final boolean isLess(long entry, EncodedKey target, EncodedKey scratch) {
+    long head = head(entry);
+    if (head != target.head) {
+      return Long.compareUnsigned(head, target.head) < 0;
+    }
+    load(entry, scratch);
+    return scratch.compare(target) < 0;
+  }
+
+  /** An accepted row whose key starts with the content of the encoder, or 0. */
+  final long find(KeyEncoder prefix, LongPredicate accepts) {
+    long from = seek(prefix.key(), prefix.scratch);
+    if (from == entries()) {
       return 0;
     }
-    for (long entry = behind(code) - 1; entry >= 0 && code(entry) == code; entry--) {
-      long rowId = rowId(entry);
-      if (matches(entry, key) && accepts.test(rowId)) {
-        return rowId;
+    long to = seekFrom(from, prefix.keyAfter(), prefix.scratch);
+    for (long entry = unmarked(to - 1, from - 1, -1);
+        entry >= from;
+        entry = unmarked(entry - 1, from - 1, -1)) {
+      if (accepts.test(rowId(entry))) {
+        return rowId(entry);
       }
     }
     return 0;
   }
 
-  /** Calls the consumer with the rows of a key, newest first. */
-  void forEach(long code, @Nullable KeyEncoder key, LongConsumer consumer) {
-    if (isBeyond(code)) {
-      return;
+  /** The share of entries whose rows are not wanted, estimated from a sample. */
+  final double unwantedShare(LongPredicate keep) {
+    int samples = (int) Math.min(SAMPLES, entries());
+    int unwanted = 0;
+    for (int i = 0; i < samples; i++) {
+      // Evenly spaced samples would miss rows that are deleted in a regular pattern.
+      long jitter = (EncodedKey.mix(i + 1L) >>> 1) % (entries() / samples);
+      unwanted += keep.test(rowId(entries() * i / samples + jitter)) ? 0 : 1;
     }
-    for (long entry = behind(code) - 1; entry >= 0 && code(entry) == code; entry--) {
-      if (matches(entry, key)) {
-        consumer.accept(rowId(entry));
+    return unwanted / (double) Math.max(1, samples);
+  }
+
+  final void markDead(long entry) {
+    long[] @Nullable [] pages = deadMarks;
+    if (pages == null) {
+      pages = new long[(int) (entries() >>> MARK_PAGE_BITS) + 1][];
+      deadMarks = pages;
+    }
+    long[] page = pages[(int) (entry >>> MARK_PAGE_BITS)];
+    if (page == null) {
+      page = new long[MARK_PAGE_WORDS];
+      pages[(int) (entry >>> MARK_PAGE_BITS)] = page;
+    }
+    page[(int) (entry >>> 6) % MARK_PAGE_WORDS] |= 1L << entry;
+  }
+
+  /**
+   * The first entry from {@code start} on that is not marked dead, or {@code end}.
+   *
+   * @param end exclusive
+   * @param step 1 or -1
+   */
+  final long unmarked(long start, long end, int step) {
+    long[] @Nullable [] pages = deadMarks;
+    long entry = start;
+    while (pages != null && (end - entry) * step > 0) {
+      long[] page = pages[(int) (entry >>> MARK_PAGE_BITS)];
+      long word = page == null ? 0 : page[(int) (entry >>> 6) % MARK_PAGE_WORDS];
+      int marked =
+          step > 0
+              ? Long.numberOfTrailingZeros(~(word >>> entry))
+              : Long.numberOfLeadingZeros(~(word << (63 - (entry & 63))));
+      if (marked == 0) {
+        return entry;
       }
+      entry += (long) marked * step;
     }
-  }
-
-  void forEachEntry(KeyIndex.Entries consumer) {
-    for (long entry = 0; entry < entries; entry++) {
-      consumer.accept(code(entry), rowId(entry));
-    }
-  }
-
-  /** How many rows have a key here. */
-  public long entries() {
-    return entries;
-  }
-
-  /** Bytes of the heap. */
-  long memoryBytes() {
-    return 8L * fences.length;
+    return (end - entry) * step > 0 ? entry : end;
   }
 }

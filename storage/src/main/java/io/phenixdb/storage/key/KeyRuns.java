@@ -4,92 +4,79 @@ import io.phenixdb.storage.file.ScratchFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a key index that lies in files: every row with an id below {@link #below}, in runs
- * from the oldest rows to the newest. Immutable.
+ * The part of an index that lies in files: every row with an id less than {@link #below}.
+ * Immutable.
+ *
+ * @param all the runs, from the oldest rows to the newest
  */
-public final class KeyRuns {
+public record KeyRuns(List<MappedRun> all, long below) {
   /** Nothing in files. */
-  public static final KeyRuns NONE = new KeyRuns(List.of(), 0, Long.MIN_VALUE);
+  public static final KeyRuns NONE = new KeyRuns(List.of(), 0);
 
   /** Runs are merged until each is so many times larger than all newer ones together. */
   private static final int GROWTH = 4;
 
-  /** So many runs of like size are merged where each key can be in one of them alone. */
+  /** So many runs of like size are merged where each key can be in only one of them. */
   private static final int LIKE_RUNS = 8;
 
-  private final List<KeyRun> runs;
-  private final long below;
-  private final long maxKey;
-  private final long memoryBytes;
+  /** A run with this share of dead entries is worth rewriting. */
+  static final double MAX_DEAD_SHARE = 0.25;
 
-  private KeyRuns(List<KeyRun> runs, long below, long maxKey) {
-    this.runs = runs;
-    this.below = below;
-    this.maxKey = maxKey;
-    this.memoryBytes = runs.stream().mapToLong(KeyRun::memoryBytes).sum();
+  public KeyRuns {
+    all = List.copyOf(all);
   }
 
-  /** Runs that were kept, as they were then. */
-  public static KeyRuns of(List<KeyRun> runs, long below, long maxKey) {
-    return new KeyRuns(List.copyOf(runs), below, maxKey);
-  }
-
-  /** The runs, from the oldest rows to the newest. */
-  public List<KeyRun> all() {
-    return runs;
-  }
-
-  /** Rows with smaller ids are here; those with larger ones are in memory. */
-  public long below() {
-    return below;
-  }
-
-  boolean isEmpty() {
-    return runs.isEmpty();
-  }
-
-  /**
-   * These runs and the keys of newer rows.
-   *
-   * @param newBelow what {@link #below} is then
-   * @param keep rows that are wanted where runs are merged; always the same answer for a row
-   */
-  public KeyRuns with(ScratchFiles files, KeyRunBuilder newer, long newBelow, LongPredicate keep)
-      throws IOException {
-    List<KeyRun> all = new ArrayList<>(runs);
-    all.addAll(newer.finish());
-    int from = KeyRun.ascend(all) ? firstOfLike(all) : firstOfSmall(all);
-    if (from < all.size()) {
-      List<KeyRun> last = all.subList(from, all.size());
-      KeyRun merged = KeyRun.merge(files, List.copyOf(last), keep);
-      last.clear();
-      all.add(merged);
+  /** These runs and the keys of the newer rows with ids less than {@code newBelow}. */
+  KeyRuns with(ScratchFiles files, IndexedRows rows, long newBelow) throws IOException {
+    KeyRunBuilder builder = new KeyRunBuilder(files, rows.sortBytes());
+    rows.addKeys(below, newBelow, builder);
+    List<MappedRun> runs = new ArrayList<>(all);
+    runs.addAll(builder.finishInFiles());
+    LongPredicate alive = rowId -> !rows.isDead(rowId);
+    int from = MappedRun.ascend(runs) ? firstOfLike(runs) : firstOfSmall(runs);
+    List<MappedRun> merged = runs.subList(Math.min(from, firstOfDead(runs, alive)), runs.size());
+    if (!merged.isEmpty()) {
+      MappedRun run =
+          MappedRun.ascend(merged) && firstOfDead(merged, alive) == merged.size()
+              ? MappedRun.concatenate(files, merged)
+              : MappedRun.merge(files, merged, new MemoizedRowFilter(alive, newBelow));
+      merged.clear();
+      runs.add(run);
     }
-    return new KeyRuns(List.copyOf(all), newBelow, Math.max(maxKey, newer.maxKey()));
+    runs.removeIf(run -> run.entries() == 0);
+    return new KeyRuns(runs, newBelow);
   }
 
-  private static int firstOfSmall(List<KeyRun> all) {
-    int from = all.size();
+  /** The first run that is too small for the newer ones behind it, or the number of runs. */
+  static int firstOfSmall(List<? extends KeyRun> runs) {
+    int from = runs.size();
     long newerEntries = 0;
-    for (int i = all.size() - 1; i >= 0; i--) {
-      if (all.get(i).entries() < GROWTH * newerEntries) {
+    for (int i = runs.size() - 1; i >= 0; i--) {
+      if (runs.get(i).entries() < GROWTH * newerEntries) {
         from = i;
       }
-      newerEntries += all.get(i).entries();
+      newerEntries += runs.get(i).entries();
     }
     return from;
   }
 
+  /** The first run with too many dead entries, or the number of runs. */
+  static int firstOfDead(List<? extends KeyRun> runs, LongPredicate alive) {
+    int first = 0;
+    while (first < runs.size() && runs.get(first).unwantedShare(alive) < MAX_DEAD_SHARE) {
+      first++;
+    }
+    return first;
+  }
+
   /**
-   * Where keys ascend from run to run, a search passes over all runs but one at once. So they are
-   * merged late, and each row is copied once in the life of {@value #LIKE_RUNS} times as many.
+   * Where keys ascend from run to run, a search rejects all runs but one at once. Such runs are
+   * merged late: each row is copied once while the index grows {@value #LIKE_RUNS} times.
    */
-  private static int firstOfLike(List<KeyRun> all) {
+  private static int firstOfLike(List<MappedRun> all) {
     int from = all.size();
     int first = from;
     while (first > 0) {
@@ -110,36 +97,19 @@ public final class KeyRuns {
     return (Long.SIZE - Long.numberOfLeadingZeros(run.entries())) / 3;
   }
 
-  /** No key that is one long was ever larger here. */
-  public long maxKey() {
-    return maxKey;
+  /** An accepted row whose key starts with the content of the encoder, or 0. */
+  long find(KeyEncoder prefix, LongPredicate accepts) {
+    return find(all, prefix, accepts);
   }
 
-  long find(long code, @Nullable KeyEncoder key, LongPredicate accepts) {
+  /** The same in any runs, which are searched from the last to the first. */
+  static long find(List<? extends KeyRun> runs, KeyEncoder prefix, LongPredicate accepts) {
     for (int i = runs.size() - 1; i >= 0; i--) {
-      long rowId = runs.get(i).find(code, key, accepts);
+      long rowId = runs.get(i).find(prefix, accepts);
       if (rowId != 0) {
         return rowId;
       }
     }
     return 0;
-  }
-
-  void forEach(long code, @Nullable KeyEncoder key, LongConsumer consumer) {
-    for (int i = runs.size() - 1; i >= 0; i--) {
-      runs.get(i).forEach(code, key, consumer);
-    }
-  }
-
-  void forEachEntry(KeyIndex.Entries consumer) {
-    runs.forEach(run -> run.forEachEntry(consumer));
-  }
-
-  long entries() {
-    return runs.stream().mapToLong(KeyRun::entries).sum();
-  }
-
-  long memoryBytes() {
-    return memoryBytes;
   }
 }

@@ -2,7 +2,6 @@ package io.phenixdb.storage.key;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An open-addressing map from long to positive long: one writer, any number of readers without
@@ -42,20 +41,6 @@ public final class LongHashTable {
 
   /** Sets the value, which is positive, and returns the one before it or 0. Writer only. */
   public long put(long key, long value) {
-    return put(key, value, null);
-  }
-
-  /**
-   * Sets the value, a row. The one before it, if any, is put under the new one first, so that a
-   * reader who finds the new row finds its way to the old one. Writer only.
-   *
-   * @return the row before, or 0
-   */
-  long link(long key, long rowId, RowChains chains) {
-    return put(key, rowId, chains);
-  }
-
-  private long put(long key, long value, @Nullable RowChains chains) {
     assert value > 0 : value;
     long[] table = slots;
     int mask = table.length - 2;
@@ -66,9 +51,7 @@ public final class LongHashTable {
         break;
       }
       if (table[at] == key) {
-        if (chains != null) {
-          chains.push(value, old);
-        }
+
         SLOT.setRelease(table, at + 1, value);
         return old;
       }
@@ -76,35 +59,12 @@ public final class LongHashTable {
     }
     if ((size + 1) * 16L > table.length * 5L) {
       grow(table, Math.multiplyExact(table.length, 2));
-      return put(key, value, chains);
+      return put(key, value);
     }
     table[at] = key;
     SLOT.setRelease(table, at + 1, value);
     size++;
     return 0;
-  }
-
-  /** Makes room for more keys at once, instead of growing on the way. Writer only. */
-  public void reserve(int more) {
-    long[] table = slots;
-    long length = lengthFor(more);
-    if (length > table.length) {
-      grow(table, Math.toIntExact(length));
-    }
-  }
-
-  /** Bytes of the larger table that so many more keys need, or 0. */
-  long growthBytes(long more) {
-    long length = lengthFor(more);
-    return length > slots.length ? 8 * length : 0;
-  }
-
-  private long lengthFor(long more) {
-    long length = slots.length;
-    while ((size + more) * 16 > length * 5) {
-      length *= 2;
-    }
-    return length;
   }
 
   private void grow(long[] table, int length) {

@@ -1,7 +1,11 @@
 /**
- * Hash indexes over the keys of row versions, primitive and readable without locks: each key leads
- * to its newest version, from there to older ones (or to other rows with the key). Uses {@code
- * batch}, {@code type} and {@code error}.
+ * Indexes from keys to the ids of row versions.
+ *
+ * <p>{@link io.phenixdb.storage.key.KeyEncoder} turns a key into bytes that sort as the key does.
+ * Every index is a log-structured merge tree of such keys ({@link
+ * io.phenixdb.storage.key.OrderedIndex}): immutable sorted runs in memory and in mapped files. A
+ * unique key also has a hash table of its recent rows for point lookups. Uses {@code batch}, {@code
+ * type}, {@code file} and {@code error}.
  *
  * <p>Internal: not part of the public API.
  */

@@ -5,6 +5,8 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
 
@@ -52,6 +54,19 @@ public interface TableReader {
    * @param row which row of {@code keys}
    */
   long[] lookupAll(LookupIndex index, Batch keys, int row);
+
+  /**
+   * Reads the ids of the visible rows in some ranges of an index, in the order of their keys. An
+   * inverted index returns a row once for each of its terms in the ranges.
+   *
+   * @param index one of the table's, but no {@code EdgeEnd}
+   * @param ranges disjoint, in the order in which they are read
+   * @param descending whether each range is read from its end
+   */
+  KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending);
+
+  /** About how many committed rows {@link #scanIndex} would examine, in logarithmic time. */
+  long estimatedRows(LookupIndex index, List<KeyRange> ranges);
 
   /**
    * Reads rows by id, in the given order.
@@ -103,6 +118,11 @@ public interface TableReader {
 
   /** Approximate number of visible rows, in constant time. */
   long estimatedRows();
+
+  /** About how many rows a scan would examine in the blocks that it cannot skip. */
+  default long estimatedRows(ScanRequest request) {
+    return estimatedRows();
+  }
 
   /** Use of each tier by the table. */
   List<TierUsage> tierUsage();

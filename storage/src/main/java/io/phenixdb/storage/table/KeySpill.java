@@ -1,14 +1,8 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.delta.HotBudget;
-import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.KeyRunBuilder;
-import io.phenixdb.storage.key.KeyRuns;
-import java.io.IOException;
-import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
+import io.phenixdb.storage.key.KeyIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeySpill {
   /** Bytes that an entry takes in memory, about. */
-  private static final int ENTRY_BYTES = 40;
+  static final int ENTRY_BYTES = 40;
 
   /** Smaller indexes stay in memory in any case. */
   private static final long MIN_BYTES = 1 << 20;
@@ -78,66 +72,31 @@ public final class KeySpill {
     return files;
   }
 
-  /** Whether an index should move what it has in memory. */
-  boolean isDue(StoredIndex index) {
-    long bytes = index.index().memoryBytes();
+  HotBudget budget() {
+    return hot;
+  }
+
+  /** The memory that a sort into files may take. */
+  long sortBytes() {
+    return Math.min(MAX_SORT_BYTES, hot.keyLimitBytes() / 2);
+  }
+
+  /** Whether an index should move its keys to files. */
+  boolean isDue(KeyIndex index) {
+    long unsortedBytes = index.isHashed() ? 0 : index.ordered().unsortedRows() * ENTRY_BYTES;
     return files != null
-        && bytes >= MIN_BYTES
-        && (hot.keyBytes() > hot.keyLimitBytes() || index.index().runs() != KeyRuns.NONE);
+        && index.memoryBytes() + unsortedBytes >= MIN_BYTES
+        && (hot.keyBytes() + unsortedBytes > hot.keyLimitBytes()
+            || index.ordered().files().below() > 0);
   }
 
-  /**
-   * The files of an index, with the keys of all rows up to one.
-   *
-   * @param below the ids from which on rows stay in memory
-   * @param keep rows that some snapshot may see; always the same answer for a row
-   */
-  KeyRuns runs(TableContents contents, StoredIndex index, long below, LongPredicate keep) {
-    return runs(contents, index, below, keep, rows -> {});
-  }
-
-  /**
-   * The same, telling how far it is.
-   *
-   * @param read told how many more rows it has read
-   */
-  KeyRuns runs(
-      TableContents contents,
-      StoredIndex index,
-      long below,
-      LongPredicate keep,
-      LongConsumer read) {
-    if (files == null) {
-      throw new IllegalStateException("keys stay in memory");
-    }
-    KeyRuns before = index.index().runs();
-    if (before.below() >= below) {
-      return before;
-    }
-    long sortBytes = Math.min(MAX_SORT_BYTES, hot.keyLimitBytes() / 2);
-    KeyRunBuilder builder = index.index().runBuilder(files, sortBytes);
-    MemoizedRowFilter kept = new MemoizedRowFilter(keep, below);
-    ColumnVector[] key = new ColumnVector[index.columnIds().length];
-    hot.add(sortBytes); // So that others give way.
+  /** Writes the keys of the rows with ids less than {@code below} to files. */
+  void moveToFiles(KeyIndex index, long below) {
+    hot.add(sortBytes()); // So that caches give way.
     try {
-      for (ScanUnit unit : ScanUnit.all(contents)) {
-        if (unit.lastRowId() < before.below() || unit.firstRowId() >= below) {
-          continue;
-        }
-        index.readKey(unit, key);
-        for (int row = 0; row < unit.count(); row++) {
-          long rowId = unit.rowId(row);
-          if (rowId >= before.below() && rowId < below && kept.test(rowId)) {
-            builder.add(key, row, rowId);
-          }
-        }
-        read.accept(unit.count());
-      }
-      return before.with(files, builder, below, kept);
-    } catch (IOException e) {
-      throw DiskFailure.of("cannot write keys to a temporary file", e);
+      index.ordered().moveToFiles(below);
     } finally {
-      hot.add(-sortBytes);
+      hot.add(-sortBytes());
     }
   }
 }

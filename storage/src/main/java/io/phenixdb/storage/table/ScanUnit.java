@@ -29,6 +29,20 @@ interface ScanUnit {
     return rowId(0);
   }
 
+  /** The first row with an id of at least the given one, or {@link #count}. */
+  default int firstRowFrom(long rowId) {
+    int low = 0;
+    for (int high = count(); low < high; ) {
+      int middle = (low + high) >>> 1;
+      if (rowId(middle) < rowId) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
   /** The ids of the first rows. */
   LongColumn rowIds(int rows);
 
@@ -60,6 +74,23 @@ interface ScanUnit {
       units.addAll(place.blocks());
     }
     units.addAll(deltaOf(contents));
+    return units;
+  }
+
+  /** The units that may have rows with ids in {@code [from, below)}. Quick for the newest rows. */
+  static List<ScanUnit> between(TableContents contents, long from, long below) {
+    List<ScanUnit> units = new ArrayList<>();
+    int end = Math.min(contents.pages().length, TableContents.pageNumber(below) + 1);
+    for (int page = TableContents.pageNumber(Math.max(1, from)); page < end; page++) {
+      if (contents.pages()[page] instanceof SegmentPage) {
+        units = all(contents);
+        units.removeIf(unit -> unit.lastRowId() < from || unit.firstRowId() >= below);
+        break;
+      }
+      if (contents.pages()[page] instanceof DeltaPage delta && delta.chunk().count() > 0) {
+        units.add(new DeltaUnit(delta, TableContents.firstRowId(page), delta.chunk().count()));
+      }
+    }
     return units;
   }
 

@@ -1,105 +1,150 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition;
-import io.phenixdb.storage.catalog.IndexDefinition;
-import io.phenixdb.storage.catalog.KeyDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.ValidTime;
+import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.key.IndexedRows;
+import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.RowLiveness;
-import io.phenixdb.storage.type.DataType;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import io.phenixdb.storage.key.KeyRunBuilder;
+import io.phenixdb.storage.key.OrderedIndex;
+import java.io.IOException;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A hash index over some columns of a table; keys, foreign keys and secondary indexes over the same
- * columns share one.
- *
- * @param columnIds in the key's order; not to be changed
- * @param key reads the key columns
+ * An index over some columns of a table's committed rows. Keys, foreign keys and secondary indexes
+ * over the same columns share one.
  */
-public record StoredIndex(
-    int[] columnIds, List<DataType> types, ColumnSelection key, KeyIndex index) {
+public final class StoredIndex {
+  private final IndexColumns columns;
+  private final TableStore store;
+  private final KeySpill spill;
+  private final KeyIndex index;
 
-  /** An empty index. */
-  static StoredIndex empty(int[] columnIds, TableDefinition table, RowLiveness life) {
-    int[] ordinals = new int[columnIds.length];
-    for (int i = 0; i < ordinals.length; i++) {
-      int ordinal = 0;
-      while (table.columns().get(ordinal).id() != columnIds[i]) {
-        ordinal++;
+  /** Told how many rows were read while the index is first built. */
+  private volatile LongConsumer progress = rows -> {};
+
+  /** Whether the index counts against the memory budget. Guarded by this. */
+  private boolean adopted;
+
+  private volatile long countedBytes;
+
+  StoredIndex(IndexColumns columns, boolean hashed, TableStore store, KeySpill spill) {
+    this.columns = columns;
+    this.store = store;
+    this.spill = spill;
+    this.index = new KeyIndex(columns.types(), hashed, new Rows());
+  }
+
+  /** The columns and how their values become keys. */
+  public IndexColumns columns() {
+    return columns;
+  }
+
+  /** The entries. */
+  public KeyIndex index() {
+    return index;
+  }
+
+  /** Indexes the rows that the table has. Writer only. */
+  void build(LongConsumer read) {
+    progress = read;
+    try {
+      OrderedIndex ordered = index.ordered();
+      ordered.adopt(spill.saved().of(store.tableId(), this));
+      long saved = ordered.files().below();
+      if (spill.isFull(saved == 0 ? store.liveRows() : store.appliedBelow() - saved)) {
+        ordered.moveToFiles(store.appliedBelow());
+      } else if (index.isHashed()) {
+        hash(saved);
+      } else {
+        ordered.sortNewRows();
       }
-      ordinals[i] = ordinal;
-    }
-    ColumnSelection key = ColumnSelection.of(table, ordinals);
-    List<DataType> types = List.of(key.types());
-    return new StoredIndex(columnIds, types, key, KeyIndex.over(types, life));
-  }
-
-  /** The column lists that need an index: keys, secondary indexes, foreign keys. */
-  static List<int[]> required(TableDefinition table, Collection<IndexDefinition> indexes) {
-    Set<List<Integer>> lists = new LinkedHashSet<>();
-    for (KeyDefinition key : table.keys()) {
-      lists.add(ids(table, key.columns()));
-    }
-    for (IndexDefinition index : indexes) {
-      lists.add(ids(table, index.columns()));
-    }
-    for (ForeignKeyDefinition key : table.foreignKeys()) {
-      lists.add(ids(table, key.columns()));
-    }
-    ValidTime validTime = table.validTime();
-    if (validTime != null) {
-      validTime.keys().forEach(key -> lists.add(key.columnIds()));
-    }
-    return lists.stream().map(StoredIndex::toArray).toList();
-  }
-
-  private static List<Integer> ids(TableDefinition table, List<Integer> ordinals) {
-    return ordinals.stream().map(ordinal -> table.columns().get(ordinal).id()).toList();
-  }
-
-  private static int[] toArray(List<Integer> ids) {
-    return ids.stream().mapToInt(Integer::intValue).toArray();
-  }
-
-  /** Ids of the columns with the given ordinals. */
-  public static int[] columnIds(TableDefinition table, List<Integer> ordinals) {
-    int[] ids = new int[ordinals.size()];
-    for (int i = 0; i < ids.length; i++) {
-      ids[i] = table.columns().get(ordinals.get(i)).id();
-    }
-    return ids;
-  }
-
-  /** Reads the key columns of a unit. */
-  void readKey(ScanUnit unit, ColumnVector[] into) {
-    for (int i = 0; i < into.length; i++) {
-      into[i] = key.column(i, unit.block(), unit.count());
+    } finally {
+      progress = rows -> {};
     }
   }
 
-  boolean over(int[] ids) {
-    return Arrays.equals(columnIds, ids);
-  }
-
-  /** The key columns among those of rows; columns that are not there are NULL. */
-  ColumnVector[] keyColumns(int[] rowColumnIds, ColumnVector[] columns, int rows) {
-    ColumnVector[] key = new ColumnVector[columnIds.length];
-    for (int i = 0; i < key.length; i++) {
-      ColumnVector found = null;
-      for (int j = 0; j < rowColumnIds.length; j++) {
-        if (rowColumnIds[j] == columnIds[i]) {
-          found = columns[j];
+  /** Adds the rows with ids from {@code first} on to the hash table. Writer only. */
+  void hash(long first) {
+    KeyEncoder encoder = new KeyEncoder();
+    for (ScanUnit unit : ScanUnit.between(store.contents(), first, store.appliedBelow())) {
+      ColumnVector[] key = columns.read(unit.block(), unit.count());
+      for (int row = 0; row < unit.count(); row++) {
+        if (unit.end(row) > 0 && unit.rowId(row) >= first) {
+          index.add(key, row, encoder, unit.rowId(row));
         }
       }
-      key[i] = found == null ? NullColumns.of(types.get(i), rows) : found;
+      progress.accept(unit.count());
     }
-    return key;
+  }
+
+  /** Starts or stops counting the index against the memory budget. */
+  synchronized void setAdopted(boolean counted) {
+    adopted = counted;
+    count();
+  }
+
+  /** Tells the memory budget what the index takes. */
+  void resized() {
+    if (index.memoryBytes() != countedBytes) {
+      count();
+    }
+  }
+
+  private synchronized void count() {
+    long bytes = adopted ? index.memoryBytes() : 0;
+    spill.budget().addKeys(bytes - countedBytes);
+    countedBytes = bytes;
+  }
+
+  private final class Rows implements IndexedRows {
+    @Override
+    public long below() {
+      return store.settledBelow();
+    }
+
+    @Override
+    public void addKeys(long from, long below, KeyRunBuilder builder) throws IOException {
+      KeyEncoder encoder = new KeyEncoder();
+      long oldest = store.oldestSnapshot();
+      for (ScanUnit unit : ScanUnit.between(store.contents(), from, below)) {
+        ColumnVector[] key = columns.read(unit.block(), unit.count());
+        for (int row = unit.firstRowFrom(from); row < unit.count(); row++) {
+          long rowId = unit.rowId(row);
+          if (rowId < below && unit.end(row) > oldest) {
+            for (int i = columns.keyCount(key, row) - 1; i >= 0; i--) {
+              builder.add(columns.encode(key, row, i, encoder), rowId);
+            }
+          }
+        }
+        progress.accept(unit.count());
+      }
+    }
+
+    @Override
+    public boolean isDead(long rowId) {
+      return store.end(rowId) <= store.oldestSnapshot();
+    }
+
+    @Override
+    public @Nullable ScratchFiles files() {
+      return spill.files();
+    }
+
+    @Override
+    public boolean fitInMemory(long rows) {
+      return !spill.isFull(rows);
+    }
+
+    @Override
+    public long sortBytes() {
+      return spill.sortBytes();
+    }
+
+    @Override
+    public void resized() {
+      StoredIndex.this.resized();
+    }
   }
 }

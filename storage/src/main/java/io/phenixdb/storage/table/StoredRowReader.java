@@ -8,7 +8,6 @@ import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.LongKeyIndex;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -63,14 +62,14 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   }
 
   /**
-   * A reader of some columns, or null when no index is over exactly the key columns.
+   * A reader of some columns, or null when no index begins with the key columns.
    *
    * @param keyColumns ordinals
    * @param columns ordinals, no pseudo-columns
    */
   public static @Nullable StoredRowReader of(
       TableStore store, TableDefinition table, List<Integer> keyColumns, int[] columns) {
-    StoredIndex index = store.keys().find(StoredIndex.columnIds(table, keyColumns));
+    StoredIndex index = store.keys().find(new IndexColumns(table, keyColumns));
     boolean unique = table.keys().stream().anyMatch(key -> key.columns().equals(keyColumns));
     return index == null
         ? null
@@ -96,11 +95,11 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
 
   /** As {@link PointReader#read(long, ColumnVector[])}, for the rows that a timestamp sees. */
   public int read(long timestamp, long key, @Nullable ColumnVector[] columns) {
-    if (!unique || !(index instanceof LongKeyIndex longs)) {
+    if (!unique || !index.isHashed()) {
       return PointReader.UNDECIDED;
     }
     begin(timestamp);
-    return longs.find(key, this) == 0 ? PointReader.ABSENT : fetch(columns);
+    return index.find(key, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns);
   }
 
   /**
@@ -108,11 +107,15 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
    * sees.
    */
   public int read(long timestamp, ColumnVector[] key, @Nullable ColumnVector[] columns) {
+    boolean hashed = unique && index.isHashed();
+    if (!hashed && index.ordered().unsortedRows() > 0) {
+      return PointReader.UNDECIDED; // Sorting reads blocks, which needs a snapshot.
+    }
     begin(timestamp);
-    if (unique) {
+    if (hashed) {
       return index.find(key, 0, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns);
     }
-    index.forEach(key, 0, encoder, this);
+    index.forEachSorted(key, 0, encoder, this);
     if (several) {
       return PointReader.UNDECIDED;
     }

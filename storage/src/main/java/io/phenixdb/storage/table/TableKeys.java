@@ -2,53 +2,78 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.KeyRuns;
-import io.phenixdb.storage.key.RowLiveness;
+import io.phenixdb.storage.key.OrderedIndex;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key indexes of a table: for its unique keys, its foreign keys and the indexes that users
- * make. Changed by whoever applies commits; read by all without locks.
+ * The indexes of a table: for its unique keys, its foreign keys and the indexes that users create.
+ * The thread that applies commits changes the set; all threads read it without locks.
  */
 public final class TableKeys {
   private static final Logger LOGGER = LoggerFactory.getLogger(TableKeys.class);
 
+  /** Fewer unsorted rows are left to the next reader. */
+  private static final int MIN_SORTED_ROWS = 1_024;
+
+  /** A table that gains more rows between two rounds of maintenance is being loaded. */
+  private static final int BULK_LOAD_ROWS = 100_000;
+
+  /** Shards of hash tables that are swept while commits wait. */
+  private static final int SHARDS_A_STEP = 4;
+
   private final TableStore store;
-  private final HotBudget hotBudget;
   private final KeySpill spill;
   private final KeyEncoder encoder = new KeyEncoder();
-  private final RowLiveness life;
   private volatile StoredIndex[] indexes = {};
 
-  /** No indexes yet; their rows end as a table's do. */
-  TableKeys(TableStore store, HotBudget hotBudget, KeySpill spill, RowLiveness life) {
+  // Of the thread that calls maintain.
+  private long liveRowsSeen;
+  private long deadRowsSwept;
+  private long commitMaintained = -1;
+
+  /** The columns of an index that a definition needs, and whether they are a unique key. */
+  private record Needed(IndexColumns columns, boolean unique) {}
+
+  TableKeys(TableStore store, KeySpill spill) {
     this.store = store;
-    this.hotBudget = hotBudget;
     this.spill = spill;
-    this.life = life;
   }
 
-  /** The index over exactly these columns in this order, or null. */
-  public @Nullable StoredIndex find(int[] columnIds) {
+  /** The index over exactly these columns, or else one that begins with them, or null. */
+  public @Nullable StoredIndex find(IndexColumns columns) {
+    StoredIndex found = null;
     for (StoredIndex index : indexes) {
-      if (index.over(columnIds)) {
-        return index;
+      if (index.columns().startWith(columns)) {
+        if (index.columns().ids().length == columns.ids().length) {
+          return index;
+        }
+        found = found == null ? index : found;
       }
     }
-    return null;
+    return found;
+  }
+
+  /** An index for one transaction, whose catalog has one that the table has not. */
+  public StoredIndex temporary(IndexColumns columns) {
+    return new StoredIndex(columns, false, store, spill);
   }
 
   /** All indexes. */
@@ -57,7 +82,7 @@ public final class TableKeys {
   }
 
   /**
-   * The indexes that a definition needs: those that are there, and new ones over all rows so far.
+   * The indexes that a definition needs: those that exist, and new ones over all rows so far.
    * Nothing has changed when this fails. Writer only.
    */
   public List<StoredIndex> needed(TableDefinition table, Collection<IndexDefinition> definitions) {
@@ -65,7 +90,7 @@ public final class TableKeys {
   }
 
   /**
-   * The same, telling how far it is.
+   * The same, with progress reports.
    *
    * @param expected told how many rows it is about to read
    * @param read told how many more it has read
@@ -76,61 +101,121 @@ public final class TableKeys {
       LongConsumer expected,
       LongConsumer read) {
     List<StoredIndex> needed = new ArrayList<>();
-    for (int[] columnIds : StoredIndex.required(table, definitions)) {
-      StoredIndex existing = find(columnIds);
-      if (existing == null) {
-        existing = StoredIndex.empty(columnIds, table, life);
+    for (Needed wanted : required(table, definitions)) {
+      StoredIndex index = find(wanted.columns);
+      if (index == null
+          || !index.columns().sameAs(wanted.columns)
+          || (wanted.unique && !index.index().isHashed())) {
+        index = new StoredIndex(wanted.columns, wanted.unique, store, spill);
         expected.accept(store.liveRows());
-        build(existing, read);
+        index.build(read);
       }
-      needed.add(existing);
+      needed.add(index);
     }
     return needed;
   }
 
-  /** Has these indexes from now on; the others are dropped. Writer only. */
-  public void adopt(List<StoredIndex> wanted) {
-    counted(() -> indexes = wanted.toArray(StoredIndex[]::new));
+  private static List<Needed> required(
+      TableDefinition table, Collection<IndexDefinition> definitions) {
+    Map<List<Integer>, Needed> required = new LinkedHashMap<>();
+    for (KeyDefinition key : table.keys()) {
+      required.put(key.columns(), new Needed(new IndexColumns(table, key.columns()), true));
+    }
+    for (IndexDefinition index : definitions) {
+      required.putIfAbsent(
+          index.columns(), new Needed(new IndexColumns(table, index.columns()), false));
+    }
+    List<List<Integer>> checked = new ArrayList<>();
+    table.foreignKeys().forEach(key -> checked.add(key.columns()));
+    ValidTime validTime = table.validTime();
+    if (validTime != null) {
+      List<Integer> ids = Arrays.stream(table.columnIds()).boxed().toList();
+      for (ValidTime.Key key : validTime.keys()) {
+        checked.add(key.columnIds().stream().map(ids::indexOf).toList());
+      }
+    }
+    // The check of a constraint can use any index that begins with its columns.
+    for (List<Integer> ordinals : checked) {
+      IndexColumns columns = new IndexColumns(table, ordinals);
+      if (required.values().stream().noneMatch(other -> other.columns.startWith(columns))) {
+        required.put(ordinals, new Needed(columns, false));
+      }
+    }
+    return List.copyOf(required.values());
   }
 
-  private void build(StoredIndex index, LongConsumer read) {
-    TableContents all = store.contents();
-    KeyRuns saved = spill.saved().of(store.tableId(), index);
-    if (saved != KeyRuns.NONE) {
-      index.index().moveTo(saved);
+  /** Has these indexes from now on; the others are dropped. Writer only. */
+  public void adopt(List<StoredIndex> wanted) {
+    for (StoredIndex index : indexes) {
+      index.setAdopted(wanted.contains(index));
     }
-    long below = saved.below();
-    if (spill.isFull(below == 0 ? store.liveRows() : store.appliedBelow() - below)) {
-      LongPredicate there = rowId -> store.end(rowId) > 0;
-      index.index().moveTo(spill.runs(all, index, store.appliedBelow(), there, read));
-      return;
-    }
-    for (ScanUnit unit : ScanUnit.all(all)) {
-      if (unit.lastRowId() >= below) {
-        add(index, List.of(unit), rowId -> rowId >= below);
-      }
-      read.accept(unit.count());
+    wanted.forEach(index -> index.setAdopted(true));
+    indexes = wanted.toArray(StoredIndex[]::new);
+  }
+
+  /** Stops counting the indexes of a dropped table against the memory budget. */
+  void releaseMemory() {
+    for (StoredIndex index : indexes) {
+      index.setAdopted(false);
     }
   }
 
   /**
-   * Moves the keys of rows in segments into files where they take too much memory.
+   * Sorts new rows, merges runs and removes dead versions, while commits go on. Called by one
+   * thread at a time, which holds a snapshot.
    *
-   * @param oldest no snapshot is older than this one, now or later
    * @param betweenApplies runs an action of the writer
    */
-  public void spill(long oldest, Consumer<Runnable> betweenApplies) {
+  public void maintain(Consumer<Runnable> betweenApplies) {
+    long liveRows = store.liveRows();
+    boolean loading = liveRows - liveRowsSeen > BULK_LOAD_ROWS;
+    liveRowsSeen = liveRows;
+    long commit = store.lastCommitTimestamp();
+    long deadRows = store.deadRows();
+    boolean sweeps = deadRows - deadRowsSwept > Math.max(MIN_SORTED_ROWS, liveRows / 2);
+    if (loading || (commit == commitMaintained && !sweeps)) {
+      return;
+    }
+    commitMaintained = commit;
+    deadRowsSwept = sweeps ? deadRows : deadRowsSwept;
     for (StoredIndex index : indexes) {
-      if (spill.isDue(index)) {
-        KeyRuns old = index.index().runs();
-        KeyRuns runs =
-            spill.runs(
-                store.contents(), index, store.frozenBelow(), rowId -> store.end(rowId) > oldest);
-        betweenApplies.accept(() -> {
-          if (index.index().runs() == old) { // Else a commit has just moved more of them.
-            counted(() -> index.index().moveTo(runs));
-          }
-        });
+      OrderedIndex ordered = index.index().ordered();
+      KeyRuns files = ordered.files();
+      if (ordered.unsortedRows() >= MIN_SORTED_ROWS) {
+        ordered.sortNewRows();
+      }
+      ordered.maintain();
+      if (sweeps || files.below() != ordered.files().below()) {
+        sweep(index, betweenApplies);
+      }
+    }
+  }
+
+  /** Sweeps a hash table in short steps, between which commits are applied. */
+  private static void sweep(StoredIndex stored, Consumer<Runnable> betweenApplies) {
+    KeyIndex index = stored.index();
+    boolean[] done = {!index.isHashed()};
+    betweenApplies.accept(index::restartSweep);
+    while (!done[0]) {
+      betweenApplies.accept(() -> {
+        for (int i = 0; i < SHARDS_A_STEP && !done[0]; i++) {
+          done[0] = index.sweep();
+        }
+      });
+    }
+    stored.resized();
+  }
+
+  /**
+   * Moves the keys of rows in segments to files, where they take too much memory.
+   *
+   * @param betweenApplies runs an action of the writer
+   */
+  public void spill(Consumer<Runnable> betweenApplies) {
+    for (StoredIndex index : indexes) {
+      if (spill.isDue(index.index())) {
+        spill.moveToFiles(index.index(), store.frozenBelow());
+        sweep(index, betweenApplies);
       }
     }
   }
@@ -138,7 +223,7 @@ public final class TableKeys {
   /** Whether files have the keys of rows that are in no segment yet. */
   public boolean areAheadOfSegments() {
     for (StoredIndex index : indexes) {
-      if (index.index().runs().below() > store.frozenBelow()) {
+      if (index.index().ordered().files().below() > store.frozenBelow()) {
         return true;
       }
     }
@@ -154,67 +239,44 @@ public final class TableKeys {
   boolean goToFiles(long newRows) {
     boolean spilled = false;
     for (StoredIndex index : indexes) {
-      spilled |= index.index().runs() != KeyRuns.NONE;
+      spilled |= index.index().ordered().files().below() > 0;
     }
     return spill.goesToFiles(newRows, spilled);
   }
 
-  /** Takes up the keys of rows from one on. Writer only. */
+  /** Adds the rows from position {@code first} on to the hash tables. Writer only. */
   void add(int[] columnIds, ColumnVector[] columns, long[] rowIds, int first) {
-    counted(() -> {
-      for (StoredIndex index : indexes) {
-        ColumnVector[] key = index.keyColumns(columnIds, columns, rowIds.length);
-        index.index().addAll(key, first, rowIds.length, encoder, rowIds);
-      }
-    });
-  }
-
-  /**
-   * Puts the keys of all rows so far into files. Writer only.
-   *
-   * @param first the first row whose keys are not in the indexes yet; where files find no room, its
-   *     keys and those of later rows go into memory, for their commit can no longer be refused
-   */
-  void store(long first, long oldest) {
-    LongPredicate kept = rowId -> store.end(rowId) > oldest;
-    counted(() -> {
-      for (StoredIndex index : indexes) {
-        try {
-          index.index().moveTo(spill.runs(store.contents(), index, store.appliedBelow(), kept));
-        } catch (DatabaseException e) {
-          LOGGER.warn("keys of table {} stay in memory: {}", store.tableId(), e.getMessage());
-          add(index, ScanUnit.deltaOf(store.contents()), rowId -> rowId >= first);
+    for (StoredIndex stored : indexes) {
+      KeyIndex index = stored.index();
+      if (index.isHashed()) {
+        ColumnVector[] key = stored.columns().pick(columnIds, columns, rowIds.length);
+        for (int row = first; row < rowIds.length; row++) {
+          index.add(key, row, encoder, rowIds[row]);
         }
-      }
-    });
-  }
-
-  private void add(StoredIndex index, List<ScanUnit> units, LongPredicate wanted) {
-    ColumnVector[] key = new ColumnVector[index.columnIds().length];
-    for (ScanUnit unit : units) {
-      index.readKey(unit, key);
-      for (int row = 0; row < unit.count(); row++) {
-        if (unit.end(row) > 0 && wanted.test(unit.rowId(row))) {
-          index.index().add(key, row, encoder, unit.rowId(row));
-        }
+        stored.resized();
       }
     }
   }
 
-  /** Drops the keys of rows that no snapshot can see. Writer only. */
-  void forget(long oldest) {
-    counted(() -> {
-      for (StoredIndex index : indexes) {
-        index.index().rebuild(rowId -> store.end(rowId) > oldest);
+  /**
+   * Puts the unique keys of all rows so far into files. Writer only.
+   *
+   * @param first the first row that is not in the hash tables; if the disk is full, it and the
+   *     later rows are hashed after all, because their commit can no longer be refused
+   */
+  void store(long first) {
+    for (StoredIndex index : indexes) {
+      if (index.index().isHashed()) {
+        try {
+          spill.moveToFiles(index.index(), store.appliedBelow());
+          sweep(index, Runnable::run);
+        } catch (DatabaseException e) {
+          LOGGER.warn("keys of table {} stay in memory: {}", store.tableId(), e.getMessage());
+          index.hash(first);
+          index.resized();
+        }
       }
-    });
-  }
-
-  /** Does something to the indexes, and tells what they take then. */
-  private void counted(Runnable change) {
-    long before = memoryBytes();
-    change.run();
-    hotBudget.addKeys(memoryBytes() - before);
+    }
   }
 
   /** Bytes held in memory. */
@@ -226,15 +288,12 @@ public final class TableKeys {
     return sum;
   }
 
-  /** Bytes that will be needed at once for so many more rows. */
+  /** About how many bytes the hash tables need for so many more rows. */
   public long growthBytes(long rows) {
-    if (goToFiles(rows)) {
-      return 0;
-    }
     long sum = 0;
     for (StoredIndex index : indexes) {
-      sum += index.index().growthBytes(rows);
+      sum += index.index().isHashed() ? rows * KeySpill.ENTRY_BYTES : 0;
     }
-    return sum;
+    return goToFiles(rows) ? 0 : sum;
   }
 }

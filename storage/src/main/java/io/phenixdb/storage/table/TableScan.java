@@ -266,6 +266,16 @@ public final class TableScan implements BatchCursor {
     return null;
   }
 
+  /** The number of row versions in the blocks that a scan which has not begun would read. */
+  public long rowsToRead() {
+    long rows = 0;
+    for (int slice = 0; slice < slices.size(); slice++) {
+      ScanUnit unit = wanted(slice);
+      rows += unit == null ? 0 : unit.count();
+    }
+    return rows;
+  }
+
   private boolean excluded(ScanUnit unit) {
     for (int i = 0; i < rangeColumnIds.length; i++) {
       ZoneMap zone = unit.zone(rangeColumnIds[i]);

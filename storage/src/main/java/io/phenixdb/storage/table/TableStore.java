@@ -13,7 +13,6 @@ import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.RowLiveness;
 import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.segment.Segment;
 import java.util.ArrayList;
@@ -47,15 +46,18 @@ public final class TableStore {
   private volatile long lastCommitTimestamp;
   private volatile long liveRows;
   private final RecentTombstones recentEnds = new RecentTombstones();
-  private long garbage;
+  private volatile long deadRows;
 
   /** No snapshot is older, now or later; kept by whoever applies commits. */
-  private long oldestSnapshot;
+  private volatile long oldestSnapshot;
 
   private volatile long frozenBelow = 1;
 
   /** Behind the last row that is applied; commits in flight have larger ids. */
   private volatile long appliedBelow = 1;
+
+  /** The same, but raised only when a commit is applied completely. */
+  private volatile long settledBelow = 1;
 
   // The sequencer reserves ids while whoever applies an earlier commit raises the bound.
   private final AtomicLong nextRowId = new AtomicLong(1);
@@ -72,22 +74,7 @@ public final class TableStore {
   public TableStore(long tableId, HotBudget hotBudget, KeySpill spill) {
     this.tableId = tableId;
     this.hotBudget = hotBudget;
-    this.keys =
-        new TableKeys(
-            this,
-            hotBudget,
-            spill,
-            new RowLiveness() {
-              @Override
-              public boolean ended(long rowId) {
-                return !standing(rowId);
-              }
-
-              @Override
-              public boolean dead(long rowId) {
-                return end(rowId) <= oldestSnapshot;
-              }
-            });
+    this.keys = new TableKeys(this, spill);
   }
 
   /** The id of the table. */
@@ -152,6 +139,26 @@ public final class TableStore {
 
   long appliedBelow() {
     return appliedBelow;
+  }
+
+  long settledBelow() {
+    return settledBelow;
+  }
+
+  /** No snapshot is older than this one, now or later. */
+  long oldestSnapshot() {
+    return oldestSnapshot;
+  }
+
+  private void raiseOldestSnapshot(long oldest) {
+    if (oldest > oldestSnapshot) {
+      oldestSnapshot = oldest;
+    }
+  }
+
+  /** The number of row versions that {@link #purge} has reported. */
+  long deadRows() {
+    return deadRows;
   }
 
   // ---- Visibility ----
@@ -229,8 +236,7 @@ public final class TableStore {
    * @param oldest no snapshot is older than this one, now or later
    */
   public void apply(long timestamp, TableEffects effects, long oldest) {
-    oldestSnapshot = oldest;
-    // First, for an index drops old versions where a row takes the place of one that has ended.
+    raiseOldestSnapshot(oldest);
     if (!effects.ended().isEmpty()) {
       long count = 0;
       for (long[] rowIds : effects.ended()) {
@@ -253,8 +259,9 @@ public final class TableStore {
       }
     }
     if (!keysInMemory) {
-      keys.store(effects.inserted().getFirst().rowId(0), oldest);
+      keys.store(effects.inserted().getFirst().rowId(0));
     }
+    settledBelow = appliedBelow;
     lastCommitTimestamp = timestamp;
   }
 
@@ -377,11 +384,8 @@ public final class TableStore {
     for (EndedRows rows : dead) {
       count += rows.count();
     }
-    garbage += count;
-    if (garbage > Math.max(4096, liveRows)) {
-      keys.forget(oldest);
-      garbage = 0;
-    }
+    deadRows = deadRows() + count;
+    raiseOldestSnapshot(oldest);
     return dead;
   }
 
@@ -416,6 +420,7 @@ public final class TableStore {
   public void restore(List<Segment> segments, long restoredFrozenBelow) {
     frozenBelow = restoredFrozenBelow;
     appliedBelow = restoredFrozenBelow;
+    settledBelow = restoredFrozenBelow;
     nextRowId.set(restoredFrozenBelow);
     ContentsEditor editor = new ContentsEditor(contents);
     for (Segment segment : segments) {
@@ -459,7 +464,7 @@ public final class TableStore {
   /** The table is gone: its memory no longer counts. Writer only. */
   public void releaseMemory() {
     hotBudget.addDelta(-deltaSize().bytes());
-    hotBudget.addKeys(-keys.memoryBytes());
+    keys.releaseMemory();
   }
 
   /**

@@ -11,10 +11,11 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.key.HashIndex;
 import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.List;
@@ -96,8 +97,8 @@ final class CatalogChecks {
     for (int ordinal : ordinals) {
       ColumnDefinition column = table.columns().get(ordinal);
       switch (column.type().layout()) {
-        case LONG, DOUBLE, BYTES -> {}
-        case VECTOR, ARRAY ->
+        case LONG, DOUBLE, BYTES, ARRAY -> {}
+        case VECTOR ->
             throw new DatabaseException(
                 SqlState.FEATURE_NOT_SUPPORTED,
                 "column "
@@ -173,7 +174,7 @@ final class CatalogChecks {
   }
 
   private void checkUnique(TableDefinition table, KeyDefinition key) {
-    KeyIndex seen = KeyIndex.over(new KeyProbe(table, key.columns()).types);
+    HashIndex seen = new HashIndex(new IndexColumns(table, key.columns()).types());
     KeyEncoder encoder = new KeyEncoder();
     forEachBatch(
         table,

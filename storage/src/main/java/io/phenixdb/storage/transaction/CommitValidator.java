@@ -197,7 +197,7 @@ final class CommitValidator {
     TableStore store = state.table(own.tableId());
     for (KeyDefinition definition : table.keys()) {
       KeyProbe probe = new KeyProbe(table, definition.columns());
-      StoredIndex index = store == null ? null : store.keys().find(probe.columnIds);
+      StoredIndex index = store == null ? null : store.keys().find(probe.columns);
       for (int i = 0; i < own.chunkCount(); i++) {
         StandingRows rows = own.standingRows(i, table);
         if (rows == null) {
@@ -273,11 +273,11 @@ final class CommitValidator {
   private boolean stands(
       long tableId, KeyProbe probe, ColumnVector[] key, int row, WriteSet writes) {
     TableWriteSet own = writes.find(tableId);
-    if (own != null && own.find(probe.columnIds, probe.types, key, row, encoder) != 0) {
+    if (own != null && own.find(probe.columns, key, row, encoder) != 0) {
       return true;
     }
     TableStore store = state.table(tableId);
-    StoredIndex index = store == null ? null : store.keys().find(probe.columnIds);
+    StoredIndex index = store == null ? null : store.keys().find(probe.columns);
     return store != null
         && index != null
         && index

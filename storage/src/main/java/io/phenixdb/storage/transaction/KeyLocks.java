@@ -5,7 +5,10 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.type.DataType;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +41,9 @@ final class KeyLocks {
       KeyDefinition key = table.key(i);
       if (UniqueKeys.mayBeNew(key, changed)) {
         ColumnVector[] values = UniqueKeys.keyColumns(columns, key.columns());
+        List<DataType> types = new IndexColumns(table, key.columns()).types();
         for (int row = 0; row < rows; row++) {
-          if (encoder.encode(values, row)) {
+          if (encoder.encode(types, values, row)) {
             locks.takeKey(Claim.ofKey(table.id(), encoder.hash() * 31 + i));
           }
         }

@@ -108,7 +108,7 @@ final class PeriodKeys {
     for (ValidTime.Key key : time.keys()) {
       int[] ordinals = ordinals(table, time, key);
       KeyProbe probe = new KeyProbe(table, keyColumns(ordinals));
-      StoredIndex index = store == null ? null : store.keys().find(probe.columnIds);
+      StoredIndex index = store == null ? null : store.keys().find(probe.columns);
       if (store == null || index == null) {
         continue;
       }

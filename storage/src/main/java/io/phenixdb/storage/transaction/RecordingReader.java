@@ -7,6 +7,8 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
@@ -67,6 +69,18 @@ final class RecordingReader implements TableReader {
   }
 
   @Override
+  public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
+    KeyCursor cursor = reader.scanIndex(index, ranges, descending);
+    reads.addCursor(reader.probe(index).columns, cursor);
+    return cursor;
+  }
+
+  @Override
+  public long estimatedRows(LookupIndex index, List<KeyRange> ranges) {
+    return reader.estimatedRows(index, ranges);
+  }
+
+  @Override
   public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return reader.fetch(rowIds, count, columns, statistics);
   }
@@ -107,6 +121,11 @@ final class RecordingReader implements TableReader {
   @Override
   public long estimatedRows() {
     return reader.estimatedRows();
+  }
+
+  @Override
+  public long estimatedRows(ScanRequest request) {
+    return reader.estimatedRows(request);
   }
 
   @Override

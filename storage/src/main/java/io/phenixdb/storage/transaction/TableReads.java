@@ -6,11 +6,12 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.key.HashIndex;
+import io.phenixdb.storage.key.KeyCursor;
 import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.read.ColumnRange;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
-import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,11 +29,12 @@ final class TableReads {
 
   private final List<KeyReads> keys = new ArrayList<>();
   private final List<List<Bound>> ranges = new ArrayList<>();
+  private final List<IndexReads> indexes = new ArrayList<>();
   private final KeyEncoder encoder = new KeyEncoder();
   private boolean everything;
 
   /** Keys read through one list of columns. */
-  private record KeyReads(int[] columnIds, List<DataType> types, KeyIndex values) {}
+  private record KeyReads(IndexColumns columns, HashIndex values) {}
 
   private record Bound(ColumnDefinition column, ColumnRange range) {}
 
@@ -45,6 +47,7 @@ final class TableReads {
     everything = true;
     keys.clear();
     ranges.clear();
+    indexes.clear();
   }
 
   /** The rows with a key, or their absence, were read. */
@@ -55,17 +58,29 @@ final class TableReads {
   }
 
   private KeyReads keyReads(TableDefinition table, List<Integer> ordinals) {
-    int[] columnIds = StoredIndex.columnIds(table, ordinals);
+    IndexColumns columns = new IndexColumns(table, ordinals);
     for (KeyReads reads : keys) {
-      if (Arrays.equals(reads.columnIds, columnIds)) {
+      if (reads.columns.sameAs(columns)) {
         return reads;
       }
     }
-    List<DataType> types =
-        ordinals.stream().map(ordinal -> table.columns().get(ordinal).type()).toList();
-    KeyReads fresh = new KeyReads(columnIds, types, KeyIndex.over(types));
+    KeyReads fresh = new KeyReads(columns, new HashIndex(columns.types()));
     keys.add(fresh);
     return fresh;
+  }
+
+  /** The keys that a cursor passes are read, however far it gets. */
+  void addCursor(IndexColumns columns, KeyCursor cursor) {
+    if (everything) {
+      return;
+    }
+    for (IndexReads reads : indexes) {
+      if (reads.isOver(columns)) {
+        reads.add(cursor);
+        return;
+      }
+    }
+    indexes.add(new IndexReads(columns, cursor));
   }
 
   /** The rows in all of some ranges were read. */
@@ -86,11 +101,13 @@ final class TableReads {
       return true;
     }
     for (KeyReads reads : keys) {
-      ColumnVector[] key = new ColumnVector[reads.columnIds.length];
-      for (int i = 0; i < key.length; i++) {
-        key[i] = value(block, offset, reads.columnIds[i], reads.types.get(i));
-      }
+      ColumnVector[] key = reads.columns.readRow(block, offset);
       if (reads.values.find(key, 0, encoder, id -> true) != 0) {
+        return true;
+      }
+    }
+    for (IndexReads reads : indexes) {
+      if (reads.contains(block, offset, encoder)) {
         return true;
       }
     }

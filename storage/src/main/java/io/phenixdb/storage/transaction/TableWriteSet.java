@@ -17,6 +17,8 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
+import io.phenixdb.storage.key.OrderedIndex;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -62,6 +64,7 @@ final class TableWriteSet {
   private int appendedFrom;
   private long chunkBytes;
   private long reservedBytes;
+  private long indexBytes;
   private int standingCount;
   private boolean newKeys;
 
@@ -232,11 +235,7 @@ final class TableWriteSet {
       from = to;
     }
     standingCount += rows;
-    long before = indexBytes();
-    for (UncommittedKeys index : indexes) {
-      index.add(columnIds, columns, rowIds);
-    }
-    account(indexBytes() - before);
+
     return rowIds;
   }
 
@@ -270,12 +269,14 @@ final class TableWriteSet {
     return true;
   }
 
-  private long indexBytes() {
+  /** Counts what the indexes of the own rows have taken since the last call. */
+  private void accountIndexes() {
     long sum = 0;
     for (UncommittedKeys index : indexes) {
       sum += index.memoryBytes();
     }
-    return sum;
+    account(sum - indexBytes);
+    indexBytes = sum;
   }
 
   /** Memory beside the values: room for rows to come, keys. */
@@ -336,12 +337,11 @@ final class TableWriteSet {
   }
 
   /** The newest own row with a key that stands, as a negative id, or 0. */
-  long find(
-      int[] columnIds, List<DataType> types, ColumnVector[] key, int row, KeyEncoder keyEncoder) {
+  long find(IndexColumns columns, ColumnVector[] key, int row, KeyEncoder keyEncoder) {
     if (standingCount == 0) {
       return 0;
     }
-    return -index(columnIds, types).find(key, row, keyEncoder, id -> standing((int) (id - 1)));
+    return -index(columns).find(key, row, keyEncoder, id -> standing((int) (id - 1)));
   }
 
   /**
@@ -349,12 +349,12 @@ final class TableWriteSet {
    *
    * @param rowIds the ids of the rows, which are the last ones appended
    */
-  int firstTwin(int[] columnIds, List<DataType> types, ColumnVector[] key, long[] rowIds) {
-    UncommittedKeys own = keys(columnIds, types);
+  int firstTwin(IndexColumns columns, ColumnVector[] key, long[] rowIds) {
+    UncommittedKeys own = keys(columns);
     if (rowIds.length == 0 || own.ascend(key, appendedFrom, nextOrdinal)) {
       return -1;
     }
-    KeyIndex index = built(own);
+    KeyIndex index = index(columns);
     for (int row = 0; row < rowIds.length; row++) {
       twin.ordinal = ordinal(rowIds[row]);
       if (index.find(key, row, encoder, twin) != 0) {
@@ -376,14 +376,13 @@ final class TableWriteSet {
 
   /** Every own row with a key that stands, as ordinals. */
   void forEach(
-      int[] columnIds,
-      List<DataType> types,
+      IndexColumns columns,
       ColumnVector[] key,
       int row,
       KeyEncoder keyEncoder,
       IntConsumer consumer) {
     if (standingCount > 0) {
-      index(columnIds, types)
+      index(columns)
           .forEach(
               key,
               row,
@@ -396,26 +395,29 @@ final class TableWriteSet {
     }
   }
 
-  /** The index over some columns, built on first use and kept up from then on. */
-  KeyIndex index(int[] columnIds, List<DataType> types) {
-    return built(keys(columnIds, types));
-  }
-
-  private KeyIndex built(UncommittedKeys keys) {
-    long before = keys.memoryBytes();
-    KeyIndex index = keys.index();
-    account(keys.memoryBytes() - before);
+  /** The index over some columns, ready for lookups. */
+  KeyIndex index(IndexColumns columns) {
+    KeyIndex index = keys(columns).hashed();
+    accountIndexes();
     return index;
   }
 
-  private UncommittedKeys keys(int[] columnIds, List<DataType> types) {
+  /** The own rows in the order of some columns. */
+  OrderedIndex ordered(IndexColumns columns) {
+    OrderedIndex index = keys(columns).ordered();
+    index.sortNewRows();
+    accountIndexes();
+    return index;
+  }
+
+  private UncommittedKeys keys(IndexColumns columns) {
     for (UncommittedKeys index : indexes) {
-      if (index.over(columnIds)) {
+      if (index.columns().sameAs(columns)) {
         return index;
       }
     }
     UncommittedKeys fresh =
-        new UncommittedKeys(chunks, columnIds, types, files, hotBudget.limitBytes() / FILE_SHARE);
+        new UncommittedKeys(blocks, columns, files, hotBudget.limitBytes() / FILE_SHARE);
     indexes.add(fresh);
     return fresh;
   }

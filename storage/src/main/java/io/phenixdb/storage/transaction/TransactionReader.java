@@ -11,20 +11,21 @@ import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.key.KeyCursor;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.LongKeyIndex;
+import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -46,19 +47,13 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** A list of columns to look rows up by. */
   static final class KeyProbe {
-    final int[] columnIds;
-    final List<DataType> types;
+    final IndexColumns columns;
 
-    /** For columns that no committed index covers: built from what the transaction sees. */
-    @Nullable KeyIndex fallback;
+    /** For columns that no committed index covers. */
+    @Nullable StoredIndex temporary;
 
     KeyProbe(TableDefinition table, List<Integer> ordinals) {
-      columnIds = StoredIndex.columnIds(table, ordinals);
-      DataType[] keyTypes = new DataType[ordinals.size()];
-      for (int i = 0; i < keyTypes.length; i++) {
-        keyTypes[i] = table.columns().get(ordinals.get(i)).type();
-      }
-      types = List.of(keyTypes);
+      columns = new IndexColumns(table, ordinals);
     }
   }
 
@@ -260,7 +255,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   long find(KeyProbe probe, ColumnVector[] key, int row) {
     TableWriteSet own = own();
     if (own != null) {
-      long found = own.find(probe.columnIds, probe.types, key, row, encoder);
+      long found = own.find(probe.columns, key, row, encoder);
       if (found != 0) {
         return found;
       }
@@ -309,52 +304,13 @@ final class TransactionReader implements TableReader, LongPredicate {
       requireNotDropped();
       return null;
     }
-    StoredIndex index = committed.keys().find(probe.columnIds);
-    return index != null ? index.index() : fallback(probe);
-  }
-
-  /** The index that DDL of this transaction will create, or that later DDL has dropped. */
-  private KeyIndex fallback(KeyProbe probe) {
-    KeyIndex index = probe.fallback;
+    StoredIndex index = committed.keys().find(probe.columns);
     if (index == null) {
-      index = KeyIndex.over(probe.types);
-      int width = probe.columnIds.length;
-      int[] columns = new int[width + 1];
-      for (int i = 0; i < width; i++) {
-        columns[i] = ordinal(probe.columnIds[i]);
-      }
-      columns[width] = ScanRequest.ROW_ID;
-      ScanRequest request = ScanRequest.of(columns);
-      TableStore committed = java.util.Objects.requireNonNull(store);
-      try (TableScan scan =
-          new TableScan(
-              committed,
-              table,
-              ColumnSelection.of(table, columns),
-              transaction.snapshotTimestamp(),
-              null,
-              request,
-              new ScanStatistics())) {
-        for (Batch batch = scan.next(); batch != null; batch = scan.next()) {
-          ColumnVector[] key = Arrays.copyOf(columns(batch), width);
-          long[] ids = ((io.phenixdb.storage.batch.LongColumn) batch.column(width)).values();
-          for (int row = 0; row < batch.size(); row++) {
-            index.add(key, row, encoder, ids[row]);
-          }
-        }
-      }
-      probe.fallback = index;
+      // DDL of this transaction will create the index, or later DDL has dropped it.
+      index = probe.temporary == null ? committed.keys().temporary(probe.columns) : probe.temporary;
+      probe.temporary = index;
     }
-    return index;
-  }
-
-  private int ordinal(int columnId) {
-    for (int i = 0; i < table.columns().size(); i++) {
-      if (table.columns().get(i).id() == columnId) {
-        return i;
-      }
-    }
-    throw new IllegalStateException("no column " + columnId + " in " + table.name());
+    return index.index();
   }
 
   @Override
@@ -363,23 +319,21 @@ final class TransactionReader implements TableReader, LongPredicate {
     KeyProbe probe = probe(key);
     TableWriteSet own = own();
     if (own != null && own.standingCount() > 0) {
-      LongKeyIndex index = (LongKeyIndex) own.index(probe.columnIds, probe.types);
-      long found = index.find(value, id -> own.standing((int) (id - 1)));
+      long found =
+          own.index(probe.columns).find(value, encoder, id -> own.standing((int) (id - 1)));
       if (found != 0) {
         return -found;
       }
     }
-    if (!(committedIndex(probe) instanceof LongKeyIndex index)) {
-      return NO_ROW;
-    }
-    long found = index.find(value, this);
+    KeyIndex index = committedIndex(probe);
+    long found = index == null ? 0 : index.find(value, encoder, this);
     return found == 0 ? NO_ROW : found;
   }
 
   @Override
   public long[] lookupAll(LookupIndex index, Batch keyRows, int row) {
     transaction.checkActive();
-    KeyProbe probe = probes.computeIfAbsent(index, lookup -> new KeyProbe(table, lookup.columns()));
+    KeyProbe probe = probe(index);
     ColumnVector[] key = columns(keyRows);
     if (!(index instanceof EdgeEnd end)) {
       return findAll(probe, key, row);
@@ -389,6 +343,31 @@ final class TransactionReader implements TableReader, LongPredicate {
       transaction.graphIndex(end.graph()).forEachRow(end, keyRows, row, id -> addSeen(id, found));
     }
     return withOwn(found, probe, key, row);
+  }
+
+  KeyProbe probe(LookupIndex index) {
+    return probes.computeIfAbsent(index, lookup -> new KeyProbe(table, lookup.columns()));
+  }
+
+  @Override
+  public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
+    transaction.checkActive();
+    KeyProbe probe = probe(index);
+    KeyIndex committed = committedIndex(probe);
+    TableWriteSet own = own();
+    return new KeyCursor(
+        committed == null ? null : committed.ordered(),
+        own == null || own.standingCount() == 0 ? null : own.ordered(probe.columns),
+        ranges,
+        descending,
+        this::visible);
+  }
+
+  @Override
+  public long estimatedRows(LookupIndex index, List<KeyRange> ranges) {
+    transaction.checkActive();
+    KeyIndex committed = committedIndex(probe(index));
+    return committed == null ? 0 : committed.ordered().count(ranges);
   }
 
   /** All visible rows with a key, ascending. */
@@ -412,12 +391,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     TableWriteSet own = own();
     if (own != null) {
       own.forEach(
-          probe.columnIds,
-          probe.types,
-          key,
-          row,
-          encoder,
-          ordinal -> found.add(TableWriteSet.rowId(ordinal)));
+          probe.columns, key, row, encoder, ordinal -> found.add(TableWriteSet.rowId(ordinal)));
     }
     return found.sorted();
   }
@@ -537,6 +511,18 @@ final class TransactionReader implements TableReader, LongPredicate {
     return own == null
         ? committed
         : Math.max(0, committed + own.standingCount() - own.endedCount());
+  }
+
+  @Override
+  public long estimatedRows(ScanRequest request) {
+    if (store == null || request.ranges().isEmpty()) {
+      return estimatedRows();
+    }
+    ColumnSelection none = ColumnSelection.of(table, new int[0]);
+    try (TableScan scan =
+        new TableScan(store, table, none, 0, null, request, new ScanStatistics())) {
+      return scan.rowsToRead();
+    }
   }
 
   @Override

@@ -3,148 +3,109 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.key.IndexedRows;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.KeyRunBuilder;
-import io.phenixdb.storage.key.KeyRuns;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
+import io.phenixdb.storage.key.OrderedIndex;
+import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.table.RowBlock;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys over some columns of a transaction's own rows in a table, by ordinal + 1; rows that no
- * longer stand are among them. As long as keys come in ascending order, the last one answers
- * whether the next is new, and no index is built. Confined to the transaction's thread until the
- * commit, then read only.
+ * An index of a transaction's own rows in a table, by ordinal + 1. It includes rows that no longer
+ * stand, because a rollback may restore them. The hash table is filled at the first lookup. As long
+ * as new keys ascend, the last one shows that the next is no duplicate, and no lookup is needed.
+ * Confined to the transaction's thread until the commit, then to the sequencer.
  */
-final class UncommittedKeys {
-  private final List<DeltaChunk> chunks;
-  private final int[] columnIds;
-  private final List<DataType> types;
-  private final boolean ordered;
+final class UncommittedKeys implements IndexedRows {
+  /** Bytes that an entry takes in memory, about. */
+  private static final int ENTRY_BYTES = 32;
+
+  private final List<RowBlock> chunks;
+  private final IndexColumns columns;
+  private final KeyIndex index;
   private final KeyEncoder encoder = new KeyEncoder();
   private final @Nullable ScratchFiles files;
   private final long maxBytes;
 
-  private @Nullable KeyIndex index;
+  /** Rows with smaller ids are in the hash table or in files. */
+  private long hashedBelow = 1;
+
   private long lastKey = Long.MIN_VALUE;
   private int checkedOrdinals;
 
   /**
-   * The keys of rows that are there and of those to come.
+   * The keys of the present rows and of those to come.
    *
    * @param chunks the own rows, to which more are added
    * @param files where keys go that take more than {@code maxBytes}, or null
    */
   UncommittedKeys(
-      List<DeltaChunk> chunks,
-      int[] columnIds,
-      List<DataType> types,
-      @Nullable ScratchFiles files,
-      long maxBytes) {
+      List<RowBlock> chunks, IndexColumns columns, @Nullable ScratchFiles files, long maxBytes) {
     this.chunks = chunks;
-    this.columnIds = columnIds;
-    this.types = types;
-    this.ordered = types.size() == 1 && types.getFirst().layout() == Layout.LONG;
+    this.columns = columns;
     this.files = files;
     this.maxBytes = maxBytes;
+    this.index = new KeyIndex(columns.types(), true, this);
   }
 
-  boolean over(int[] wanted) {
-    return Arrays.equals(columnIds, wanted);
+  IndexColumns columns() {
+    return columns;
   }
 
-  /** The index; made when it is first needed, and kept up from then on. */
-  KeyIndex index() {
-    KeyIndex built = index;
-    if (built == null) {
-      built = KeyIndex.over(types);
-      index = built;
-      long rows = (long) chunks.size() * DeltaChunk.ROWS;
-      if (files != null && rows * Long.BYTES * 4 > maxBytes) {
-        store(built, files);
-      } else {
-        for (int i = 0; i < chunks.size(); i++) {
-          ColumnVector[] key = key(chunks.get(i));
-          for (int row = 0; row < chunks.get(i).count(); row++) {
-            built.add(key, row, encoder, id(i, row));
-          }
+  /** The index, ready for lookups of whole keys. */
+  KeyIndex hashed() {
+    long below = below();
+    long from = Math.max(hashedBelow, index.ordered().files().below());
+    if (from < below && !fitInMemory(below - from)) {
+      index.ordered().moveToFiles(below);
+      index.restartSweep();
+      while (!index.sweep()) {
+        // Each call empties one shard.
+      }
+    } else if (from < below) {
+      for (int chunk = chunkOf(from); chunk < chunks.size(); chunk++) {
+        int rows = chunks.get(chunk).rows();
+        ColumnVector[] key = columns.read(chunks.get(chunk), rows);
+        for (int row = firstRow(chunk, from); row < rows; row++) {
+          index.add(key, row, encoder, id(chunk, row));
         }
       }
     }
-    return built;
+    hashedBelow = below;
+    return index;
+  }
+
+  /** The keys in order. */
+  OrderedIndex ordered() {
+    index.ordered().maintain();
+    return index.ordered();
   }
 
   private static long id(int chunk, int row) {
     return (long) chunk * DeltaChunk.ROWS + row + 1;
   }
 
-  private ColumnVector[] key(DeltaChunk chunk) {
-    ColumnVector[] key = new ColumnVector[columnIds.length];
-    for (int i = 0; i < key.length; i++) {
-      key[i] = chunk.column(columnIds[i], types.get(i), chunk.count());
-    }
-    return key;
+  private static int chunkOf(long id) {
+    return (int) (Math.max(0, id - 1) / DeltaChunk.ROWS);
   }
 
-  /**
-   * Takes up rows that were appended.
-   *
-   * @param ids of all columns of the rows
-   */
-  void add(int[] ids, ColumnVector[] columns, long[] rowIds) {
-    KeyIndex built = index;
-    if (built == null) {
-      return;
-    }
-    ColumnVector[] key = new ColumnVector[columnIds.length];
-    for (int i = 0; i < key.length; i++) {
-      for (int j = 0; j < ids.length; j++) {
-        if (ids[j] == columnIds[i]) {
-          key[i] = columns[j];
-        }
-      }
-    }
-    for (int row = 0; row < rowIds.length; row++) {
-      built.add(key, row, encoder, -rowIds[row]);
-    }
-    if (files != null && built.memoryBytes() > maxBytes) {
-      store(built, files);
-    }
+  private static int firstRow(int chunk, long fromId) {
+    return (int) Math.max(0, fromId - id(chunk, 0));
   }
 
-  /** Moves what is in memory into files. */
-  private void store(KeyIndex built, ScratchFiles to) {
-    KeyRuns before = built.runs();
-    KeyRunBuilder builder = built.runBuilder(to, maxBytes);
-    int last = chunks.size() - 1;
-    try {
-      for (int i = (int) (Math.max(0, before.below() - 1) / DeltaChunk.ROWS); i <= last; i++) {
-        ColumnVector[] key = key(chunks.get(i));
-        for (int row = 0; row < chunks.get(i).count(); row++) {
-          if (id(i, row) >= before.below()) {
-            builder.add(key, row, id(i, row));
-          }
-        }
-      }
-      long below = id(last, chunks.get(last).count());
-      built.moveTo(before.with(to, builder, below, id -> true));
-    } catch (IOException e) {
-      throw DiskFailure.of("cannot write keys to a temporary file", e);
-    }
-  }
-
-  /** Whether keys just appended go on ascending; then they have no twin among the own rows. */
+  /** Whether keys just appended go on ascending; then no other own row has one of them. */
   boolean ascend(ColumnVector[] key, int firstOrdinal, int nextOrdinal) {
-    if (!ordered || index != null || checkedOrdinals != firstOrdinal || key[0].mayHaveNulls()) {
+    if (key.length != 1
+        || !(key[0] instanceof LongColumn column)
+        || checkedOrdinals != firstOrdinal
+        || column.mayHaveNulls()) {
       return false;
     }
-    LongColumn column = (LongColumn) key[0];
     long[] values = column.values();
     long last = lastKey;
     boolean first = firstOrdinal == 0;
@@ -161,6 +122,52 @@ final class UncommittedKeys {
 
   /** Bytes held in memory. */
   long memoryBytes() {
-    return index == null ? 0 : index.memoryBytes();
+    return index.memoryBytes();
+  }
+
+  @Override
+  public long below() {
+    return chunks.isEmpty() ? 1 : id(chunks.size() - 1, chunks.getLast().rows());
+  }
+
+  @Override
+  public void addKeys(long from, long below, KeyRunBuilder builder) throws IOException {
+    for (int chunk = chunkOf(from); chunk < chunks.size(); chunk++) {
+      int rows = chunks.get(chunk).rows();
+      ColumnVector[] key = columns.read(chunks.get(chunk), rows);
+      for (int row = firstRow(chunk, from); row < rows; row++) {
+        for (int i = columns.keyCount(key, row) - 1; i >= 0; i--) {
+          builder.add(columns.encode(key, row, i, encoder), id(chunk, row));
+        }
+      }
+    }
+  }
+
+  @Override
+  public boolean isDead(long rowId) {
+    return false;
+  }
+
+  @Override
+  public @Nullable ScratchFiles files() {
+    return files;
+  }
+
+  @Override
+  public boolean fitInMemory(long rows) {
+    long unfiled = below() - index.ordered().files().below();
+    return files == null
+        || unfiled < DeltaChunk.ROWS
+        || index.memoryBytes() + rows * ENTRY_BYTES <= maxBytes;
+  }
+
+  @Override
+  public long sortBytes() {
+    return maxBytes;
+  }
+
+  @Override
+  public void resized() {
+    // The write set reads memoryBytes after each use.
   }
 }

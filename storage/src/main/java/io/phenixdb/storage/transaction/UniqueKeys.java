@@ -43,7 +43,7 @@ final class UniqueKeys {
       ColumnVector[] key = keyColumns(columns, definition.columns());
       int taken = reader.firstTaken(probe, key, rowIds.length);
       if (taken < 0) {
-        taken = own.firstTwin(probe.columnIds, probe.types, key, rowIds);
+        taken = own.firstTwin(probe.columns, key, rowIds);
       }
       if (taken >= 0) {
         throw violation(table, definition, key, taken);

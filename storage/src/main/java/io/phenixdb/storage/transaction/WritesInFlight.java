@@ -144,7 +144,7 @@ final class WritesInFlight {
     TableWrites table = tables.get(tableId);
     if (table != null) {
       for (TableWriteSet own : table.inserting) {
-        if (own.find(probe.columnIds, probe.types, key, row, encoder) != 0) {
+        if (own.find(probe.columns, key, row, encoder) != 0) {
           return true;
         }
       }

@@ -3,7 +3,6 @@ package io.phenixdb.storage.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -13,8 +12,10 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.key.KeyIndex;
+import io.phenixdb.storage.key.KeyRuns;
 import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.table.StoredIndex;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -66,19 +67,32 @@ class IndexCheckTest {
   }
 
   @Test
-  void aRowThatIsMissingOrUnderAnotherKeyIsAProblem() {
-    for (boolean text : new boolean[] {true, false}) {
+  void aRowUnderAnotherKeyInTheHashTableIsAProblem() {
+    try (StorageEngine engine = loaded(100)) {
+      ColumnVector[] key = {Tables.keys(DataType.BIGINT, 700L).column(0)};
+      index(engine, 0).add(key, 0, new KeyEncoder(), 3);
+      assertOneProblem(engine);
+    }
+  }
+
+  @Test
+  void rowsThatAreMissingFromTheRunsAreAProblem() {
+    for (int column : new int[] {1, 2}) {
       try (StorageEngine engine = loaded(100)) {
-        DatabaseState state = ((StorageDatabase) engine).state();
-        StoredIndex index = state.table(TABLE.id()).keys().find(new int[] {text ? 3 : 2});
-        Batch key = Tables.keys(index.types().getFirst(), text ? "n7" : (Object) 7L);
-        index.index().rebuild(rowId -> rowId != 3);
-        assertEquals(1, engine.check().problems().size());
-        index.index().add(new ColumnVector[] {key.column(0)}, 0, new KeyEncoder(), 3);
-        List<String> problems = engine.check().problems();
-        assertEquals(1, problems.size());
-        assertTrue(problems.getFirst().contains("index over the columns"), problems::toString);
+        index(engine, column).ordered().adopt(new KeyRuns(List.of(), 2));
+        assertOneProblem(engine);
       }
     }
+  }
+
+  private static KeyIndex index(StorageEngine engine, int column) {
+    DatabaseState state = ((StorageDatabase) engine).state();
+    return state.table(TABLE.id()).keys().find(new IndexColumns(TABLE, List.of(column))).index();
+  }
+
+  private static void assertOneProblem(StorageEngine engine) {
+    List<String> problems = engine.check().problems();
+    assertEquals(1, problems.size());
+    assertTrue(problems.getFirst().contains("index over the columns"), problems::toString);
   }
 }

@@ -232,7 +232,16 @@ class KeyFilesTest {
   }
 
   private static long below(StorageDatabase engine) {
-    return engine.state().table(TABLE.id()).keys().all().getFirst().index().runs().below();
+    return engine
+        .state()
+        .table(TABLE.id())
+        .keys()
+        .all()
+        .getFirst()
+        .index()
+        .ordered()
+        .files()
+        .below();
   }
 
   @Test

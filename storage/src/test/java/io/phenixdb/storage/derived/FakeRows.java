@@ -4,8 +4,11 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -122,6 +125,16 @@ final class FakeRows implements RowSource {
 
     @Override
     public long lookupLong(int key, long value) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public long estimatedRows(LookupIndex index, List<KeyRange> ranges) {
       throw new UnsupportedOperationException();
     }
 

@@ -1,163 +1,164 @@
 package io.phenixdb.storage.key;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.file.ScratchFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyIndexTest {
-
-  private static ColumnVector[] key(boolean text, long value) {
-    ColumnBuilder builder = new ColumnBuilder(text ? DataType.VARCHAR : DataType.BIGINT);
-    if (text) {
-      builder.appendString("key" + value);
-    } else {
-      builder.appendLong(value);
-    }
-    return new ColumnVector[] {builder.build()};
-  }
+  @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void rowsOfAKeyComeBackNewestFirst(boolean text) {
-    Random random = new Random(2);
-    KeyEncoder encoder = new KeyEncoder();
-    KeyIndex index = KeyIndex.over(List.of(text ? DataType.VARCHAR : DataType.BIGINT));
-    Map<Long, List<Long>> model = new HashMap<>();
-    for (long rowId = 1; rowId <= 20_000; rowId++) {
-      long value = random.nextInt(3_000) - 1_500;
-      index.add(key(text, value), 0, encoder, rowId);
-      model.computeIfAbsent(value, ignored -> new ArrayList<>()).addFirst(rowId);
-      if (rowId % 7_000 == 0) {
-        index.rebuild(id -> id % 3 != 0);
-        model.values().forEach(rows -> rows.removeIf(id -> id % 3 == 0));
-      }
-    }
-    assertEquals(model.values().stream().mapToLong(List::size).sum(), index.entries());
-    for (long value = -1_600; value < 1_600; value++) {
-      List<Long> found = new ArrayList<>();
-      index.forEach(key(text, value), 0, encoder, found::add);
-      assertEquals(model.getOrDefault(value, List.of()), found);
-      long newestEven = found.stream().filter(id -> id % 2 == 0).findFirst().orElse(0L);
-      assertEquals(newestEven, index.find(key(text, value), 0, encoder, id -> id % 2 == 0));
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void deadVersionsOfARowLeaveItsChain(boolean text) {
-    int live = 100;
-    long[] newest = new long[1];
-    KeyEncoder encoder = new KeyEncoder();
-    RowLiveness life =
-        new RowLiveness() {
-          @Override
-          public boolean ended(long rowId) {
-            return rowId < newest[0];
-          }
-
-          @Override
-          public boolean dead(long rowId) {
-            return rowId <= newest[0] - live;
-          }
-        };
-    KeyIndex index = KeyIndex.over(List.of(text ? DataType.VARCHAR : DataType.BIGINT), life);
-    ColumnVector[] hot = key(text, 7);
-    for (long rowId = 1; rowId <= 100_000; rowId++) {
-      newest[0] = rowId;
-      index.add(hot, 0, encoder, rowId);
-      if (rowId % 1_000 == 0) {
-        List<Long> found = new ArrayList<>();
-        index.forEach(hot, 0, encoder, found::add);
-        for (int i = 0; i < live; i++) {
-          assertEquals(rowId - i, found.get(i));
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void lookupsAndRangesFindTheRowsOfAModelWhereverTheirKeysAre(boolean text, boolean hashed) {
+    Random random = new Random(5);
+    ListedRows rows = new ListedRows(text, hashed, new ScratchFiles(folder));
+    TreeMap<Long, List<Long>> model = new TreeMap<>();
+    for (int step = 1; step <= 40; step++) {
+      for (int i = random.nextInt(step % 4 == 0 ? 5_000 : 20); i >= 0; i--) {
+        Long value = random.nextInt(50) == 0 ? null : (Long) random.nextLong(-20_000, 20_000);
+        long rowId = rows.add(value);
+        if (value != null) {
+          model.computeIfAbsent(value, unused -> new ArrayList<>()).add(rowId);
         }
-        assertTrue(found.size() < 10 * live, () -> found.size() + " versions on the chain");
+        rows.dead.add(1 + random.nextLong(2 * rowId) / 4);
+      }
+      if (step % 13 == 0) {
+        rows.index.ordered().moveToFiles(rows.below() - 100);
+      }
+      rows.index.ordered().maintain();
+      boolean unused = rows.index.sweep();
+      long low = random.nextLong(-20_000, 20_000);
+      compare(rows, model, low, low + random.nextInt(300), random.nextBoolean());
+    }
+  }
+
+  private static void compare(
+      ListedRows rows, TreeMap<Long, List<Long>> model, long low, long high, boolean descending) {
+    LongPredicate alive = rowId -> !rows.isDead(rowId);
+    List<Long> expected = new ArrayList<>();
+    for (long value = low; value <= high; value++) {
+      List<Long> ofKey = model.getOrDefault(value, List.of()).stream().filter(alive::test).toList();
+      assertEquals(ofKey, rows.found(value).stream().filter(alive::test).toList());
+      long first = rows.index.find(rows.key(value), 0, new KeyEncoder(), alive);
+      assertEquals(ofKey.isEmpty() ? 0 : ofKey.getLast(), first);
+      expected.addAll(ofKey);
+    }
+    KeyRange range = new KeyRange(rows.encoded(low).before(), rows.encoded(high).after());
+    for (int pass = 0; pass < 2; pass++) { // The first one marks dead entries.
+      KeyCursor cursor =
+          new KeyCursor(rows.index.ordered(), null, List.of(range), descending, alive);
+      long[] rowIds = new long[expected.size() + 1];
+      int count = cursor.next(rowIds, rowIds.length);
+      assertEquals(
+          descending ? expected.reversed() : expected,
+          Arrays.stream(rowIds, 0, count).boxed().toList());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deadVersionsOfARowLeaveTheIndex(boolean text) {
+    int live = 100;
+    ListedRows rows = new ListedRows(text, true, null);
+    for (long rowId = 1; rowId <= 30_000; rowId++) {
+      assertEquals(rowId, rows.add(7L));
+      rows.dead.add(rowId - live);
+      if (rowId % 1_000 == 0) {
+        List<Long> found = rows.found(7);
+        assertEquals(
+            LongStream.rangeClosed(rowId - live + 1, rowId).boxed().toList(),
+            found.subList(found.size() - live, found.size()));
+        assertTrue(found.size() < 10 * live, () -> found.size() + " versions in the hash table");
+        assertTrue(rows.entries() < 3_000, () -> rows.entries() + " versions in the runs");
       }
     }
   }
 
   @Test
-  void compositeKeysDoNotRunIntoEachOther() {
-    KeyEncoder encoder = new KeyEncoder();
-    KeyIndex index = KeyIndex.over(List.of(DataType.VARCHAR, DataType.VARCHAR));
-    String[][] keys = {{"ab", "c"}, {"a", "bc"}, {"", "abc"}, {"abc", ""}};
-    for (int i = 0; i < keys.length; i++) {
-      index.add(pair(keys[i][0], keys[i][1]), 0, encoder, i + 1L);
+  void deletedKeysAreRemovedOneShardAtATime() {
+    ListedRows rows = new ListedRows(false, true, null);
+    LongStream.range(0, 50_000).forEach(rows::add);
+    rows.index.ordered().sortNewRows();
+    long full = rows.index.memoryBytes();
+    LongStream.rangeClosed(11, 50_000).forEach(rows.dead::add);
+    assertFalse(rows.index.sweep());
+    assertTrue(rows.index.memoryBytes() > full * 3 / 4, "one step sweeps one shard");
+    while (!rows.index.sweep()) {
+      assertEquals(List.of(10L), rows.found(9));
     }
-    for (int i = 0; i < keys.length; i++) {
-      assertEquals(i + 1L, index.find(pair(keys[i][0], keys[i][1]), 0, encoder, id -> true));
-    }
-    index.add(pair(null, "x"), 0, encoder, 9);
-    assertEquals(0, index.find(pair(null, "x"), 0, encoder, id -> true));
+    rows.index.ordered().maintain();
+    assertEquals(10, rows.entries());
+    assertTrue(rows.index.memoryBytes() < 4_096, rows.index.memoryBytes() + " bytes");
   }
 
-  private static ColumnVector[] pair(String first, String second) {
-    ColumnVector[] columns = new ColumnVector[2];
-    for (int i = 0; i < 2; i++) {
-      ColumnBuilder builder = new ColumnBuilder(DataType.VARCHAR);
-      String text = i == 0 ? first : second;
-      if (text == null) {
-        builder.appendNull();
-      } else {
-        builder.appendString(text);
+  /** A search looks into each run, unless keys ascend: there must never be many of them. */
+  @ParameterizedTest
+  @CsvSource({"1,4", "100,4", "9000,4", "-1,16", "-100,16", "-9000,16"})
+  void filesAreFewHoweverSmallTheLastOneIs(int signed, int most) {
+    int last = Math.abs(signed);
+    ListedRows rows = new ListedRows(false, false, new ScratchFiles(folder));
+    for (int count : new int[] {40_000 + last, last, 3 * last}) {
+      for (int i = 0; i < count; i++) {
+        long unused = rows.add(-Integer.signum(signed) * rows.below());
       }
-      columns[i] = builder.build();
+      rows.index.ordered().moveToFiles(rows.below());
+      assertEquals(rows.below() - 1, rows.entries());
+      assertTrue(rows.index.ordered().files().all().size() <= most);
+      assertTrue(rows.index.memoryBytes() < 32 << 10, rows.index.memoryBytes() + " bytes");
     }
-    return columns;
+    for (long rowId = 1; rowId < rows.below(); rowId += 97) {
+      assertEquals(List.of(rowId), rows.found(-Integer.signum(signed) * rowId));
+    }
+  }
+
+  @Test
+  void mergedFilesLoseTheirDeadRows() {
+    ListedRows rows = new ListedRows(true, false, new ScratchFiles(folder));
+    for (long value = 1; value <= 8_000; value++) {
+      long rowId = rows.add(value);
+      rows.dead.add(value % 10 == 0 ? 0 : rowId);
+      if (value % 1_000 == 0) {
+        rows.index.ordered().moveToFiles(rows.below());
+      }
+    }
+    assertEquals(800, rows.entries());
+    assertEquals(List.of(7_990L), rows.found(7_990));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void readersFindEveryPublishedKeyWhileTheIndexGrows(boolean text) throws InterruptedException {
-    KeyIndex index = KeyIndex.over(List.of(text ? DataType.VARCHAR : DataType.BIGINT));
-    AtomicLong published = new AtomicLong();
-    AtomicReference<Throwable> failure = new AtomicReference<>();
-    int rows = 60_000;
-    List<Thread> readers = new ArrayList<>();
-    for (int t = 0; t < 2; t++) {
-      Random random = new Random(t);
-      readers.add(
-          Thread.ofPlatform()
-              .start(() -> {
-                KeyEncoder encoder = new KeyEncoder();
-                try {
-                  while (published.get() < rows) {
-                    long limit = published.get();
-                    if (limit > 0) {
-                      long value = 1 + random.nextLong(limit);
-                      long found = index.find(key(text, value), 0, encoder, id -> id <= limit);
-                      assertEquals(value, found);
-                    }
-                  }
-                } catch (Throwable e) {
-                  failure.set(e);
-                }
-              }));
+  void readersFindEveryPublishedKeyWhileTheHashTableGrows(boolean text) {
+    ListedRows rows = new ListedRows(text, true, null);
+    AtomicLong published = new AtomicLong(rows.add(1L));
+    int count = 45_000;
+    CompletableFuture<?> reader =
+        CompletableFuture.runAsync(() -> {
+          Random random = new Random(1);
+          for (long limit = 1; limit < count; limit = published.get()) {
+            long value = 1 + random.nextLong(limit);
+            assertEquals(value, rows.index.find(rows.key(value), 0, new KeyEncoder(), id -> true));
+          }
+        });
+    for (long value = 2; value <= count; value++) {
+      published.set(rows.add(value));
     }
-    KeyEncoder encoder = new KeyEncoder();
-    for (long rowId = 1; rowId <= rows; rowId++) {
-      index.add(key(text, rowId), 0, encoder, rowId);
-      published.set(rowId);
-      if (rowId % 20_000 == 0) {
-        index.rebuild(id -> true);
-      }
-    }
-    for (Thread reader : readers) {
-      reader.join();
-    }
-    assertTrue(failure.get() == null, () -> String.valueOf(failure.get()));
+    reader.join();
   }
 }

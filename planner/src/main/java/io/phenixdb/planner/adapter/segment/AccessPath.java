@@ -2,6 +2,9 @@ package io.phenixdb.planner.adapter.segment;
 
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.catalog.HiddenColumns;
+import io.phenixdb.planner.convention.PlanLowering;
+import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.physical.KeyCondition;
 import io.phenixdb.planner.policy.SecuredScan;
 import io.phenixdb.planner.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -11,6 +14,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -27,6 +31,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +158,28 @@ public record AccessPath(
   /** The table column behind a field of the table in the plan; null for a pseudo-column. */
   public @Nullable KnownColumn knownField(int field) {
     return field < table.columns().size() ? new KnownColumn(optTable, table, field) : null;
+  }
+
+  /** The one value that the filter leaves a table column, in the column's form; or null. */
+  public @Nullable Expression constantOf(int column, PlanLowering lowering) {
+    for (RexNode conjunct : conjuncts()) {
+      if (conjunct.getKind() == SqlKind.EQUALS
+          && new KeyConditions(List.of(column)).of(lowering.expression(conjunct))
+              instanceof KeyCondition.Compare compare
+          && !(compare.value() instanceof Expression.Cast cast
+              && !ValueForms.isWidening(cast.operand().type(), cast.type()))) {
+        return compare.value();
+      }
+    }
+    return null;
+  }
+
+  /** The fields that the filter equates with something constant. */
+  public Set<Integer> fixedColumns() {
+    Set<Integer> fields = new HashSet<>();
+    conjuncts().forEach(conjunct -> fields.add(Selectivity.equalField(conjunct)));
+    fields.remove(-1);
+    return fields;
   }
 
   /** The conjuncts of the filter. */

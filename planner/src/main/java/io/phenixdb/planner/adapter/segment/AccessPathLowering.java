@@ -1,27 +1,37 @@
 package io.phenixdb.planner.adapter.segment;
 
+import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.expression.SortKey;
+import io.phenixdb.planner.physical.IndexAccess;
+import io.phenixdb.planner.physical.IndexOrder;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.PlanNotes;
 import io.phenixdb.planner.selectivity.KnownColumn;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
@@ -30,45 +40,156 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses how an access path is read: by a unique key, by a secondary index, or by a scan that
- * skips blocks.
+ * Chooses how an access path is read: by a lookup of a whole key, by ranges of indexes, or by a
+ * scan that skips blocks.
  */
 final class AccessPathLowering {
   /** Rows that a scan reads while one is looked up. */
   static final int ROWS_A_LOOKUP = 16;
 
-  private AccessPath path;
+  /** So few rows are read through an index however small the table is. */
+  private static final int FEW_ROWS = 64;
+
+  private final AccessPath path;
   private final RelNode rel;
   private final PlanLowering lowering;
+  private final @Nullable KeptExpressions kept;
+
+  /** The conditions of partial indexes that all rows satisfy, with the conjuncts that say so. */
+  private final Map<Integer, List<RexNode>> implied;
 
   AccessPathLowering(AccessPath path, RelNode rel, PlanLowering lowering) {
-    this.path = path;
     this.rel = rel;
     this.lowering = lowering;
+    this.kept = KeptExpressions.of(path, lowering);
+    this.implied = kept == null ? Map.of() : kept.impliedConditions(path.conjuncts());
+    RexNode filter = path.filter();
+    this.path = kept == null || filter == null ? path : path.withFilter(kept.replaced(filter));
   }
 
   PhysicalPlan lower() {
-    // What is stale of a continuous aggregate is less than an index finds over all of time.
-    PhysicalPlan lookup = path.conjuncts().stream().anyMatch(ScanRanges::isStale) ? null : lookup();
-    return lookup == null ? scan() : lookup;
+    if (path.filter() == null || isStale()) {
+      return read(List.of());
+    }
+    IndexChoice choice = indexChoice();
+    List<List<IndexAccess>> alternatives = choice.alternatives();
+    Set<Integer> bound = new HashSet<>();
+    alternatives.forEach(union -> union.forEach(one -> bound.addAll(choice.boundColumns(one))));
+    // A lookup reads all rows of its values, so it must use all that is known and find few.
+    PhysicalPlan lookup =
+        lookup(index ->
+            !(index instanceof IndexDefinition)
+                || alternatives.isEmpty()
+                || (index.columns().containsAll(bound) && findsFewRows(index)));
+    return lookup != null ? lookup : read(isSelective() ? alternatives : List.of());
+  }
+
+  /** What is stale of a continuous aggregate is less than an index finds over all of time. */
+  private boolean isStale() {
+    return path.conjuncts().stream().anyMatch(ScanRanges::isStale);
+  }
+
+  /** The rows in an order that an index has, or null; the sort keys refer to the expressions. */
+  @Nullable PhysicalPlan lowerInOrder(WantedOrder wanted, List<? extends RexNode> expressions) {
+    List<SortKey> keys = new ArrayList<>();
+    for (SortKey key : wanted.keys()) {
+      int column = key.column() < expressions.size() ? column(expressions.get(key.column())) : -1;
+      keys.add(new SortKey(column, key.descending(), key.nullsFirst()));
+    }
+    IndexChoice choice = indexChoice();
+    IndexChoice.Match match = choice.ordering(keys);
+    if (match == null || isStale() || lookup(index -> false) != null) {
+      return null;
+    }
+    List<List<IndexAccess>> alternatives = choice.alternatives();
+    boolean narrow = !choice.boundColumns(match.access()).isEmpty() && isSelective();
+    if (match.complete() ? !narrow && !wanted.stopsEarly() : wanted.limit() == null) {
+      return null;
+    }
+    Output output = output(path.conjuncts(), match.keys().stream().map(SortKey::column).toList());
+    List<SortKey> outputKeys = new ArrayList<>();
+    for (SortKey key : match.keys()) {
+      int column = output.tableColumns().indexOf(key.column());
+      outputKeys.add(new SortKey(column, key.descending(), key.nullsFirst()));
+    }
+    IndexOrder order =
+        new IndexOrder(
+            match.access(),
+            match.position(),
+            outputKeys,
+            wanted.limit(),
+            wanted.offset(),
+            !match.complete());
+    PhysicalPlan.SegmentScan scan = scan(output);
+    return narrowed(
+        new PhysicalPlan.IndexScan(scan, alternatives, order, scan.notes()), output, scan.notes());
+  }
+
+  /** The table column that holds an expression over the path's output, or -1. */
+  private int column(RexNode expression) {
+    RexNode field = path.onFields(expression);
+    return (kept == null ? field : kept.replaced(field)) instanceof RexInputRef reference
+            && reference.getIndex() < path.table().columns().size()
+        ? reference.getIndex()
+        : -1;
+  }
+
+  private IndexChoice indexChoice() {
+    TableDefinition table = path.table();
+    List<IndexPrefix> complete =
+        TableIndexes.of(table, lowering.context().catalog()).stream()
+            .filter(index ->
+                !TableIndexes.isPartial(table, index)
+                    || implied.containsKey(index.columns().getLast()))
+            .toList();
+    List<Expression> conjuncts = path.conjuncts().stream().map(lowering::expression).toList();
+    return new IndexChoice(
+        table, complete, new Expression.Call(LogicOperator.AND, conjuncts, DataType.BOOLEAN));
+  }
+
+  /** False when the statistics show that the filter passes too many rows for an index. */
+  private boolean isSelective() {
+    double rows = lowering.notes(rel).estimatedRows();
+    return rows <= FEW_ROWS
+        || rows * 2 <= path.optTable().getRowCount()
+        || !path.conjuncts().stream().allMatch(this::hasStatistics);
+  }
+
+  /** Whether the share of a conjunct is estimated from the values in it and not guessed. */
+  private boolean hasStatistics(RexNode conjunct) {
+    return conjunct.isA(
+            Set.of(
+                SqlKind.SEARCH,
+                SqlKind.EQUALS,
+                SqlKind.GREATER_THAN,
+                SqlKind.GREATER_THAN_OR_EQUAL,
+                SqlKind.LESS_THAN,
+                SqlKind.LESS_THAN_OR_EQUAL))
+        && ((RexCall) conjunct).getOperands().get(1) instanceof RexLiteral
+        && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef field
+        && path.knownField(field.getIndex()) instanceof KnownColumn column
+        && column.statistics() != null;
+  }
+
+  private boolean findsFewRows(LookupIndex index) {
+    double rows = path.optTable().getRowCount();
+    for (int column : index.columns()) {
+      rows /= new KnownColumn(path.optTable(), path.table(), column).distinct();
+    }
+    return rows <= ROWS_A_LOOKUP || path.optTable().getRowCount() <= FEW_ROWS;
   }
 
   /** How the rows that pass are found when a scan of all is not wanted. */
   PhysicalPlan.FilterAccess filterAccess() {
-    return new PhysicalPlan.FilterAccess(ranges(), lookup());
+    return new PhysicalPlan.FilterAccess(ranges(), lookup(index -> true));
   }
 
-  /** Reads by a key or an index; null when none fits. */
-  private @Nullable PhysicalPlan lookup() {
+  /** Looks up whole keys of a unique key or an accepted index; null when none fits. */
+  private @Nullable PhysicalPlan lookup(Predicate<LookupIndex> accepted) {
     Map<Integer, RexNode> equal = new HashMap<>();
-    Map<Integer, List<RexNode>> equalConjuncts = new HashMap<>();
-    KeptExpressions kept = KeptExpressions.of(path, lowering);
-    if (kept != null) {
-      equalConjuncts.putAll(kept.impliedConditions(path.conjuncts()));
-      for (int condition : equalConjuncts.keySet()) {
-        equal.put(condition, rexBuilder().makeLiteral(true));
-      }
-      path = path.withFilter(kept.replaced(java.util.Objects.requireNonNull(path.filter())));
+    Map<Integer, List<RexNode>> equalConjuncts = new HashMap<>(implied);
+    for (int condition : implied.keySet()) {
+      equal.put(condition, rexBuilder().makeLiteral(true));
     }
     for (RexNode conjunct : path.conjuncts()) {
       RexNode plain = withoutTextCast(conjunct);
@@ -93,17 +214,18 @@ final class AccessPathLowering {
             key, null, columns, equal, equalConjuncts, "by unique key " + keys.get(key).name());
       }
     }
-    for (LookupIndex index : indexes()) {
+    List<LookupIndex> indexes = indexes().stream().filter(accepted).toList();
+    for (LookupIndex index : indexes) {
       if (equal.keySet().containsAll(index.columns())) {
         return lookup(
             -1, index, index.columns(), equal, equalConjuncts, "by " + index.description());
       }
     }
-    return new KeyListLowering(path, this, lowering).lower(rel);
+    return new KeyListLowering(path, this, lowering).lower(rel, indexes);
   }
 
   /** The table's indexes that are worth a lookup. */
-  List<LookupIndex> indexes() {
+  private List<LookupIndex> indexes() {
     return lowering.context().catalog().lookupIndexesOf(path.table().id()).stream()
         .filter(this::isWorthALookup)
         .toList();
@@ -207,19 +329,26 @@ final class AccessPathLowering {
     return narrowed(read, output, notes);
   }
 
-  private PhysicalPlan scan() {
+  /** Reads by one of some indexes, or scans when there is none. */
+  private PhysicalPlan read(List<List<IndexAccess>> alternatives) {
     Output output = output(path.conjuncts());
-    PlanNotes notes = lowering.notes(rel);
+    PhysicalPlan.SegmentScan scan = scan(output);
     PhysicalPlan read =
-        new PhysicalPlan.SegmentScan(
-            path.table(),
-            output.tableColumns(),
-            ranges(),
-            path.tiers(),
-            output.filter(),
-            output.columns(),
-            notes);
-    return narrowed(read, output, notes);
+        alternatives.isEmpty()
+            ? scan
+            : new PhysicalPlan.IndexScan(scan, alternatives, null, scan.notes());
+    return narrowed(read, output, scan.notes());
+  }
+
+  private PhysicalPlan.SegmentScan scan(Output output) {
+    return new PhysicalPlan.SegmentScan(
+        path.table(),
+        output.tableColumns(),
+        ranges(),
+        path.tiers(),
+        output.filter(),
+        output.columns(),
+        lowering.notes(rel));
   }
 
   private List<PhysicalPlan.Range> ranges() {
@@ -242,7 +371,12 @@ final class AccessPathLowering {
       int wanted) {}
 
   Output output(List<RexNode> conjuncts) {
+    return output(conjuncts, List.of());
+  }
+
+  private Output output(List<RexNode> conjuncts, List<Integer> sortColumns) {
     List<Integer> tableColumns = new ArrayList<>(path.columns());
+    sortColumns.stream().filter(each -> !path.columns().contains(each)).forEach(tableColumns::add);
     RexNode condition =
         conjuncts.isEmpty() ? null : RexUtil.composeConjunction(rexBuilder(), conjuncts);
     Expression filter = null;

@@ -39,10 +39,9 @@ final class KeptExpressions {
     this.kept = kept;
   }
 
-  /** Those of the table of a path; null when it has none or the path no filter. */
+  /** Those of the table of a path; null when it has none. */
   static @Nullable KeptExpressions of(AccessPath path, PlanLowering lowering) {
-    return path.filter() == null
-            || path.table().columns().stream().noneMatch(ColumnDefinition::isGenerated)
+    return path.table().columns().stream().noneMatch(ColumnDefinition::isGenerated)
         ? null
         : new KeptExpressions(path, lowering, lowering.generated(path.table()));
   }

@@ -37,8 +37,8 @@ final class KeyListLowering {
     this.lowering = lowering;
   }
 
-  /** The lookups, or null to scan instead. */
-  @Nullable PhysicalPlan lower(RelNode rel) {
+  /** The lookups in a unique key or one of some indexes, or null. */
+  @Nullable PhysicalPlan lower(RelNode rel, List<LookupIndex> indexes) {
     for (RexNode conjunct : path.conjuncts()) {
       KeyList list = KeyList.of(conjunct, rel.getCluster().getRexBuilder());
       if (list == null
@@ -54,7 +54,7 @@ final class KeyListLowering {
           return lookups(list, conjunct, key, null, notes);
         }
       }
-      for (LookupIndex index : access.indexes()) {
+      for (LookupIndex index : indexes) {
         if (index.columns().equals(column)) {
           PlanNotes notes = lowering.notes(rel, "by " + index.description());
           return lookups(list, conjunct, -1, index, notes);

@@ -15,6 +15,8 @@ import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a table: the filter runs in the scan, only the wanted columns are read, a key or an index
@@ -74,6 +76,18 @@ public final class SegmentScan extends AbstractRelNode implements PhenixRel {
   @Override
   public PhysicalPlan lower(PlanLowering lowering) {
     return new AccessPathLowering(path, this, lowering).lower();
+  }
+
+  /** The scan in an order that an index has, or null when no index is worth it. */
+  public @Nullable PhysicalPlan lowerInOrder(PlanLowering lowering, WantedOrder wanted) {
+    return lowerInOrder(
+        lowering, wanted, getCluster().getRexBuilder().identityProjects(getRowType()));
+  }
+
+  /** The same where the sort keys refer to some expressions over the scan's columns. */
+  public @Nullable PhysicalPlan lowerInOrder(
+      PlanLowering lowering, WantedOrder wanted, List<? extends RexNode> expressions) {
+    return new AccessPathLowering(path, this, lowering).lowerInOrder(wanted, expressions);
   }
 
   /** How the ids of the rows that pass an access path's filter are found where they are few. */

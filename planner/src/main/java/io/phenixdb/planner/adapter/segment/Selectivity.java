@@ -2,7 +2,6 @@ package io.phenixdb.planner.adapter.segment;
 
 import io.phenixdb.planner.selectivity.ConditionShare;
 import io.phenixdb.storage.catalog.KeyDefinition;
-import java.util.HashSet;
 import java.util.Set;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -16,13 +15,7 @@ final class Selectivity {
   private Selectivity() {}
 
   static double of(AccessPath path, RexBuilder builder) {
-    Set<Integer> equal = new HashSet<>();
-    for (RexNode conjunct : path.conjuncts()) {
-      int field = equalField(conjunct);
-      if (field >= 0) {
-        equal.add(field);
-      }
-    }
+    Set<Integer> equal = path.fixedColumns();
     for (KeyDefinition key : path.table().keys()) {
       if (equal.containsAll(key.columns())) {
         return 1 / Math.max(1, path.optTable().getRowCount());

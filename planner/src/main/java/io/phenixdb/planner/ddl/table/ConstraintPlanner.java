@@ -110,8 +110,12 @@ public final class ConstraintPlanner {
     List<Integer> columns = CatalogNames.columns(draft.definition(), names);
     for (int i = 0; i < columns.size(); i++) {
       DataType type = draft.columns.get(columns.get(i)).type();
-      switch (type.kind()) {
-        case VECTOR, ARRAY, JSON ->
+      DataType element = type;
+      while (element.component() != null) {
+        element = element.component();
+      }
+      switch (element.kind()) {
+        case VECTOR, JSON ->
             throw StatementErrors.at(
                 names.get(i),
                 SqlState.DATATYPE_MISMATCH,

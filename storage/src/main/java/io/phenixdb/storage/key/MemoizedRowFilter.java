@@ -1,4 +1,4 @@
-package io.phenixdb.storage.table;
+package io.phenixdb.storage.key;
 
 import java.util.Arrays;
 import java.util.function.LongPredicate;

@@ -1,4 +1,4 @@
-package io.phenixdb.storage.table;
+package io.phenixdb.storage.key;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,0 +1,76 @@
+package io.phenixdb.executor.index;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.key.KeyRange;
+import io.phenixdb.storage.read.TableReader;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that an index proposes for a filter, before they are read. Confined to one thread. */
+interface Candidates {
+  /** About how many index entries there are. */
+  long count();
+
+  /** Reads the ids of the visible rows, each once. */
+  RowIds open();
+
+  /** A source of row ids. */
+  @FunctionalInterface
+  interface RowIds {
+    /** Stores up to {@code most} ids and returns their number; 0 at the end. */
+    int next(long[] rowIds, int most);
+  }
+
+  /** A compiled {@link IndexAccess}, or a union of several. */
+  @FunctionalInterface
+  interface Finder {
+    /** The candidates for the values of one run; null when the index cannot find them. */
+    @Nullable Candidates find(TableReader table, ExecutionContext context);
+  }
+
+  /** The rows in some disjoint ranges of an index. */
+  record InRanges(TableReader table, LookupIndex index, List<KeyRange> ranges)
+      implements Candidates {
+    @Override
+    public long count() {
+      return table.estimatedRows(index, ranges);
+    }
+
+    @Override
+    public RowIds open() {
+      return table.scanIndex(index, ranges, false)::next;
+    }
+  }
+
+  /** The rows of some parts, which may return a row several times. */
+  record Union(List<Candidates> parts) implements Candidates {
+    @Override
+    public long count() {
+      return parts.stream().mapToLong(Candidates::count).sum();
+    }
+
+    @Override
+    public RowIds open() {
+      Deque<RowIds> unread = new ArrayDeque<>(parts.stream().map(Candidates::open).toList());
+      SeenRows seen = new SeenRows();
+      return (rowIds, most) -> {
+        int count = 0;
+        while (count == 0 && !unread.isEmpty()) {
+          int read = unread.getFirst().next(rowIds, most);
+          if (read == 0) {
+            unread.removeFirst();
+          }
+          for (int i = 0; i < read; i++) {
+            if (seen.add(rowIds[i])) {
+              rowIds[count++] = rowIds[i];
+            }
+          }
+        }
+        return count;
+      };
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.phenixdb.executor.index;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.scan.TierFilter;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.read.TableReader;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches the rows that an index proposes, and keeps those that pass the scan's filter. */
+record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluator filter) {
+
+  /** The passing rows among the first {@code count} ids, in their order. It may change the ids. */
+  Batch fetch(TableReader table, long[] rowIds, int count, ExecutionContext context) {
+    context.checkCancelled();
+    int kept = TierFilter.keep(table, plan.scan().tiers(), rowIds, count);
+    Batch rows = table.fetch(rowIds, kept, columns, context.statistics(plan));
+    return filter == null || kept == 0 ? rows : Selection.of(rows, filter, context);
+  }
+
+  /** All passing rows. Each batch is read in the order of the table. */
+  BatchCursor all(
+      TableReader table, Candidates.RowIds source, long count, ExecutionContext context) {
+    return new BatchCursor() {
+      private long[] rowIds = new long[Math.clamp(count + 1, 16, Batch.TARGET_ROWS)];
+
+      @Override
+      public @Nullable Batch next() {
+        for (int read; (read = source.next(rowIds, rowIds.length)) > 0; ) {
+          sortAsScanned(rowIds, read);
+          Batch rows = fetch(table, rowIds, read, context);
+          if (read == rowIds.length) { // The transaction's own rows were not counted.
+            rowIds = new long[Batch.TARGET_ROWS];
+          }
+          if (rows.size() > 0) {
+            return rows;
+          }
+        }
+        return null;
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  /**
+   * Sorts committed rows by id, and puts the transaction's own behind them as they were written.
+   */
+  private static void sortAsScanned(long[] rowIds, int count) {
+    long firstOwn = 1L << 62;
+    for (int i = 0; i < count; i++) {
+      rowIds[i] = rowIds[i] < 0 ? firstOwn - rowIds[i] : rowIds[i];
+    }
+    Arrays.sort(rowIds, 0, count);
+    for (int i = count - 1; i >= 0 && rowIds[i] > firstOwn; i--) {
+      rowIds[i] = firstOwn - rowIds[i];
+    }
+  }
+}

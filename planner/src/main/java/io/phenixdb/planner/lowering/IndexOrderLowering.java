@@ -1,0 +1,185 @@
+package io.phenixdb.planner.lowering;
+
+import io.phenixdb.planner.adapter.segment.SegmentScan;
+import io.phenixdb.planner.adapter.segment.WantedOrder;
+import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.expression.SortKey;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.PlanNotes;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AsofJoin;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a table in the order of an index, in place of a sort or of a search for MIN and MAX.
+ *
+ * <pre>
+ * Sort(a, limit 10)             Limit(10)
+ *   Project                =&gt;     Project
+ *     SegmentScan(t)                IndexScan(t, order a)
+ * </pre>
+ *
+ * <p>The order passes through projections, filters, and joins that look their right side up. Where
+ * an index has only the leading sort keys, the sort stays and gets few rows.
+ */
+final class IndexOrderLowering {
+  /** The rows that a reader is taken to want when its limit is no constant. */
+  private static final double UNKNOWN_LIMIT = 10;
+
+  private final RelLowering lowering;
+  private PhysicalPlan.@Nullable IndexScan scan;
+  private double wantedRows = UNKNOWN_LIMIT;
+
+  private IndexOrderLowering(RelLowering lowering) {
+    this.lowering = lowering;
+  }
+
+  /** The plan of a sort whose input an index can order, or null. */
+  static @Nullable PhysicalPlan sort(RelLowering lowering, Sort sort, WantedOrder wanted) {
+    IndexOrderLowering ordering = new IndexOrderLowering(lowering);
+    PhysicalPlan input = ordering.lower(sort.getInput(), wanted);
+    if (input == null) {
+      return null;
+    }
+    if (Objects.requireNonNull(Objects.requireNonNull(ordering.scan).order()).withTies()) {
+      return new PhysicalPlan.Sort(
+          input,
+          wanted.keys(),
+          wanted.limit(),
+          wanted.offset(),
+          input.columns(),
+          lowering.notes(sort));
+    }
+    return wanted.limit() == null && wanted.offset() == null
+        ? input
+        : new PhysicalPlan.Limit(
+            input, wanted.limit(), wanted.offset(), input.columns(), lowering.notes(sort));
+  }
+
+  /**
+   * For an aggregate of MIN and MAX alone, the rows that have the extreme values; null when some
+   * call has no index.
+   */
+  static @Nullable PhysicalPlan extremes(RelLowering lowering, Aggregate aggregate) {
+    if (!aggregate.getGroupSet().isEmpty()
+        || aggregate.getAggCallList().isEmpty()
+        || !readsOneTable(aggregate.getInput())) {
+      return null;
+    }
+    Expression one = new Expression.Constant(1L, DataType.BIGINT);
+    PlanNotes notes = new PlanNotes(1, 1, List.of());
+    List<PhysicalPlan> rows = new ArrayList<>();
+    for (org.apache.calcite.rel.core.AggregateCall call : aggregate.getAggCallList()) {
+      SqlKind kind = call.getAggregation().getKind();
+      if ((kind != SqlKind.MIN && kind != SqlKind.MAX) || call.filterArg >= 0) {
+        return null;
+      }
+      SortKey key = new SortKey(call.getArgList().getFirst(), kind == SqlKind.MAX, false);
+      PhysicalPlan ordered =
+          new IndexOrderLowering(lowering)
+              .lower(aggregate.getInput(), new WantedOrder(List.of(key), one, null, true));
+      if (ordered == null) {
+        return null;
+      }
+      rows.add(new PhysicalPlan.Limit(ordered, one, null, ordered.columns(), notes));
+    }
+    return rows.size() == 1
+        ? rows.getFirst()
+        : new PhysicalPlan.UnionAll(rows, rows.getFirst().columns(), notes);
+  }
+
+  private static boolean readsOneTable(RelNode rel) {
+    return rel instanceof SegmentScan
+        || (rel instanceof Project project && readsOneTable(project.getInput()));
+  }
+
+  private @Nullable PhysicalPlan lower(RelNode rel, WantedOrder wanted) {
+    if (wanted.limit() instanceof Expression.Constant(Long limit, DataType _)) {
+      wantedRows = limit;
+    }
+    if (wanted.offset() instanceof Expression.Constant(Long offset, DataType _)) {
+      wantedRows += offset;
+    }
+    RelNode ordered = ordered(rel, wanted);
+    PhysicalPlan plan = ordered == null ? null : lowering.lower(ordered);
+    return plan != null && keepsOrder(plan) ? plan : null;
+  }
+
+  /** The relation with an ordered scan at the bottom of its left side, or null. */
+  private @Nullable RelNode ordered(RelNode rel, WantedOrder wanted) {
+    return switch (rel) {
+      case SegmentScan table -> scanned(table, table.lowerInOrder(lowering, wanted), wanted);
+      case Project project when !project.containsOver() -> projected(project, wanted);
+      case Filter filter -> withInput(filter, wanted.withoutLimit());
+      case Join join when !(join instanceof AsofJoin) && isOfLeft(join, wanted) ->
+          withInput(join, join.getJoinType() == JoinRelType.LEFT ? wanted : wanted.withoutLimit());
+      default -> null;
+    };
+  }
+
+  private @Nullable RelNode scanned(RelNode rel, @Nullable PhysicalPlan plan, WantedOrder wanted) {
+    if (plan == null) {
+      return null;
+    }
+    scan = (PhysicalPlan.IndexScan) (plan instanceof PhysicalPlan.Project up ? up.input() : plan);
+    double rows = plan.notes().estimatedRows();
+    return new LoweredRel(rel, plan, wanted.stopsEarly() ? Math.min(rows, wantedRows) : rows);
+  }
+
+  private static boolean isOfLeft(Join join, WantedOrder wanted) {
+    int width = join.getLeft().getRowType().getFieldCount();
+    return wanted.keys().getFirst().column() < width;
+  }
+
+  private @Nullable RelNode projected(Project project, WantedOrder wanted) {
+    RelNode input = project.getInput();
+    if (input instanceof SegmentScan table) {
+      // An index may keep an expression that is computed here.
+      RelNode ordered =
+          scanned(table, table.lowerInOrder(lowering, wanted, project.getProjects()), wanted);
+      return ordered == null ? null : project.copy(project.getTraitSet(), List.of(ordered));
+    }
+    List<SortKey> keys = new ArrayList<>();
+    for (SortKey key : wanted.keys()) {
+      int column =
+          key.column() < project.getProjects().size()
+                  && project.getProjects().get(key.column()) instanceof RexInputRef reference
+              ? reference.getIndex()
+              : Integer.MAX_VALUE; // No index has it.
+      keys.add(new SortKey(column, key.descending(), key.nullsFirst()));
+    }
+    return withInput(project, wanted.withKeys(keys));
+  }
+
+  private @Nullable RelNode withInput(RelNode rel, WantedOrder wanted) {
+    List<RelNode> inputs = new ArrayList<>(rel.getInputs());
+    RelNode ordered = ordered(inputs.getFirst(), wanted);
+    if (ordered == null) {
+      return null;
+    }
+    inputs.set(0, ordered);
+    return rel.copy(rel.getTraitSet(), inputs);
+  }
+
+  private boolean keepsOrder(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.IndexScan found -> found.equals(scan);
+      case PhysicalPlan.Project project -> keepsOrder(project.input());
+      case PhysicalPlan.Filter filter -> keepsOrder(filter.input());
+      case PhysicalPlan.KeyLookupJoin join -> keepsOrder(join.input());
+      default -> false;
+    };
+  }
+}

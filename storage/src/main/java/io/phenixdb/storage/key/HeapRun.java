@@ -1,0 +1,154 @@
+package io.phenixdb.storage.key;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongPredicate;
+
+/** A sorted run in arrays: 16 bytes an entry, and more where keys are longer than eight bytes. */
+final class HeapRun extends KeyRun {
+  private static final int[] NO_ENDS = {};
+  private static final byte[] NO_BYTES = {};
+
+  private final long[] heads;
+  private final long[] rowIds;
+
+  /** Where the rest of each key ends in {@link #rests}; empty when no key has a rest. */
+  private final int[] ends;
+
+  private final byte[] rests;
+
+  private HeapRun(long[] heads, long[] rowIds, int[] ends, byte[] rests) {
+    this.heads = heads;
+    this.rowIds = rowIds;
+    this.ends = ends;
+    this.rests = rests;
+  }
+
+  /** Merges runs, and leaves out the rows that are not wanted. */
+  static HeapRun merge(List<KeyRun> runs, LongPredicate keep) {
+    long entries = 0;
+    long restBytes = 0;
+    for (KeyRun run : runs) {
+      entries += run.entries();
+      restBytes += run.restBytes();
+    }
+    Writer writer = new Writer(Math.toIntExact(entries), Math.toIntExact(restBytes));
+    for (RunMerge merge = RunMerge.ofAll(runs); merge.next(); ) {
+      if (keep.test(merge.rowId())) {
+        writer.add(merge.key(), merge.rowId());
+      }
+    }
+    return writer.finish();
+  }
+
+  @Override
+  public long entries() {
+    return heads.length;
+  }
+
+  @Override
+  long head(long entry) {
+    return heads[(int) entry];
+  }
+
+  @Override
+  long rowId(long entry) {
+    return rowIds[(int) entry];
+  }
+
+  @Override
+  void load(long entry, EncodedKey key) {
+    load((int) entry, heads, ends, rests, key);
+  }
+
+  private static void load(int entry, long[] heads, int[] ends, byte[] rests, EncodedKey key) {
+    boolean narrow = ends.length == 0;
+    key.set(
+        heads[entry], rests, narrow || entry == 0 ? 0 : ends[entry - 1], narrow ? 0 : ends[entry]);
+  }
+
+  @Override
+  long seek(EncodedKey target, EncodedKey scratch) {
+    int count = heads.length;
+    if (count == 0 || isLess(count - 1, target, scratch)) {
+      return count;
+    }
+    return isLess(0, target, scratch) ? search(1, count - 1, target, scratch) : 0;
+  }
+
+  @Override
+  long restBytes() {
+    return rests.length;
+  }
+
+  @Override
+  long memoryBytes() {
+    return 16L * heads.length + 4L * ends.length + rests.length;
+  }
+
+  /** Collects entries in arrays that grow as needed. Confined to one thread. */
+  static final class Writer {
+    private long[] heads;
+    private long[] rowIds;
+    private int[] ends = NO_ENDS;
+    private byte[] rests;
+    private int count;
+    private int restBytes;
+
+    Writer(int expectedEntries, int expectedRestBytes) {
+      heads = new long[expectedEntries];
+      rowIds = new long[expectedEntries];
+      rests = expectedRestBytes == 0 ? NO_BYTES : new byte[expectedRestBytes];
+    }
+
+    void add(EncodedKey key, long rowId) {
+      if (count == heads.length) {
+        heads = Arrays.copyOf(heads, Math.max(8, 2 * count));
+        rowIds = Arrays.copyOf(rowIds, heads.length);
+      }
+      if (restBytes > 0 || key.restLength() > 0) {
+        addRest(key);
+      }
+      heads[count] = key.head;
+      rowIds[count++] = rowId;
+    }
+
+    private void addRest(EncodedKey key) {
+      if (ends.length < heads.length) {
+        ends = Arrays.copyOf(ends, heads.length);
+      }
+      int end = Math.addExact(restBytes, key.restLength());
+      if (end > rests.length) {
+        rests = Arrays.copyOf(rests, Math.max(end, 2 * rests.length));
+      }
+      System.arraycopy(key.rest, key.from, rests, restBytes, key.restLength());
+      restBytes = end;
+      ends[count] = end;
+    }
+
+    int count() {
+      return count;
+    }
+
+    int restBytes() {
+      return restBytes;
+    }
+
+    long rowId(int entry) {
+      return rowIds[entry];
+    }
+
+    void load(int entry, EncodedKey key) {
+      HeapRun.load(entry, heads, ends, rests, key);
+    }
+
+    /** The run of the entries, which were added in ascending order. */
+    HeapRun finish() {
+      return new HeapRun(
+          heads.length == count ? heads : Arrays.copyOf(heads, count),
+          rowIds.length == count ? rowIds : Arrays.copyOf(rowIds, count),
+          restBytes == 0 || ends.length == count ? ends : Arrays.copyOf(ends, count),
+          rests.length == restBytes ? rests : Arrays.copyOf(rests, restBytes));
+    }
+  }
+}

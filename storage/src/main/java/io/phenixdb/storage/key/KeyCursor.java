@@ -1,0 +1,108 @@
+package io.phenixdb.storage.key;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the ids of the rows in some key ranges, in the order of their keys. It merges the committed
+ * rows with a transaction's own, whose ids are negative. Rows that are added after it was opened
+ * are not seen. Confined to one thread.
+ */
+public final class KeyCursor {
+  private final @Nullable OrderedIndex committed;
+  private final List<KeyRun> runs = new ArrayList<>();
+  private final int committedRuns;
+  private final List<KeyRange> ranges;
+  private final boolean descending;
+  private final LongPredicate visible;
+  private final EncodedKey scratch = new EncodedKey();
+
+  /** The number of ranges that were begun. */
+  private int begun;
+
+  /** Stands at the last entry that was read; null between ranges. */
+  private @Nullable RunMerge merge;
+
+  /**
+   * A cursor before the first row.
+   *
+   * @param own an index of the transaction's rows by their negated ids
+   * @param ranges disjoint, in the order in which they are read
+   * @param descending whether each range is read from its end
+   */
+  public KeyCursor(
+      @Nullable OrderedIndex committed,
+      @Nullable OrderedIndex own,
+      List<KeyRange> ranges,
+      boolean descending,
+      LongPredicate visible) {
+    this.committed = committed;
+    this.ranges = ranges;
+    this.descending = descending;
+    this.visible = visible;
+    if (committed != null) {
+      runs.addAll(committed.runs());
+    }
+    this.committedRuns = runs.size();
+    if (own != null) {
+      runs.addAll(own.runs());
+    }
+  }
+
+  /**
+   * Reads the next visible rows.
+   *
+   * @return how many ids were stored; less than {@code most} only at the end
+   */
+  public int next(long[] rowIds, int most) {
+    int count = 0;
+    while (count < most) {
+      RunMerge current = merge;
+      if (current == null) {
+        if (begun == ranges.size()) {
+          break;
+        }
+        merge = open(ranges.get(begun++));
+      } else if (!current.next()) {
+        merge = null;
+      } else {
+        long rowId = current.runNumber() < committedRuns ? current.rowId() : -current.rowId();
+        if (visible.test(rowId)) {
+          rowIds[count++] = rowId;
+        } else if (rowId > 0 && committed != null && committed.isDead(rowId)) {
+          current.markDead();
+        }
+      }
+    }
+    return count;
+  }
+
+  private RunMerge open(KeyRange range) {
+    RunMerge opened = new RunMerge(runs.size(), descending);
+    EncodedKey from = range.from();
+    EncodedKey to = range.to();
+    for (int i = 0; i < runs.size(); i++) {
+      KeyRun run = runs.get(i);
+      long first = run.seek(from, scratch);
+      opened.add(run, i, first, run.seekFrom(first, to, scratch));
+    }
+    return opened;
+  }
+
+  /** The ranges that the cursor was opened with. */
+  public List<KeyRange> ranges() {
+    return ranges;
+  }
+
+  /** The keys that were read so far. A row with another key cannot change what was returned. */
+  public List<KeyRange> rangesRead() {
+    List<KeyRange> read = new ArrayList<>(ranges.subList(0, begun));
+    RunMerge current = merge;
+    if (current != null) {
+      read.add(read.removeLast().through(current.key(), descending));
+    }
+    return read;
+  }
+}

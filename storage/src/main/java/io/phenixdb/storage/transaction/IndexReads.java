@@ -1,0 +1,60 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.key.KeyRange;
+import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.table.RowBlock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** The ranges of one index that a serializable transaction has read. Confined like its owner. */
+final class IndexReads {
+  /** With more cursors than this, the oldest counts as read to its end and is released. */
+  private static final int MAX_CURSORS = 256;
+
+  /** With more ranges than this, the whole index counts as read. */
+  private static final int MAX_RANGES = 1 << 16;
+
+  private final IndexColumns columns;
+  private final Deque<KeyCursor> cursors = new ArrayDeque<>();
+  private List<KeyRange> ranges = new ArrayList<>();
+
+  IndexReads(IndexColumns columns, KeyCursor first) {
+    this.columns = columns;
+    cursors.add(first);
+  }
+
+  boolean isOver(IndexColumns others) {
+    return columns.sameAs(others);
+  }
+
+  void add(KeyCursor cursor) {
+    cursors.add(cursor);
+    if (cursors.size() > MAX_CURSORS) {
+      ranges.addAll(cursors.remove().ranges());
+    }
+    if (ranges.size() > MAX_RANGES) {
+      ranges = new ArrayList<>(List.of(KeyRange.ALL));
+    }
+  }
+
+  /** Whether a row has a key that was read. Called once the transaction reads no more. */
+  boolean contains(RowBlock block, int offset, KeyEncoder encoder) {
+    if (!cursors.isEmpty()) {
+      cursors.forEach(cursor -> ranges.addAll(cursor.rangesRead()));
+      cursors.clear();
+      ranges = KeyRange.union(ranges);
+    }
+    ColumnVector[] key = columns.readRow(block, offset);
+    for (int i = columns.keyCount(key, 0) - 1; i >= 0; i--) {
+      if (KeyRange.contains(ranges, columns.encode(key, 0, i, encoder))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
