@@ -12,6 +12,7 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -100,8 +101,18 @@ public final class Columns {
     return Batch.of(size, columns);
   }
 
+  /** A plan calls a CHAR column VARCHAR, but its values must go on ignoring trailing blanks. */
+  static DataType typeOfParts(DataType planned, ColumnVector[] parts) {
+    return planned.kind() == TypeKind.VARCHAR
+            && parts.length > 0
+            && Arrays.stream(parts).allMatch(part -> part.type().kind() == TypeKind.CHAR)
+        ? parts[0].type()
+        : planned;
+  }
+
   /** Columns of one type end to end; {@code size} is the sum of their sizes. */
-  public static ColumnVector concat(DataType type, ColumnVector[] parts, int size) {
+  public static ColumnVector concat(DataType planned, ColumnVector[] parts, int size) {
+DataType type = typeOfParts(planned, parts);
     long[] nulls = concatNulls(parts, size);
     int at = 0;
     switch (type.layout()) {

@@ -33,7 +33,7 @@ public final class Dictionaries {
           batches.stream().map(batch -> batch.column(column)).toArray(ColumnVector[]::new);
       columns[i] =
           haveSmallDictionaries(parts, rows)
-              ? merged(types.get(i), parts, (int) rows)
+              ? merged(Columns.typeOfParts(types.get(i), parts), parts, (int) rows)
               : Columns.concat(types.get(i), parts, (int) rows);
     }
     return Batch.of((int) rows, columns);
