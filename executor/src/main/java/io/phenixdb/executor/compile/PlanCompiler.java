@@ -306,7 +306,7 @@ public final class PlanCompiler implements PlanRunner {
 
   private Operator indexScan(PhysicalPlan.IndexScan plan) {
     // A subquery stands in the filter and in the bounds, and must run once for both.
-    Map<PhysicalPlan, CompiledPlan> subqueries = new IdentityHashMap<>();
+    IdentityHashMap<PhysicalPlan, CompiledPlan> subqueries = new IdentityHashMap<>();
     ExpressionCompiler shared =
         new ExpressionCompiler(subquery -> subqueries.computeIfAbsent(subquery, this::compile));
     PhysicalPlan.SegmentScan scan = plan.order() == null ? plan.scan() : plan.scan().withRowIds();

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.join;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.join.CandidateIndex.Factory;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
@@ -29,7 +30,7 @@ public record HashJoinOperator(
     List<Evaluator> rightKeys,
     List<Boolean> nullSafe,
     @Nullable Evaluator condition,
-    CandidateIndex.@Nullable Factory search,
+    @Nullable Factory search,
     List<DataType> leftTypes,
     List<DataType> rightTypes)
     implements Operator {

@@ -112,7 +112,7 @@ public final class Columns {
 
   /** Columns of one type end to end; {@code size} is the sum of their sizes. */
   public static ColumnVector concat(DataType planned, ColumnVector[] parts, int size) {
-DataType type = typeOfParts(planned, parts);
+    DataType type = typeOfParts(planned, parts);
     long[] nulls = concatNulls(parts, size);
     int at = 0;
     switch (type.layout()) {

@@ -174,7 +174,8 @@ final class LookupJoin {
   private static boolean isLookedUpAsItIs(DataType value, DataType column) {
     return value.equals(column)
         || (value.layout() == Layout.LONG && isInteger(value) && isInteger(column))
-        || (value.isCharacter() && column.kind() == TypeKind.VARCHAR);
+        || (value.isCharacter()
+            && (column.kind() == TypeKind.VARCHAR || column.kind() == TypeKind.CHAR));
   }
 
   private static boolean isInteger(DataType type) {

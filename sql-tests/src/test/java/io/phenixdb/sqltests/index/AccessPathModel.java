@@ -142,15 +142,23 @@ final class AccessPathModel {
       String sql = queries.query();
       List<String> expected = answer(sql.replace("$t", "plain"));
       List<String> actual = answer(sql.replace("$t", "indexed"));
-      assertTrue(
-          expected.equals(actual),
-          () -> "seed %d: %s\n%s\n%s".formatted(seed, sql, excerpt(expected), excerpt(actual)));
+      if (!expected.equals(actual)) {
+        throw new AssertionError(
+            "seed %d: %s\nscan: %s\nindex: %s"
+                .formatted(seed, sql, describe(sql, "plain"), describe(sql, "indexed")));
+      }
       answered += expected.isEmpty() ? 0 : 1;
     }
   }
 
-  private static String excerpt(List<String> rows) {
-    return rows.size() + " rows " + rows.subList(0, Math.min(20, rows.size()));
+  private String describe(String query, String table) throws SQLException {
+    String sql = query.replace("$t", table);
+    List<String> rows = answer(sql);
+    return rows.size()
+        + " rows "
+        + rows.subList(0, Math.min(20, rows.size()))
+        + " by "
+        + answer("EXPLAIN ANALYZE " + sql);
   }
 
   private List<String> answer(String sql) throws SQLException {
