@@ -414,6 +414,15 @@
         e = BuiltinFunctionCall()]]></replacevalue>
     </change-template>
 
+    <change-template why="The caller may replace a name in an expression, as a routine does its variables.">
+      <replacetoken><![CDATA[        e = ContextVariable()
+    |
+        e = CompoundIdentifier()]]></replacetoken>
+      <replacevalue><![CDATA[        e = ContextVariable()
+    |
+        e = ExpressionName()]]></replacevalue>
+    </change-template>
+
     <change-template why="SPECIFIC is a name.">
       <replacetoken><![CDATA[LOOKAHEAD( [<SPECIFIC>] FunctionName() <LPAREN>)]]></replacetoken>
       <replacevalue><![CDATA[LOOKAHEAD( FunctionName() <LPAREN>)]]></replacevalue>

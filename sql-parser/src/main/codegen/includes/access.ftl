@@ -57,7 +57,14 @@ Statement GrantStatement() :
         ( <GRANT> | <ADMIN> ) <OPTION> <FOR> { optionOnly = true; } ]
     items = GrantItems()
     [ <LPAREN> { throwColumnPrivileges(); } ]
-    [ <ON> target = GrantedKind() objects = NameList() ]
+    [ <ON> target = GrantedKind() 
+        (
+            LOOKAHEAD({ target == GrantTarget.FUNCTION })
+            objects = RoutineNames()
+        |
+            objects = NameList()
+        )
+    ]
     (
         LOOKAHEAD({ !revoke }) <TO> roles = NameList()
         [ <WITH> ( <GRANT> | <ADMIN> ) <OPTION> { withOption = true; } ]
@@ -115,7 +122,15 @@ GrantTarget GrantedKind() :
 |
     LOOKAHEAD(2) <PROPERTY> <GRAPH> { return GrantTarget.GRAPH; }
 |
-    <ALL> <TABLES> <IN> <SCHEMA> { return GrantTarget.ALL_TABLES; }
+    LOOKAHEAD(2) <ALL> <TABLES> <IN> <SCHEMA> { return GrantTarget.ALL_TABLES; }
+|
+    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("SEQUENCES") })
+    <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_SEQUENCES; }
+|
+    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.matches("(?i)functions|routines") })
+    <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_FUNCTIONS; }
+|
+    LOOKAHEAD(2) ( <FUNCTION> | <PROCEDURE> | <ROUTINE> ) { return GrantTarget.FUNCTION; }
 |
     { return GrantTarget.RELATION; }
 }
@@ -208,4 +223,28 @@ String PolicyCommand() :
 {
     ( <ALL> | <SELECT> | <INSERT> | <UPDATE> | <DELETE> )
     { return getToken(0).image.toLowerCase(Locale.ROOT); }
+}
+
+/** name [(type, ...)], ... */
+SqlNodeList RoutineNames() :
+{
+    final List<SqlNode> list = new ArrayList<SqlNode>();
+    SqlIdentifier name;
+}
+{
+    name = CompoundIdentifier() { list.add(RoutineName.of(name, parenthesesText())); }
+    ( <COMMA> name = CompoundIdentifier() { list.add(RoutineName.of(name, parenthesesText())); } )*
+    { return new SqlNodeList(list, SqlParserPos.sum(list)); }
+}
+
+/** Passes over the parentheses that come next, if any, and returns their text. */
+JAVACODE String parenthesesText() {
+    final StringBuilder text = new StringBuilder();
+    int depth = 0;
+    while (getToken(1).kind != EOF && (depth > 0 || text.length() == 0 && getToken(1).kind == LPAREN)) {
+        final Token next = getNextToken();
+        depth += next.kind == LPAREN ? 1 : next.kind == RPAREN ? -1 : 0;
+        text.append(next.image).append(' ');
+    }
+    return text.toString();
 }

@@ -148,31 +148,33 @@ TableConstraint NamedTableConstraint() :
 {
     SqlIdentifier name = null;
     final TableConstraint constraint;
-    final boolean deferred;
+    final TableConstraint.Timing timing;
     final Span s = Span.of();
 }
 {
     [ <CONSTRAINT> { s.add(this); } name = SimpleIdentifier() ]
     constraint = TableConstraintBody(s, name)
-    deferred = ConstraintTiming()
-    { return deferred ? constraint.deferred() : constraint; }
+    timing = ConstraintTiming()
+    { return constraint.with(timing); }
 }
 
 /**
- * [NOT DEFERRABLE | DEFERRABLE] [INITIALLY {IMMEDIATE | DEFERRED}] [NOT VALID] [NO INHERIT]: true when the check waits
- * for the end of the transaction. NOT VALID leaves out nothing: rows that exist are checked.
- */
-boolean ConstraintTiming() :
+ * [NOT DEFERRABLE | DEFERRABLE] [INITIALLY {IMMEDIATE | DEFERRED}] [NOT VALID] [NO INHERIT]. */
+TableConstraint.Timing ConstraintTiming() :
 {
+    boolean deferrable = false;
     boolean deferred = false;
+    boolean notValid = false;
 }
 {
     (
-        LOOKAHEAD({ wordAhead("DEFERRABLE") }) SimpleIdentifier()
+        LOOKAHEAD({ wordAhead("DEFERRABLE") }) SimpleIdentifier() { deferrable = true; }
     |
-        LOOKAHEAD({ getToken(1).kind == NOT && getToken(2).image.equalsIgnoreCase("DEFERRABLE")
-            || getToken(1).kind == NOT && getToken(2).image.equalsIgnoreCase("VALID") })
+        LOOKAHEAD({ getToken(1).kind == NOT && getToken(2).image.equalsIgnoreCase("DEFERRABLE") })
         <NOT> SimpleIdentifier()
+    |
+        LOOKAHEAD({ getToken(1).kind == NOT && getToken(2).image.equalsIgnoreCase("VALID") })
+        <NOT> SimpleIdentifier() { notValid = true; }
     |
         LOOKAHEAD({ getToken(1).kind == NO && getToken(2).image.equalsIgnoreCase("INHERIT") })
         <NO> SimpleIdentifier()
@@ -180,10 +182,9 @@ boolean ConstraintTiming() :
         LOOKAHEAD({ wordAhead("INITIALLY") && getToken(2).image.equalsIgnoreCase("IMMEDIATE") })
         SimpleIdentifier() SimpleIdentifier()
     |
-        LOOKAHEAD({ wordAhead("INITIALLY") })
-        SimpleIdentifier() <DEFERRED> { deferred = true; }
+        LOOKAHEAD({ wordAhead("INITIALLY") }) SimpleIdentifier() <DEFERRED> { deferred = true; }
     )*
-    { return deferred; }
+    { return new TableConstraint.Timing(deferrable || deferred, deferred, notValid); }
 }
 
 TableConstraint TableConstraintBody(Span s, SqlIdentifier name) :
@@ -275,7 +276,7 @@ ColumnDefinition.Properties ColumnProperty(SqlIdentifier column, ColumnDefinitio
     SqlNode e;
     SqlIdentifier name = null;
     final TableConstraint constraint;
-    final boolean deferred;
+    final TableConstraint.Timing timing;
     final Span s;
 }
 {
@@ -295,8 +296,8 @@ ColumnDefinition.Properties ColumnProperty(SqlIdentifier column, ColumnDefinitio
         <NOT> <NULL> { return properties.withNotNull(); }
     |
         constraint = ColumnConstraint(s, name, column)
-        deferred = ConstraintTiming()
-        { return properties.withConstraint(deferred ? constraint.deferred() : constraint); }
+        timing = ConstraintTiming()
+        { return properties.withConstraint(constraint.with(timing)); }
     )
 }
 

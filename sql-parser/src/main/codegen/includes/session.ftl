@@ -8,6 +8,9 @@ Statement SetStatement() :
 {
     <SET> { s = span(); }
     (
+        LOOKAHEAD({ getToken(1).image.equalsIgnoreCase("CONSTRAINTS") })
+        statement = SetConstraintsTail(s)
+    |
         LOOKAHEAD(2)
         statement = SetSchemaTail(s)
     |
@@ -178,4 +181,15 @@ Statement UseStatement() :
     [ LOOKAHEAD(2) <SCHEMA> ]
     name = SimpleIdentifier()
     { return new UseSchema(s.end(this), name); }
+}
+
+/** CONSTRAINTS {ALL | name, ...} {DEFERRED | IMMEDIATE}. */
+Statement SetConstraintsTail(Span s) :
+{
+    SqlNodeList names = SqlNodeList.EMPTY;
+    boolean deferred = false;
+}
+{
+    <CONSTRAINTS> ( <ALL> | names = NameList() ) ( <DEFERRED> { deferred = true; } | <IMMEDIATE> )
+    { return new SetConstraints(s.end(this), names, deferred); }
 }

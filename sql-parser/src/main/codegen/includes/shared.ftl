@@ -147,11 +147,20 @@ long SignedLong() :
     }
 }
 
+/** A name in an expression, or what the caller wants in its place. */
+SqlNode ExpressionName() :
+{
+    final SqlIdentifier written;
+}
+{
+    written = CompoundIdentifier() { return leaf(written); }
+}
+
 /** A parameter in an expression, or what the caller wants in its place. */
 SqlNode ExpressionParameter() :
 {
     final SqlDynamicParam written;
 }
 {
-    written = DynamicParam() { return parameter(written); }
+    written = DynamicParam() { return leaf(written); }
 }

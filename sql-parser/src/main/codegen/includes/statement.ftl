@@ -104,6 +104,8 @@ SqlNode SqlStmt() :
     |
         statement = DeallocateStatement()
     |
+        statement = CallStatement()
+    |
         statement = UnsupportedStatement()
     )
     { return withoutInnerWrites(statement); }
@@ -434,9 +436,20 @@ SqlNode UnsupportedStatement() :
 {
 }
 {
-    ( <CALL> | <DECLARE> | <UPSERT> )
+    ( <DECLARE> | <UPSERT> )
     {
         throw ParseError.unsupported(getPos(), getToken(0).image.toUpperCase(Locale.ROOT) + " is not supported",
             null);
     }
+}
+
+SqlNode CallStatement() :
+{
+    final Span s;
+    final SqlNode call;
+}
+{
+    <CALL> { s = span(); }
+    call = NamedRoutineCall(SqlFunctionCategory.USER_DEFINED_PROCEDURE, ExprContext.ACCEPT_SUB_QUERY)
+    { return new CallProcedure(s.end(this), (SqlCall) call); }
 }

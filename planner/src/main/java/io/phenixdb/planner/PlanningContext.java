@@ -207,7 +207,8 @@ public record PlanningContext(
     return definition == null ? this : inside(definition.calling(function));
   }
 
-  private PlanningContext inside(@Nullable DefinitionScope other) {
+  /** The same inside a stored definition, or outside of any for null. */
+public PlanningContext inside(@Nullable DefinitionScope other) {
     return new PlanningContext(
         catalog,
         schema,

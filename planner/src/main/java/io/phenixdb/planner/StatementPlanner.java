@@ -1,5 +1,8 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.routine.EmbeddedPlan;
+import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
@@ -24,7 +27,13 @@ public interface StatementPlanner {
   /** Plans one statement, some of whose parameters have given types. */
   PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts);
 
-  /** What a statement that can be planned does with its parameters, by their indexes. */
+  /** Plans a statement of a routine. Its results keep their own types, and its plan is not cached. */
+EmbeddedPlan plan(String sql, PlanningContext context, Variables variables);
+
+/** The type that a routine declares by a text; see {@link RoutineTypes#of}. */
+DeclaredType declaredType(String text, PlanningContext context);
+
+/** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);
 
   /** Plans what follows for the rows that a referential action changes. */

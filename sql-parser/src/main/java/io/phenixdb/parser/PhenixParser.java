@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import java.util.function.UnaryOperator;
 import io.phenixdb.parser.dml.CopyStatement;
 import io.phenixdb.parser.grammar.ParserFactory;
 import io.phenixdb.parser.grammar.ParserFactory.Goal;
@@ -35,14 +36,21 @@ public final class PhenixParser {
    * @param parameters gives the node that stands for a parameter
    */
   public static SqlNode parseStatement(String sql, Function<SqlDynamicParam, SqlNode> parameters) {
-    checkLength(sql);
-    CopyText copy = CopyText.of(sql);
-    return copy == null
-        ? parseOne(sql, parameters)
-        : ((CopyStatement) parseOne(copy.statement(), parameters)).withData(copy.data());
-  }
+    return parseReplacing(sql, leaf -> leaf instanceof SqlDynamicParam parameter ? parameters.apply(parameter) : leaf);
+}
 
-  private static SqlNode parseOne(String text, Function<SqlDynamicParam, SqlNode> parameters) {
+/**
+ * Parses one statement and replaces the parameters and names in its expressions.
+ *
+ * @param leaves gives the node that stands for a parameter or a name
+ */
+public static SqlNode parseReplacing(String sql, UnaryOperator<SqlNode> leaves) {
+checkLength(sql);
+CopyText copy = CopyText.of(sql);
+return copy == null ? parseOne(sql, leaves) : ((CopyStatement) parseOne(copy.statement(), leaves)).withData(copy.data());
+}
+
+  private static SqlNode parseOne(String text, UnaryOperator<SqlNode> leaves) {
     Statement foreign = PostgresObjects.find(text);
     if (foreign != null) {
       return foreign;
@@ -67,7 +75,7 @@ public final class PhenixParser {
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
     return parse(
-        sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, parameters);
+        sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, leaves);
   }
 
   /**
@@ -110,9 +118,9 @@ public final class PhenixParser {
   }
 
   private static SqlNode parse(
-      String sql, Goal goal, Function<SqlDynamicParam, SqlNode> parameters) {
+      String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
     try {
-      return TreeDepth.check(ParserFactory.parse(sql, goal, parameters));
+      return TreeDepth.check(ParserFactory.parse(sql, goal, leaves));
     } catch (StackOverflowError e) {
       throw ParseError.of(
           ParseError.TOO_COMPLEX,

@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
 import io.phenixdb.parser.tree.Statement;
@@ -34,12 +35,10 @@ final class PostgresObjects {
           "\\s*ALTER\\s+(?:"
               + "(?:TYPE|DOMAIN)\\s+(?:\"[^\"]*+\"|[^\\s\"])++\\s+OWNER\\s+TO\\b"
               + "|TABLE\\s+(?:ONLY\\s+)?\\S+\\s+(?:"
-              + "(?:ENABLE|DISABLE)\\s+(?:REPLICA\\s+|ALWAYS\\s+)?(?:TRIGGER|RULE)\\b"
-              + "|REPLICA\\s+IDENTITY\\b|CLUSTER\\s+ON\\b|SET\\s+WITHOUT\\s+(?:OIDS|CLUSTER)\\b"
+              + "REPLICA\\s+IDENTITY\\b|CLUSTER\\s+ON\\b|SET\\s+WITHOUT\\s+(?:OIDS|CLUSTER)\\b"
               + "|(?:SET|RESET)\\s*\\(|SET\\s+(?:TABLESPACE|LOGGED|UNLOGGED)\\b"
               + "|VALIDATE\\s+CONSTRAINT\\b"
-              + "|ALTER\\s+(?:COLUMN\\s+)?\\S+\\s+SET\\s+(?:STATISTICS|STORAGE|COMPRESSION)\\b)"
-              + "|(?:FUNCTION|PROCEDURE|ROUTINE)\\s+[^;]*?\\bOWNER\\s+TO\\b)",
+              + "|ALTER\\s+(?:COLUMN\\s+)?\\S+\\s+SET\\s+(?:STATISTICS|STORAGE|COMPRESSION)\\b))",
           Pattern.CASE_INSENSITIVE);
 
   /** What pg_dump writes around the rows of each table where foreign keys form a circle. */
@@ -62,7 +61,8 @@ final class PostgresObjects {
    * @throws ParseError 0A000 for an object that we have not
    */
   static @Nullable Statement find(String sql) {
-    Matcher triggers = ALL_TRIGGERS.matcher(sql);
+    if (SqlTokens.beginsWith(sql, "DO")) { return RoutineParser.parse(sql); }
+Matcher triggers = ALL_TRIGGERS.matcher(sql);
     if (triggers.matches()) {
       boolean off = triggers.group("switch").equalsIgnoreCase("DISABLE");
       return (Statement)
@@ -81,8 +81,8 @@ final class PostgresObjects {
     String name = head.group("name");
     String title = verb + " " + kind;
     boolean create = verb.equals("CREATE");
-    boolean routine = kind.equals("FUNCTION") || kind.equals("TRIGGER");
-    if (routine && (create || verb.equals("DROP"))) {
+    boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
+if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
       return RoutineParser.parse(sql);
     }
     if (verb.startsWith("COMMENT")) {

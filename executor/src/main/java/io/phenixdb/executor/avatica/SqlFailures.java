@@ -25,7 +25,7 @@ final class SqlFailures {
   /** For JDBC. */
   static SQLException sql(RuntimeException failure) {
     if (failure instanceof DatabaseException known) {
-      return SqlErrors.of(known.state().code(), text(known), known);
+      return SqlErrors.of(known.code(), text(known), known);
     }
     if (failure instanceof AvaticaRuntimeException known) {
       return SqlErrors.of(known.getSqlState(), known.getErrorMessage(), known);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command;
 
+import io.phenixdb.storage.database.Placement;
 import io.phenixdb.executor.copy.FileExport;
 import io.phenixdb.executor.copy.FileImport;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -51,6 +52,7 @@ public final class Commands implements CommandRunner {
       case Command.CheckDatabase ignored -> MaintenanceCommands.CHECK_COLUMNS;
       case Command.AnalyzeCompression ignored -> CompressionRows.COLUMNS;
       case Command.Call call -> AdministrativeCalls.columns(call);
+case Command.RunProcedure call -> call.columns();
       default -> List.of();
     };
   }
@@ -71,6 +73,8 @@ public final class Commands implements CommandRunner {
       case Command.CopyTo ignored -> Placement.READING;
       case Command.SetTier ignored -> Placement.READING;
       case Command.Call ignored -> Placement.READING;
+case Command.RunProcedure ignored -> Placement.READING;
+case Command.SetConstraints ignored -> Placement.READING;
       case Command.Begin ignored -> Placement.OUTSIDE;
       case Command.Commit ignored -> Placement.OUTSIDE;
       case Command.Rollback ignored -> Placement.OUTSIDE;
@@ -189,6 +193,8 @@ public final class Commands implements CommandRunner {
       case Command.Analyze analyze -> maintenance.analyze(analyze);
       case Command.AnalyzeCompression analyze -> CompressionRows.of(analyze.table(), context);
       case Command.Call call -> calls.run(call, parameters, context);
+case Command.RunProcedure call -> context.runProcedure(call, parameters);
+case Command.SetConstraints set -> { context.setConstraints(set); yield Outcome.DONE; }
     };
   }
 

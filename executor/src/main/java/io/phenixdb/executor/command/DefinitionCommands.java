@@ -1,5 +1,7 @@
 package io.phenixdb.executor.command;
 
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -105,7 +107,7 @@ final class DefinitionCommands {
     }
     // Rows that a policy hides from the user must be filled and checked, too.
     for (String fill : change.fillSql()) {
-      modify(context.planUnlimited(fill), new @Nullable Object[0], context);
+      modify(context.planUnlimited(fill), context.execution(new @Nullable Object[0], null).withTriggers(Triggers.NONE));
     }
     if (relaxed) {
       for (CatalogChange each : change.changes()) {
@@ -236,6 +238,15 @@ final class DefinitionCommands {
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
+try (Triggers triggers = context.execution(new @Nullable Object[0], null).routines().triggers()) {
+truncate.tables().forEach(table -> triggers.begin(Triggers.Change.of(table, TriggerDefinition.Event.TRUNCATE)));
+empty(truncate, context);
+triggers.finish();
+}
+return Outcome.DONE;
+}
+
+private void empty(Command.Truncate truncate, CommandContext context) {
     Transaction transaction = context.transaction();
     truncate.tables().forEach(transaction::truncate);
     int position = transaction.position();
@@ -249,7 +260,6 @@ final class DefinitionCommands {
     // Rows that foreign keys refer to cannot leave with their partition.
     transaction.completeStatement(position);
     truncate.restarts().forEach(restart -> restart(restart, context));
-    return Outcome.DONE;
   }
 
   Outcome restart(Command.RestartSequence restart, CommandContext context) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** SET, RESET, SHOW and ALTER SYSTEM. */
-final class SettingCommands {
+public final class SettingCommands {
 
   static List<ResultColumn> columns(Command.ShowOption show) {
     String name = show.name();
@@ -38,7 +38,8 @@ final class SettingCommands {
     return change(change, context);
   }
 
-  private static Outcome change(Command change, CommandContext context) {
+  /** Runs SetOption, SetSchema or SetRole. */
+public static Outcome change(Command change, CommandContext context) {
     switch (change) {
       case Command.SetOption option -> set(option, context);
       case Command.SetSchema set -> context.session().setSchema(set.schema());

@@ -1,5 +1,10 @@
 package io.phenixdb.executor.compile;
 
+import java.util.Arrays;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.operator.ExecutionContext;
+import org.jspecify.annotations.Nullable;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
@@ -119,7 +124,8 @@ final class FunctionCompiler {
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
       case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
-      case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
+      case InterpretedFunction routine -> call(routine, interpreted(routine, type), arguments, type);
+case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
     };
   }
 
@@ -152,7 +158,15 @@ final class FunctionCompiler {
         function.isSteadyFor(Stability.STATEMENT));
   }
 
-  private static Evaluator logic(LogicOperator operator, List<Evaluator> arguments, DataType type) {
+  private static RowFunction.Factory interpreted(InterpretedFunction function, DataType type) {
+return args -> (row, out) -> {
+@Nullable Object[] values = new @Nullable Object[args.count()];
+Arrays.setAll(values, i -> BoxedValues.get(args.column(i), args.position(i, row)));
+BoxedValues.append(out, ((ExecutionContext) args.context()).routines().call(function, values, type));
+};
+}
+
+private static Evaluator logic(LogicOperator operator, List<Evaluator> arguments, DataType type) {
     return switch (operator) {
       case AND ->
           arguments.size() == 1 ? arguments.getFirst() : new LogicEvaluator(arguments, true);

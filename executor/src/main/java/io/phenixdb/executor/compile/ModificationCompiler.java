@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
 import io.phenixdb.executor.modify.InsertModification;
@@ -7,7 +8,6 @@ import io.phenixdb.executor.modify.LockModification;
 import io.phenixdb.executor.modify.MergeModification;
 import io.phenixdb.executor.modify.Modification;
 import io.phenixdb.executor.modify.RowEvaluators;
-import io.phenixdb.executor.modify.TriggeredModification;
 import io.phenixdb.executor.modify.UpdateModification;
 import io.phenixdb.executor.modify.WithModifications;
 import io.phenixdb.executor.operator.CompiledModification;
@@ -39,23 +39,11 @@ final class ModificationCompiler {
     return switch (plan) {
       case ModifyPlan.OfTable one -> compile(one);
       case ModifyPlan.WithModifications all -> compile(all);
-      case ModifyPlan.WithTriggers all -> compile(all);
+      
     };
   }
 
-  private TriggeredModification compile(ModifyPlan.WithTriggers plan) {
-    List<TriggeredModification.Reaction> reactions = new ArrayList<>();
-    for (ModifyPlan.Reaction reaction : plan.reactions()) {
-      ModifyPlan statement = reaction.statement();
-      reactions.add(
-          new TriggeredModification.Reaction(
-              reaction.eachRow(),
-              expressions.compileOptional(reaction.condition()),
-              statement == null ? null : compile(statement)));
-    }
-    return new TriggeredModification(
-        plan, compile(plan.change()), expressions.compileAll(plan.returned()), reactions);
-  }
+  
 
   private WithModifications compile(ModifyPlan.WithModifications plan) {
     List<WithModifications.Part> parts = new ArrayList<>();
@@ -124,7 +112,7 @@ final class ModificationCompiler {
     return new ConflictRule(
         conflict.key(),
         conflict.update() == null ? null : expressions.compileAll(conflict.update()),
-        expressions.compileOptional(conflict.where()),
+        conflict.assigned(), expressions.compileOptional(conflict.where()),
         expressions.compileOptional(conflict.reachable()));
   }
 
@@ -133,8 +121,7 @@ final class ModificationCompiler {
    * be changed while it goes on, for a scan does not see what came after its start.
    */
   private static boolean readsOnce(PhysicalPlan plan) {
-    return SubqueryPlans.of(plan).isEmpty()
-        && switch (plan) {
+    return SubqueryPlans.of(plan).isEmpty() && !Effects.callsRoutine(plan, function -> true) && switch (plan) {
           case PhysicalPlan.SegmentScan scan -> true;
           case PhysicalPlan.IndexScan index -> index.order() == null;
           case PhysicalPlan.KeyLookup lookup -> lookup.index() == null;
@@ -163,8 +150,7 @@ final class ModificationCompiler {
           case PhysicalPlan.IndexScan index -> index.scan().table().id() != tableId;
           default -> false;
         };
-    return itself
-        && SubqueryPlans.of(plan).isEmpty()
+    return itself && !Effects.callsRoutine(plan, function -> true) && SubqueryPlans.of(plan).isEmpty()
         && plan.inputs().stream().allMatch(input -> independent(input, tableId));
   }
 }

@@ -1,5 +1,9 @@
 package io.phenixdb.executor.connection;
 
+import java.util.function.Consumer;
+import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.routine.RoutineCache;
+import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.SequenceValues;
@@ -75,6 +79,12 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final SequenceValues sequences = new SequenceValues();
   private final StatementRecorder recorder;
   private @Nullable CopySource copySource;
+private @Nullable Consumer<Notice> noticeListener;
+private final RoutineCache routines;
+private final DeferredTriggers deferredTriggers;
+
+/** Whether a SECURITY DEFINER function runs. */
+private boolean acting;
   private volatile boolean closed;
   private volatile boolean leaderOnly;
   private volatile String endReason = "the session is closed";
@@ -94,7 +104,9 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.connectedMillis = services.clock().millis();
     this.effects = new TransactionEffects(services.registry().channels());
     this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
-    this.temporaryTables = new TemporaryTables(services, id);
+    this.routines = new RoutineCache(services.planner(), services.runner());
+this.deferredTriggers = new DeferredTriggers(effects);
+this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
         new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
     this.planning = new PlanningWatch(this, services.clock());
@@ -162,7 +174,33 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return requestCancel.of(Cancellation.after(limit));
   }
 
-  PlanningWatch planning() {
+  RoutineRunner newRoutines(RunningStatement statement) { return new RoutineRunner(new SessionRoutineHost(this, services, transactions, preparer, statement), routines); }
+
+DeferredTriggers deferredTriggers() { return deferredTriggers; }
+
+@Nullable Consumer<Notice> noticeListener() { return noticeListener; }
+
+@Override public void onNotice(Consumer<Notice> listener) { noticeListener = listener; }
+
+/** Runs statements in the name of a function's owner; gives what ends that. */
+Runnable actAs(String owner) {
+String before = role;
+boolean wasActing = acting;
+act(owner, true);
+return () -> act(before, wasActing);
+}
+
+private void act(String name, boolean ofDefiner) { role = name; acting = ofDefiner; preparer.actAs(name); view = newView(); }
+
+/** Fires the triggers that wait for the commit of the open transaction; when one fails, it is rolled back. */
+private void fireDeferred() {
+if (!deferredTriggers.isEmpty() && transactions.open() != null) {
+try (PreparedStatement immediate = prepare("SET CONSTRAINTS ALL IMMEDIATE")) { immediate.execute(List.of(), 0, 0).close(); }
+catch (DatabaseException failure) { transactions.rollback(); throw failure; }
+}
+}
+
+PlanningWatch planning() {
     return planning;
   }
 
@@ -337,14 +375,12 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public void setAutoCommit(boolean autoCommit) {
-    locked(() -> transactions.setAutoCommit(autoCommit));
+    locked(() -> { if (autoCommit && !transactions.autoCommit()) { fireDeferred(); } transactions.setAutoCommit(autoCommit); });
   }
 
   @Override
   public void commit() {
-    locked(() -> {
-      transactions.commit();
-    });
+    locked(() -> { fireDeferred(); transactions.commit(); });
   }
 
   @Override
@@ -484,7 +520,8 @@ public final class EmbeddedSession implements Session, SessionInfo {
   @Override
   public void setRole(@Nullable String name) {
     locked(() -> {
-      String wanted = name == null ? user : name;
+      if (acting) { throw new DatabaseException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied: a SECURITY DEFINER function cannot set the role"); }
+String wanted = name == null ? user : name;
       AccessControl access = catalog().access();
       if (name != null && access.role(name) == null) {
         throw new DatabaseException(

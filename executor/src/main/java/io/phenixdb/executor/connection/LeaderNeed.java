@@ -25,7 +25,7 @@ public enum LeaderNeed {
     }
     boolean mayWrite = !session.readOnly();
     LeaderNeed otherwise = mayWrite && !session.autoCommit() ? PREFERRED : NONE;
-    if (plan.writes()) {
+    if (plan.mayWrite()) {
       return mayWrite ? REQUIRED : NONE;
     }
     return switch (plan.planned()) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
@@ -68,11 +69,15 @@ record PreparedPlan(
    *
    * @param effective whether it changes something, so that it runs even if nobody reads its rows
    * @param files whether it reads files
+   * @param routines whether it calls interpreted functions
+   * @param writing whether one of those may write
    */
-  record QueryBody(CompiledPlan plan, boolean effective, boolean files) implements Body {
-    QueryBody(CompiledPlan plan) {
-      this(plan, Effects.of(plan.plan()), FileReads.in(plan.plan()));
-    }
+  record QueryBody(CompiledPlan plan, boolean effective, boolean files, boolean routines, boolean writing) implements Body {
+QueryBody(CompiledPlan plan) { this(plan, Effects.callsRoutine(plan.plan(), function -> true)); }
+
+private QueryBody(CompiledPlan plan, boolean routines) {
+this(plan, routines || Effects.of(plan.plan()), FileReads.in(plan.plan()), routines, routines && Effects.callsRoutine(plan.plan(), FunctionDefinition::isVolatile));
+}
   }
 
   /**
@@ -81,10 +86,10 @@ record PreparedPlan(
    * @param brief whether it takes turns with other writers ({@link WriterTurns})
    * @param files whether it reads files
    */
-  record ModificationBody(CompiledModification modification, boolean brief, boolean files)
+  record ModificationBody(CompiledModification modification, boolean brief, boolean files, boolean routines)
       implements Body {
     ModificationBody(CompiledModification modification) {
-      this(modification, WriterTurns.brief(modification.plan()), FileReads.in(modification.plan()));
+      this(modification, WriterTurns.brief(modification.plan()), FileReads.in(modification.plan()), Effects.callsRoutine(modification.plan(), function -> true));
     }
   }
 
@@ -142,7 +147,28 @@ record PreparedPlan(
     };
   }
 
-  /** Under which kind its time is counted. */
+  /** Whether it writes, or runs a routine that writes if the transaction lets it. */
+boolean mayWrite() {
+return writes() || switch (body) {
+case QueryBody query -> query.writing();
+case ExplainBody explain -> explain.statement().analyze() && explain.statement().statement() instanceof PlannedStatement.Query query && Effects.callsRoutine(query.plan(), FunctionDefinition::isVolatile);
+default -> planned instanceof Command.RunProcedure || planned instanceof Command.SetConstraints;
+};
+}
+
+/** Whether its plans may call interpreted functions. */
+boolean callsRoutine() {
+return switch (body) {
+case QueryBody query -> query.routines();
+case ModificationBody modification -> modification.routines();
+case ExplainBody _, CommandBody _ -> !catalog.functions().isEmpty();
+};
+}
+
+/** Whether it depends on its snapshot while the routines that it calls run. */
+boolean readsTables() { return body instanceof QueryBody query ? Effects.readsTables(query.plan().plan()) : !(planned instanceof Command.RunProcedure); }
+
+/** Under which kind its time is counted. */
   StatementKind kind() {
     return switch (body) {
       case QueryBody ignored -> StatementKind.QUERY;
@@ -197,6 +223,8 @@ record PreparedPlan(
       case Command.Analyze ignored -> StatementKind.OTHER;
       case Command.AnalyzeCompression ignored -> StatementKind.OTHER;
       case Command.Call ignored -> StatementKind.OTHER;
+case Command.RunProcedure ignored -> StatementKind.OTHER;
+case Command.SetConstraints ignored -> StatementKind.TRANSACTION;
     };
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -98,7 +100,7 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public ExecutionContext execution(@Nullable Object[] parameters, @Nullable QueryProfile profile) {
-    return statement.context(parameters, profile);
+    return statement.context(parameters, profile).in(session.view());
   }
 
   @Override
@@ -160,4 +162,17 @@ final class SessionCommandContext implements CommandContext {
   public void forgetSequenceValues() {
     session.view().sequences().forget();
   }
+
+@Override public Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters) { return statement.routines().run(call, parameters, true); }
+
+@Override public void setConstraints(Command.SetConstraints set) {
+Transaction transaction = transaction();
+ConstraintModes before = transaction.constraintModes();
+transaction.setConstraintModes(before.with(set.names(), set.deferred()));
+transactions.onEnd(() -> transaction.setConstraintModes(before));
+if (!set.deferred()) {
+transaction.checkImmediateConstraints();
+session.deferredTriggers().fire(call -> !call.isDeferred(transaction), statement.routines());
+}
+}
 }

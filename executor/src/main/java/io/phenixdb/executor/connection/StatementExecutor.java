@@ -96,8 +96,7 @@ final class StatementExecutor {
 
   /** A refresh races with that in the background. */
   private static boolean races(PreparedPlan plan) {
-    return plan.body() instanceof ModificationBody
-        || (plan.body() instanceof CommandBody body
+    return plan.body() instanceof ModificationBody || (plan.body() instanceof QueryBody query && query.writing()) || (plan.body() instanceof CommandBody body
             && body.command() instanceof Command.RefreshContinuous);
   }
 
@@ -163,7 +162,7 @@ final class StatementExecutor {
     return switch (plan) {
       case ModifyPlan.Insert insert -> insert.onConflict() != null;
       case ModifyPlan.OfTable other -> false;
-      case ModifyPlan.WithTriggers all -> resolvesConflicts(all.change());
+      
       case ModifyPlan.WithModifications all ->
           all.inputs().stream()
               .anyMatch(part -> part instanceof ModifyPlan inner && resolvesConflicts(inner));
@@ -264,16 +263,7 @@ final class StatementExecutor {
     StatementActivity activity =
         new StatementActivity(plan.sql(), now.toEpochMilli(), cancellation);
     try {
-      return new RunningStatement(
-          services,
-          session.view(),
-          activity,
-          session.activities(),
-          plan,
-          session.recorder(),
-          now,
-          unit(plan, cancellation, turn),
-          session.newResources());
+      return new RunningStatement(session, services, activity, plan, now, unit(plan, cancellation, turn));
     } catch (RuntimeException | Error failure) {
       DatabaseException translated = Failures.translate(failure);
       services.metrics().failed(translated.state());
@@ -288,8 +278,9 @@ final class StatementExecutor {
     if (outside) {
       return StatementUnit.none();
     }
-    StatementUnit unit = transactions.begin(plan.writes());
-    if (plan.writes()) {
+    boolean writes = plan.writes() || (plan.mayWrite() && !transactions.readOnly() && services.engine().mayWrite());
+StatementUnit unit = transactions.begin(writes);
+if (writes) {
       unit.transaction()
           .setCaller(
               Caller.current(),

@@ -231,7 +231,13 @@ final class StatementPreparer {
     return watch.watch(key.sql(), () -> services.planner().plan(key.sql(), context, key.casts()));
   }
 
-  private PlanningContext context(
+  /** What the statements of a routine are planned with. */
+PlanningContext context(String schema, Transaction transaction) { return context(GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false); }
+
+/** Plans in the name of another user for a time; a plan that is kept knows its user. */
+void actAs(String name) { user = name; }
+
+private PlanningContext context(
       GeneratedKeys generatedKeys,
       Catalog catalog,
       String schema,

@@ -58,7 +58,7 @@ final class StatementRecorder {
             sql,
             startedMillis,
             TimeUnit.NANOSECONDS.toMicros(elapsedNanos),
-            failure == null ? null : failure.state().code(),
+            failure == null ? null : failure.code(),
             failure == null ? null : failure.getMessage(),
             plan));
   }

@@ -69,7 +69,10 @@ final class StatementUnit {
     return transaction;
   }
 
-  void bind(TransactionBound result) {
+  /** Whether its success commits changes. */
+boolean commits() { return own && writes && !ended; }
+
+void bind(TransactionBound result) {
     if (scope != null && !own) {
       scope.bind(result);
     }

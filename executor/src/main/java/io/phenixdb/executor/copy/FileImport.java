@@ -1,5 +1,9 @@
 package io.phenixdb.executor.copy;
 
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.FileNames;
 import io.phenixdb.executor.file.ReadableFile;
@@ -37,24 +41,33 @@ public final class FileImport {
 
   /** Runs the statement in the context's transaction; gives the rows inserted. */
   public Outcome run(Command.CopyFrom copy, CommandContext context) {
+try (Triggers triggers = context.execution(new @Nullable Object[0], null).routines().triggers()) {
+triggers.begin(Triggers.Change.of(copy.table(), TriggerDefinition.Event.INSERT));
+Outcome outcome = load(copy, context, columns -> new BatchInserter(runner, copy, columns, context, triggers));
+triggers.finish();
+return outcome;
+}
+}
+
+private Outcome load(Command.CopyFrom copy, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
     String data = copy.data();
     if (data != null) {
       FileFormat format = FileFormats.named(copy.format().isEmpty() ? "text" : copy.format());
-      return text(copy, format, context).run(data);
+      return text(copy, format, context, inserters).run(data);
     }
     String file = copy.file();
     if (file == null) {
-      return sent(copy, context);
+      return sent(copy, context, inserters);
     }
     List<SourceFile> files = FileNames.find(List.of(file));
     FileFormat format = FileFormats.ofCopy(copy.format(), files.getFirst());
     return format instanceof CsvFormat || format instanceof TabFormat
-        ? text(copy, format, context).run(files)
-        : Outcome.count(table(copy, format, files, context));
+        ? text(copy, format, context, inserters).run(files)
+        : Outcome.count(table(copy, format, files, context, inserters));
   }
 
   /** Inserts rows that the client sends as the statement runs. */
-  private Outcome sent(Command.CopyFrom copy, CommandContext context) {
+  private Outcome sent(Command.CopyFrom copy, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
     CopySource source = context.copySource();
     if (source == null) {
       throw new DatabaseException(
@@ -67,12 +80,12 @@ public final class FileImport {
     }
     if (copy.format().equalsIgnoreCase(PhysicalPlan.Records.BINARY)) {
       copy.options().requireOnly(Set.of(), "binary data");
-      BatchInserter inserter = new BatchInserter(runner, copy, copy.columns(), context);
+      BatchInserter inserter = inserters.apply(copy.columns());
       return Outcome.count(
           insert(source.binary(inserter.types()), inserter, "the data", -1, context));
     }
     FileFormat format = FileFormats.named(copy.format().isEmpty() ? "text" : copy.format());
-    return text(copy, format, context).run(source.text(copy.columns().size()));
+    return text(copy, format, context, inserters).run(source.text(copy.columns().size()));
   }
 
   /** Inserts all rows; {@code total} is their number, or negative when nobody knows. */
@@ -91,19 +104,19 @@ public final class FileImport {
     return inserter.inserted();
   }
 
-  private TextImport text(Command.CopyFrom copy, FileFormat format, CommandContext context) {
+  private TextImport text(Command.CopyFrom copy, FileFormat format, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
     if (!(format instanceof CsvFormat || format instanceof TabFormat)) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED, "rows behind COPY FROM STDIN are csv or text");
     }
     copy.options().requireOnly(format.options(), "a " + format.name() + " file");
-    return new TextImport(runner, copy, format instanceof TabFormat, context);
+    return new TextImport(inserters, copy, format instanceof TabFormat, context);
   }
 
   private long table(
-      Command.CopyFrom copy, FileFormat format, List<SourceFile> files, CommandContext context) {
+      Command.CopyFrom copy, FileFormat format, List<SourceFile> files, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
     copy.options().requireOnly(format.options(), "a " + format.name() + " file");
-    BatchInserter inserter = new BatchInserter(runner, copy, copy.columns(), context);
+    BatchInserter inserter = inserters.apply(copy.columns());
     List<FileColumn> wanted = new ArrayList<>();
     for (int i = 0; i < copy.columns().size(); i++) {
       String name = copy.table().columns().get(copy.columns().get(i)).name();

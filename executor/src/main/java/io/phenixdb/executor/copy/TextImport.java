@@ -1,5 +1,6 @@
 package io.phenixdb.executor.copy;
 
+import java.util.function.Function;
 import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.CsvBatches;
@@ -15,7 +16,6 @@ import io.phenixdb.executor.file.text.SkippedRecords;
 import io.phenixdb.executor.file.text.TabFormat;
 import io.phenixdb.executor.file.text.TabReader;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Inserts the records of texts, CSV or tabbed. Used for one statement. */
 final class TextImport {
-  private final PlanRunner runner;
+  private final Function<List<Integer>, BatchInserter> inserters;
   private final Command.CopyFrom copy;
   private final FileOptions options;
   private final boolean tabbed;
@@ -49,8 +49,8 @@ final class TextImport {
   private final @Nullable SkippedRecords skipped;
   private long inserted;
 
-  TextImport(PlanRunner runner, Command.CopyFrom copy, boolean tabbed, CommandContext context) {
-    this.runner = runner;
+  TextImport(Function<List<Integer>, BatchInserter> inserters, Command.CopyFrom copy, boolean tabbed, CommandContext context) {
+    this.inserters = inserters;
     this.copy = copy;
     this.options = copy.options();
     this.tabbed = tabbed;
@@ -110,7 +110,7 @@ final class TextImport {
     BufferedReader text = new BufferedReader(source, HeaderLine.MOST_CHARACTERS);
     RecordReader records = open(text, name);
     FieldPlaces places = FieldPlaces.of(records, copy, tabbed, name);
-    BatchInserter inserter = new BatchInserter(runner, copy, places.columns(), context);
+    BatchInserter inserter = inserters.apply(places.columns());
     ExecutionContext execution = context.execution(new @Nullable Object[0], null);
     List<FieldValues> fields = places.values(inserter.types(), execution.datetimeInput());
     RecordRules rules =

@@ -1,5 +1,8 @@
 package io.phenixdb.executor.forwarding;
 
+import java.util.function.Consumer;
+import io.phenixdb.executor.operator.Notice;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.forwarding.Request.Operation;
@@ -286,7 +289,9 @@ final class ForwardingSession implements Session {
     route.setCopySource(source);
   }
 
-  @Override
+  @Override public void onNotice(Consumer<Notice> listener) { local.onNotice(listener); }
+
+@Override
   public Inbox inbox() {
     route.takeNotifications();
     return local.inbox();

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.hash.KeyIndex;
@@ -219,16 +221,16 @@ final class ConflictRun {
     }
     Batch both = Batch.of(count, columns);
     if (rule.where() != null) {
-      int[] passed = new int[count];
-      int kept = Selection.positions(rule.where().evaluate(both, context), passed);
-      for (int i = 0; i < kept; i++) {
-        rowIds[i] = rowIds[passed[i]];
-        positions[i] = positions[passed[i]];
-      }
-      both = both.select(passed, kept);
+      int[] chosen = new int[count];
+int kept = Selection.positions(rule.where().evaluate(both, context), chosen);
+for (int i = 0; i < kept; i++) { rowIds[i] = rowIds[chosen[i]]; positions[i] = positions[chosen[i]]; }
+both = both.select(chosen, kept);
       rowIds = Arrays.copyOf(rowIds, kept);
     }
-    Batch changed = ProjectOperator.project(both, update, context);
+    Triggers.Passed passed = writer.triggers().update(new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()), rowIds, ProjectOperator.project(both, update, context));
+rowIds = passed.of(rowIds);
+if (passed.positions() instanceof int[] left) { for (int i = 0; i < left.length; i++) { positions[i] = positions[left[i]]; } }
+Batch changed = passed.rows();
     if (changed.size() > 0) {
       evaluators.check(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.batch.Batch;
@@ -23,8 +24,8 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
   private final Map<Long, RowIdTracker> touched = new HashMap<>();
   private final List<Runnable> changes = new ArrayList<>();
 
-  DeferredWriter(ExecutionContext context) {
-    this.transaction = new DirectWriter(context.transaction());
+  DeferredWriter(ExecutionContext context, Triggers triggers) {
+    this.transaction = new DirectWriter(context.transaction(), triggers);
     this.memory = new Buffer(context.memory());
   }
 
@@ -55,7 +56,9 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
     return touched.computeIfAbsent(table.id(), id -> new RowIdTracker());
   }
 
-  /** Makes the changes in the order in which they came. */
+  @Override public Triggers triggers() { return transaction.triggers(); }
+
+/** Makes the changes in the order in which they came. */
   void apply() {
     changes.forEach(Runnable::run);
     changes.clear();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Transaction;
@@ -7,10 +8,12 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Writes into the transaction at once: for a statement that changes one table. */
-record DirectWriter(Transaction transaction) implements RowWriter {
+record DirectWriter(Transaction transaction, Triggers triggers) implements RowWriter {
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
-    return transaction.insert(table, rows);
+    long[] rowIds = transaction.insert(table, rows);
+triggers.inserted(table, rows);
+return rowIds;
   }
 
   @Override

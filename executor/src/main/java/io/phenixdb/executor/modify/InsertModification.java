@@ -1,5 +1,6 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
@@ -38,9 +39,9 @@ public final class InsertModification extends Modification {
   }
 
   @Override
-  public boolean takesParameterRows() {
-    return parameterRows != null;
-  }
+  public boolean takesParameterRows(Catalog catalog) {
+return parameterRows != null && catalog.triggersOf(evaluators.table().id()).isEmpty();
+}
 
   @Override
   public void runAll(ExecutionContext context, Batch parameters) {
@@ -76,7 +77,15 @@ public final class InsertModification extends Modification {
 
       @Override
       public void add(Batch rows) {
-        advanceSequences(rows, context);
+if (!writer.triggers().concern(evaluators.table())) { insert(rows); return; }
+// The trigger for a row sees the rows before it.
+for (int row = 0; row < rows.size(); row++) {
+Batch passed = writer.triggers().beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1));
+if (passed.size() > 0) { insert(passed); }
+}
+}
+
+private void insert(Batch rows) { advanceSequences(rows, context);
         if (resolver != null) {
           count += resolver.add(rows);
           return;

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
@@ -17,9 +19,12 @@ public final class MergeModification extends Modification {
   private static final long REFUSED = 4;
   private static final long REMAINDER = 5;
 
+private final Triggers.Change updates;
+
   /** A merge; input: action, row id, values of all columns. */
   public MergeModification(ModifyPlan.Merge plan, Operator input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
+this.updates = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
   }
 
   @Override
@@ -83,33 +88,33 @@ public final class MergeModification extends Modification {
 
     private void delete(Batch rows) {
       if (rows.size() > 0) {
-        writer.delete(evaluators.table(), targets(rows));
-        output.add(values(rows));
-        count += rows.size();
+        long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
+writer.delete(evaluators.table(), rowIds);
+output.add(values(withIds(rows, 1, rowIds)));
+count += rowIds.length;
       }
     }
 
     private void update(Batch rows) {
       if (rows.size() > 0) {
-        Batch values = values(rows);
-        evaluators.check(values, Rule.UPDATE_POLICY, context);
-        writer.update(evaluators.table(), targets(rows), values, null);
-        output.add(values);
-        count += rows.size();
+        long[] rowIds = targets(rows);
+Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
+evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
+writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
+output.add(passed.rows());
+count += passed.rows().size();
       }
     }
 
     private long insert(Batch rows, boolean returned) {
-      if (rows.size() > 0) {
-        Batch values = values(rows);
-        evaluators.check(values, Rule.INSERT_POLICY, context);
+      Batch values = writer.triggers().beforeInsert(evaluators.table(), values(rows));
+if (values.size() > 0) { evaluators.check(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
         if (returned) {
           output.add(values);
         }
       }
-      return rows.size();
-    }
+      return values.size(); }
 
     @Override
     public long updateCount() {

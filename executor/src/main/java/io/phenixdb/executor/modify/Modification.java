@@ -1,5 +1,7 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.Cursors;
@@ -14,6 +16,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +86,13 @@ public abstract sealed class Modification implements CompiledModification
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
     boolean done = false;
-    try {
-      RowEvaluators.Output output = evaluators.output(context);
-      Run run = start(context, output, new DirectWriter(transaction));
-      feed(run, context);
-      transaction.completeStatement(position);
+    try (TriggerScope scope = new TriggerScope(context)) {
+Triggers triggers = scope.triggers();
+boolean triggered = begin(triggers);
+RowEvaluators.Output output = evaluators.output(context);
+Run run = start(context, output, new DirectWriter(transaction, triggers));
+feed(run, context, streams && !triggered);
+scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);
     } finally {
@@ -102,7 +107,8 @@ public abstract sealed class Modification implements CompiledModification
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
     RowEvaluators.Output output = evaluators.output(context);
-    Run run = start(context, output, writer);
+    var unused = begin(writer.triggers());
+Run run = start(context, output, writer);
     List<Batch> batches = Cursors.drain(input, context, writer.memory());
     if (comparesRows() && batches.size() > 1) {
       List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
@@ -131,8 +137,28 @@ public abstract sealed class Modification implements CompiledModification
     }
   }
 
-  private void feed(Run run, ExecutionContext context) {
-    if (streams) {
+  /** Fires the triggers that come before the statement; tells whether the table has any for it. */
+private boolean begin(Triggers triggers) {
+if (!triggers.concern(plan.table())) { return false; }
+List<Triggers.Change> changes = changes(plan);
+changes.forEach(triggers::begin);
+return !changes.isEmpty();
+}
+
+private static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
+TableDefinition table = plan.table();
+return switch (plan) {
+case ModifyPlan.Insert insert when insert.onConflict() instanceof ModifyPlan.OnConflict conflict && conflict.update() != null ->
+List.of(Triggers.Change.of(table, Event.INSERT), new Triggers.Change(table, Event.UPDATE, conflict.assigned()));
+case ModifyPlan.Insert _ -> List.of(Triggers.Change.of(table, Event.INSERT));
+case ModifyPlan.Update update -> List.of(new Triggers.Change(table, Event.UPDATE, update.assigned()));
+case ModifyPlan.Delete _ -> List.of(Triggers.Change.of(table, Event.DELETE));
+case ModifyPlan.Merge merge -> merge.events().stream().map(event -> new Triggers.Change(table, event, merge.assigned())).toList();
+case ModifyPlan.Lock _ -> List.of();
+};
+}
+
+private void feed(Run run, ExecutionContext context, boolean streaming) { if (streaming) {
       try (BatchCursor cursor = input.open(context)) {
         for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
           context.checkCancelled();
@@ -170,4 +196,13 @@ public abstract sealed class Modification implements CompiledModification
   static long[] rowIds(LongColumn column) {
     return java.util.Arrays.copyOf(column.values(), column.size());
   }
+
+/** Those of some rows that have the given ids, which are in the order of the rows. */
+static Batch withIds(Batch rows, int idColumn, long[] rowIds) {
+if (rowIds.length == rows.size()) { return rows; }
+LongColumn ids = (LongColumn) rows.column(idColumn);
+int[] positions = new int[rowIds.length];
+for (int row = 0, found = 0; found < positions.length; row++) { if (ids.get(row) == rowIds[found]) { positions[found++] = row; } }
+return rows.select(positions, positions.length);
+}
 }

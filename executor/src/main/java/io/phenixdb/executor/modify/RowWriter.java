@@ -1,5 +1,6 @@
 package io.phenixdb.executor.modify;
 
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.BitSet;
@@ -23,6 +24,9 @@ interface RowWriter {
   /** Deletes rows. */
   void delete(TableDefinition table, long[] rowIds);
 
-  /** The rows of a table that whoever shares this writer has changed. */
+  /** The triggers of the statement. */
+Triggers triggers();
+
+/** The rows of a table that whoever shares this writer has changed. */
   RowIdTracker touched(TableDefinition table);
 }

@@ -1,5 +1,9 @@
 package io.phenixdb.executor.modify;
 
+import java.util.Arrays;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
@@ -14,16 +18,18 @@ import java.util.BitSet;
  */
 public final class UpdateModification extends Modification {
   private final BitSet assigned;
+private final Triggers.Change change;
 
   /**
-   * An update; input: row id, new values of all columns, and the old ones for triggers.
+   * An update; input: row id, new values of all columns, and what RETURNING reads of other tables.
    *
    * @param streams whether the input reads the table once, row by row
    */
   public UpdateModification(
       ModifyPlan.Update plan, Operator input, RowEvaluators evaluators, boolean streams) {
     super(plan, input, evaluators, streams);
-    assigned = new BitSet();
+    change = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
+assigned = new BitSet();
     plan.assigned().forEach(assigned::set);
   }
 
@@ -39,11 +45,15 @@ public final class UpdateModification extends Modification {
         if (rows.size() == 0) {
           return;
         }
-        Batch values = columns(rows, 1, evaluators.table().columns().size());
-        evaluators.check(values, Rule.UPDATE_POLICY, context);
-        writer.update(evaluators.table(), rowIds((LongColumn) rows.column(0)), values, assigned);
-        output.add(columns(rows, 1, rows.width() - 1));
-        count += rows.size();
+        long[] rowIds = rowIds((LongColumn) rows.column(0));
+Triggers.Passed passed = writer.triggers().update(change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
+Batch values = passed.rows();
+if (values.size() == 0) { return; }
+evaluators.check(values, Rule.UPDATE_POLICY, context);
+writer.update(evaluators.table(), passed.of(rowIds), values, passed.positions() == null ? assigned : null);
+Batch returned = columns(rows, 1, rows.width() - 1);
+output.add(passed.positions() instanceof int[] left ? withValues(returned.select(left, left.length), values) : returned);
+count += values.size();
       }
 
       @Override
@@ -52,4 +62,11 @@ public final class UpdateModification extends Modification {
       }
     };
   }
+
+/** Rows with other values in their first columns. */
+private static Batch withValues(Batch rows, Batch values) {
+ColumnVector[] columns = new ColumnVector[rows.width()];
+Arrays.setAll(columns, i -> i < values.width() ? values.column(i) : rows.column(i));
+return Batch.of(rows.size(), columns);
+}
 }

@@ -107,7 +107,7 @@ public final class WithModifications implements CompiledModification {
     long started = profile == null ? 0 : System.nanoTime();
     List<MaterializedRows> returned = new ArrayList<>();
     boolean done = false;
-    try (DeferredWriter writer = new DeferredWriter(context)) {
+    try (TriggerScope triggers = new TriggerScope(context); DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
       for (Part part : parts) {
         MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);
@@ -116,7 +116,7 @@ public final class WithModifications implements CompiledModification {
       }
       ModifyResult result = last.run(context, writer);
       writer.apply();
-      transaction.completeStatement(position);
+      triggers.complete(transaction, position);
       done = true;
       Modification.measure(profile, started, result.updateCount());
       return result;

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.batch.Batch;
 
@@ -16,8 +17,8 @@ public interface CompiledModification {
    */
   ModifyResult run(ExecutionContext context);
 
-  /** Whether {@link #runAll} may be called: the modification inserts one row an execution. */
-  default boolean takesParameterRows() {
+  /** Whether {@link #runAll} may be called: the modification inserts one row an execution, into a table without triggers. */
+  default boolean takesParameterRows(Catalog catalog) {
     return false;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -75,7 +76,13 @@ public interface CommandContext {
    */
   void afterOwnCommit(Runnable step);
 
-  /** The channels as the session uses them. */
+  /** Runs CALL or DO. */
+Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters);
+
+/** Runs SET CONSTRAINTS: checks and fires what is not deferred any more. */
+void setConstraints(Command.SetConstraints set);
+
+/** The channels as the session uses them. */
   SessionChannels channels();
 
   /** Lets a setting outlive the transaction, whatever SET LOCAL has said before. */

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.session;
 
+import java.util.function.Consumer;
+import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -114,7 +116,10 @@ public interface Session extends AutoCloseable {
     throw new UnsupportedOperationException("rows follow in the statement's text");
   }
 
-  /** Where what arrives on the channels that it listens to waits to be taken. */
+  /** Hands notices to a listener as they are raised; without one they become warnings of the result. */
+default void onNotice(Consumer<Notice> listener) {}
+
+/** Where what arrives on the channels that it listens to waits to be taken. */
   default Inbox inbox() {
     return new Inbox();
   }

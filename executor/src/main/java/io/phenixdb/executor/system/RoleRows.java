@@ -77,7 +77,8 @@ final class RoleRows {
               .findAny()
               .orElseThrow()
               .name();
-      case GRAPH ->
+      case FUNCTION -> Objects.requireNonNull(catalog.function(object.id())).name();
+case GRAPH ->
           catalog.graphs().values().stream()
               .filter(graph -> graph.id() == object.id())
               .findAny()

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import static java.util.Objects.requireNonNull;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.PrivilegeGrant;
@@ -18,7 +19,7 @@ final class RoutineRows {
   private RoutineRows() {}
 
   static void routines(Reading reading, RowSink sink) {
-    for (FunctionDefinition function : reading.catalog().functions().values()) {
+    for (FunctionDefinition function : reading.catalog().functions()) {
       String schema = reading.schema(function.name().schema());
       String result = function.isOfTriggers() ? "trigger" : function.result();
       sink.add(
@@ -27,8 +28,7 @@ final class RoutineRows {
           function.name().name() + "_" + function.id(),
           reading.database(),
           schema,
-          function.name().name(),
-          "FUNCTION",
+          function.name().name(), function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
           result == null ? "record" : result,
           function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
           function.body(),
@@ -62,11 +62,7 @@ final class RoutineRows {
   }
 
   private static String function(Reading reading, long id) {
-    return reading.catalog().functions().values().stream()
-        .filter(function -> function.id() == id)
-        .map(function -> function.name().name())
-        .findAny()
-        .orElseThrow();
+    return requireNonNull(reading.catalog().function(id)).name().name();
   }
 
   /** What was granted on tables and views; their owners may do everything. */
@@ -97,7 +93,7 @@ final class RoutineRows {
               .map(ViewDefinition::name)
               .findAny()
               .orElse(null);
-      case SCHEMA, SEQUENCE, GRAPH -> null;
+      case SCHEMA, SEQUENCE, GRAPH, FUNCTION -> null;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.access;
 
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
@@ -107,7 +108,16 @@ public final class AccessCheck {
     require(privilege, SecuredObject.of(Kind.VIEW, view.id()), view.name().schema(), view.name());
   }
 
-  /** Refuses who may not draw from a sequence. */
+  /** Refuses who may not call a function or procedure. */
+public void requireFunction(FunctionDefinition function) {
+if (function.traits().restricted()) {
+require(Privilege.EXECUTE, SecuredObject.of(Kind.FUNCTION, function.id()), function.name().schema(), function.name());
+} else if (function.traits().definer()) {
+requireUsage(function.name().schema());
+}
+}
+
+/** Refuses who may not draw from a sequence. */
   public void requireSequence(SequenceDefinition sequence) {
     require(
         Privilege.USAGE,

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.access;
 
+import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -106,7 +107,7 @@ public final class StatementAuthorization {
         check.require(Privilege.UPDATE, merge.table());
         check.require(Privilege.DELETE, merge.table());
       }
-      case ModifyPlan.WithTriggers all -> modification(all.change());
+      
       case ModifyPlan.WithModifications all -> {
         for (PhysicalPlan part : all.inputs()) {
           if (part instanceof ModifyPlan inner) {
@@ -169,6 +170,8 @@ public final class StatementAuthorization {
                   check.require(
                       lock.strength() == null ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
+case Command.SetConstraints ignored -> {}
+case Command.RunProcedure ignored -> {} // its statements are checked as they run
       case Command.Begin ignored -> {}
       case Command.Commit ignored -> {}
       case Command.Rollback ignored -> {}
@@ -282,10 +285,13 @@ public final class StatementAuthorization {
               .forEach(type -> check.requireCreate(type.name().schema()));
       case CatalogChange.PutFunction put -> {
         check.requireCreate(put.function().name().schema());
-        known(put.function().id());
+        function(put.function().id(), put.function().traits().definer());
       }
-      case CatalogChange.DropFunction drop -> known(drop.functionId());
-      case CatalogChange.PutTrigger put -> owner(put.trigger().tableId(), created);
+      case CatalogChange.DropFunction drop -> function(drop.functionId(), false);
+      case CatalogChange.PutTrigger put -> {
+owner(put.trigger().tableId(), created);
+check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
+}
       case CatalogChange.DropTrigger drop ->
           catalog.triggers().stream()
               .filter(trigger -> trigger.id() == drop.triggerId())
@@ -307,15 +313,15 @@ public final class StatementAuthorization {
     }
   }
 
-  /** A function runs with the rights of its callers: not everybody may change one under them. */
-  private void known(long functionId) {
-    for (FunctionDefinition function : catalog.functions().values()) {
-      if (function.id() == functionId) {
-        String schema = function.name().schema();
-        check.requireOwner(SecuredObject.schema(schema), schema);
-      }
-    }
-  }
+  /** The owner of a schema may change its functions too, but none that runs with the privileges of another user. */
+private void function(long id, boolean becomesDefiner) {
+FunctionDefinition function = catalog.function(id);
+if (function == null) { return; }
+boolean definer = becomesDefiner || function.traits().definer();
+if (definer || !access.owns(user, SecuredObject.schema(function.name().schema()))) {
+owner(Kind.FUNCTION, id, function.name());
+}
+}
 
   /** A new foreign key tells whether a key exists, so the table that it refers to must allow it. */
   private void references(TableDefinition table, @Nullable TableDefinition before) {
@@ -411,6 +417,7 @@ public final class StatementAuthorization {
           replaced(create.view()) != null ? null : SecuredObject.of(Kind.VIEW, create.view().id());
       case CatalogChange.CreateSequence create ->
           SecuredObject.of(Kind.SEQUENCE, create.sequence().id());
+case CatalogChange.PutFunction put -> catalog.function(put.function().id()) != null ? null : SecuredObject.of(Kind.FUNCTION, put.function().id());
       case CatalogChange.CreateGraph create ->
           catalog.graph(create.graph().name()) != null
               ? null

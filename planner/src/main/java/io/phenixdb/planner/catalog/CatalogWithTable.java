@@ -142,9 +142,11 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   }
 
   @Override
-  public SortedMap<QualifiedName, FunctionDefinition> functions() {
-    return base.functions();
-  }
+  public List<FunctionDefinition> functions() { return base.functions(); }
+
+@Override public List<FunctionDefinition> overloads(QualifiedName name) { return base.overloads(name); }
+
+@Override public @Nullable FunctionDefinition function(long id) { return base.function(id); }
 
   @Override
   public Collection<TriggerDefinition> triggers() {

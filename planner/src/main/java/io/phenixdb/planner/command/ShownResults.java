@@ -18,7 +18,12 @@ public final class ShownResults {
 
   private ShownResults() {}
 
-  /** A query whose columns are of types that clients know. */
+  /** A statement whose result has types that clients know. */
+public static PlannedStatement of(PlannedStatement statement) {
+return switch (statement) { case Query query -> of(query); case Modification modification -> of(modification); default -> statement; };
+}
+
+/** A query whose columns are of types that clients know. */
   public static Query of(Query query) {
     return isShown(query.plan().columns())
         ? query
@@ -31,16 +36,7 @@ public final class ShownResults {
     if (isShown(plan.columns())) {
       return statement;
     }
-    if (plan instanceof ModifyPlan.WithTriggers all) {
-      ModifyPlan shown =
-          new ModifyPlan.WithTriggers(
-              all.change(),
-              all.reactions(),
-              all.returned().stream().map(ShownResults::shown).toList(),
-              shown(all.columns()),
-              all.notes());
-      return new Modification(shown, columns(statement.columns()), statement.parameters());
-    }
+    
     List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
     PhysicalPlan last = plan;
     if (plan instanceof ModifyPlan.WithModifications all) {

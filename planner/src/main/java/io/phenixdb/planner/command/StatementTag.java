@@ -58,7 +58,7 @@ public final class StatementTag {
       case ModifyPlan.Delete ignored -> "DELETE";
       case ModifyPlan.Merge ignored -> MERGE;
       case ModifyPlan.WithModifications with -> modification(with.last());
-      case ModifyPlan.WithTriggers with -> modification(with.change());
+      
       default -> SELECT;
     };
   }
@@ -108,6 +108,8 @@ public final class StatementTag {
       case Command.Analyze ignored -> "ANALYZE";
       case Command.AnalyzeCompression ignored -> "ANALYZE";
       case Command.Call ignored -> "CALL";
+case Command.SetConstraints ignored -> "SET CONSTRAINTS";
+case Command.RunProcedure run -> run.tag();
     };
   }
 

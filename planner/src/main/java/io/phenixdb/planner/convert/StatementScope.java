@@ -47,7 +47,6 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +133,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private final Set<Long> triggers = new HashSet<>();
+  
 
   private final ActingUser user;
   private final GraphSupport graphs;
@@ -311,7 +310,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         Objects.requireNonNull(withoutGraphs.accept(new PastRows(this, user.context())));
     UnaryOperator<SqlNode> patterns = pattern -> graphs.rewrite(pattern, user.context(), this);
     SyntaxRewriter rewriter =
-        new SyntaxRewriter(validator(user.context()), user.context(), this::rowType, patterns);
+        new SyntaxRewriter(validator(user.context()), user.context(), this::rowType, patterns, this);
     SqlNode rewritten = Objects.requireNonNull(present.accept(rewriter));
     PhenixValidator validator = validator(user.context());
     SqlNode valid = validator.validate(rewritten);
@@ -563,18 +562,7 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     return scalars(items, from, conversion -> user.with(table, scans, conversion));
   }
 
-  /** A scope for a statement of a trigger, which has parameters of its own. */
-  public StatementScope apart(long triggerId) {
-    StatementScope scope = new StatementScope(context, graphs);
-    scope.triggers.addAll(triggers);
-    scope.triggers.add(triggerId);
-    return scope;
-  }
-
-  /** Whether the statement is one of a trigger, or of one that it has set off. */
-  public boolean isWithin(long triggerId) {
-    return triggers.contains(triggerId);
-  }
+  
 
   /** A table under an alias, as a FROM clause. */
   public static SqlNode source(TableDefinition table, String alias) {

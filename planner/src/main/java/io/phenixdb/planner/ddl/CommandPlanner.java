@@ -1,5 +1,11 @@
 package io.phenixdb.planner.ddl;
 
+import io.phenixdb.parser.statement.SetConstraints;
+import io.phenixdb.planner.ddl.routine.CallPlanner;
+import io.phenixdb.parser.routine.CallProcedure;
+import io.phenixdb.planner.ddl.routine.FunctionPlanner;
+import io.phenixdb.parser.routine.RoutineStatement;
+import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -32,7 +38,6 @@ import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.CreateTrigger;
-import io.phenixdb.parser.routine.DropRoutine;
 import io.phenixdb.parser.statement.AlterNodes;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.AnalyzeCompression;
@@ -86,13 +91,13 @@ import io.phenixdb.planner.ddl.graph.GraphPlanner;
 import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
-import io.phenixdb.planner.ddl.schema.FunctionPlanner;
+
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.ddl.schema.PartitionPlanner;
 import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.SchemaPlanner;
 import io.phenixdb.planner.ddl.schema.TierPlanner;
-import io.phenixdb.planner.ddl.schema.TriggerPlanner;
+
 import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.schema.ViewPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -159,8 +164,8 @@ public final class CommandPlanner {
       case AlterDomain alter -> new DomainPlanner(scope).alter(alter);
       case AlterType alter -> new TypePlanner(scope).alter(alter);
       case CreateFunction create -> new FunctionPlanner(scope).create(create);
-      case DropRoutine drop when drop.table().isEmpty() -> new FunctionPlanner(scope).drop(drop);
-      case DropRoutine drop -> new TriggerPlanner(scope).drop(drop);
+      case RoutineStatement routine -> new FunctionPlanner(scope).plan(routine);
+case CallProcedure call -> CallPlanner.plan(call, scope);
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
       case DropStatement drop
           when drop.object() == SchemaObject.TYPE || drop.object() == SchemaObject.DOMAIN ->
@@ -184,7 +189,8 @@ public final class CommandPlanner {
       case CreateSavepoint savepoint -> new Command.Savepoint(CatalogNames.last(savepoint.name()));
       case ReleaseSavepoint release ->
           new Command.ReleaseSavepoint(CatalogNames.last(release.name()));
-      case SetTransaction set -> SessionPlanner.transaction(set);
+      case SetConstraints set -> new SessionPlanner(scope).constraints(set);
+case SetTransaction set -> SessionPlanner.transaction(set);
       case SetParameter set -> new SessionPlanner(scope).set(set);
       case ResetAll reset -> new Command.SetOption("all", null);
       case AlterSystem alter -> SessionPlanner.system(alter);

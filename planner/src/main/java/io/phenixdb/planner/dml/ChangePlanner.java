@@ -17,7 +17,6 @@ import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
-import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
@@ -83,14 +81,7 @@ final class ChangePlanner {
               ? target.column(ordinal)
               : assigned(target, ordinal, value));
     }
-    TableTriggers triggers =
-        TableTriggers.of(target.definition(), scope, Event.UPDATE, values.keySet());
-    if (!triggers.isEmpty()) {
-      for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
-        SqlCall old = (SqlCall) target.column(ordinal);
-        items.add(named(old.operand(0), "old" + ordinal));
-      }
-    }
+    
     SqlNode from = from(target, Command.UPDATE, statement.from());
     JoinedReturning joined =
         JoinedReturning.of(statement.returning(), from, statement.from(), target, false, scope);
@@ -103,9 +94,9 @@ final class ChangePlanner {
     if (!defaults.isEmpty()) {
       input = withDefaults(input, defaults);
     }
-    input = triggers.applied(input, 1, 1 + target.columnCount());
+    
     Set<Integer> assigned = new HashSet<>(values.keySet());
-    assigned.addAll(triggers.assigned());
+    
     GeneratedColumns generated = target.generated(scope);
     Set<Integer> affected = generated.affectedBy(assigned);
     input = generated.computed(input, 1, affected);
@@ -116,17 +107,16 @@ final class ChangePlanner {
             : joined.clause(rows, own);
     List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
-    ReturningClause all = triggers.returning(returning);
+    
     ModifyPlan.Update plan =
         new ModifyPlan.Update(
             target.definition(),
             input,
             List.copyOf(affected),
             checks,
-            all.expressions(),
-            all.planColumns(),
+            returning.expressions(), returning.planColumns(),
             input.notes());
-    return returning.modification(triggers.followed(plan, returning), target, scope);
+    return returning.modification(plan, target, scope);
   }
 
   private static PhysicalPlan withDefaults(PhysicalPlan input, Map<Integer, Expression> defaults) {
@@ -143,8 +133,8 @@ final class ChangePlanner {
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.DELETE);
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
-    TableTriggers triggers = TableTriggers.of(target.definition(), scope, Event.DELETE, List.of());
-    if (statement.returning() != null || !triggers.isEmpty()) {
+    
+    if (statement.returning() != null ) {
       for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
         items.add(target.column(ordinal));
       }
@@ -157,23 +147,22 @@ final class ChangePlanner {
       items.addAll(joined.carried());
     }
     Query rows = select(items, target, from, statement.getCondition());
-    PhysicalPlan input = triggers.applied(rows.plan(), 0, 1);
+    PhysicalPlan input = rows.plan();
     ReturningClause returning =
         statement.returning() == null
             ? ReturningClause.NOTHING
             : joined == null
                 ? ReturningClause.of(statement.returning(), target, scope)
                 : joined.clause(rows, own);
-    ReturningClause all = triggers.returning(returning);
+    
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             target.definition(),
             input,
             List.of(),
-            all.expressions(),
-            all.planColumns(),
+            returning.expressions(), returning.planColumns(),
             input.notes());
-    return returning.modification(triggers.followed(plan, returning), target, scope);
+    return returning.modification(plan, target, scope);
   }
 
   private static SqlNode from(TargetTable target, Command command, @Nullable SqlNode others) {

@@ -15,7 +15,6 @@ import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +49,7 @@ final class ConflictPlanner {
   ModifyPlan.OnConflict plan(ConflictClause clause) {
     int key = key(clause);
     if (clause.isDoNothing()) {
-      return new ModifyPlan.OnConflict(key, null, null, null);
+      return new ModifyPlan.OnConflict(key, null, List.of(), null, null);
     }
     if (key < 0) {
       throw StatementErrors.at(
@@ -89,19 +88,12 @@ final class ConflictPlanner {
               ? planned.get(assigned)
               : new Expression.Column(i, target.definition().columns().get(i).type()));
     }
-    TableTriggers triggers =
-        TableTriggers.of(target.definition(), scope, TriggerDefinition.Event.UPDATE, ordinals);
-    triggers.requireNoReactions(clause);
-    TableTriggers.Updated updated =
-        triggers.applied(
-            new TableTriggers.Updated(row, where == null ? null : planned.get(planned.size() - 1)));
-    ordinals.addAll(triggers.assigned());
+    
     GeneratedColumns generated = target.generated(scope);
     RowConditions policies = target.policies(scope);
     return new ModifyPlan.OnConflict(
         key,
-        generated.computed(updated.values(), generated.affectedBy(ordinals)),
-        updated.where(),
+        generated.computed(row, generated.affectedBy(ordinals)), ordinals, where == null ? null : planned.getLast(),
         policies == null
             ? null
             : target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));

@@ -15,7 +15,6 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -66,17 +65,14 @@ final class InsertPlanner {
   }
 
   PlannedStatement.Modification plan() {
-    TableTriggers triggers =
-        TableTriggers.of(target.definition(), scope, TriggerDefinition.Event.INSERT, List.of());
-    PhysicalPlan input = target.generated(scope).computed(triggers.applied(input(), 0, 0), 0);
+    
+    PhysicalPlan input = target.generated(scope).computed(input(), 0);
     ReturningClause returning = ReturningClause.of(statement.returning(), target, scope);
     ModifyPlan.OnConflict conflict =
         statement.conflict() == null
             ? null
             : new ConflictPlanner(scope, target).plan(statement.conflict());
-    if (conflict != null && conflict.update() != null) {
-      triggers.requireNoReactions(statement);
-    }
+    
     List<Integer> identities = new ArrayList<>();
     for (int ordinal : columns) {
       if (isIdentity(ordinal) && !isOverridden(ordinal)) {
@@ -89,7 +85,7 @@ final class InsertPlanner {
     if (conflict != null && conflict.update() != null) {
       checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
     }
-    ReturningClause all = triggers.returning(returning);
+    
     ModifyPlan.Insert plan =
         new ModifyPlan.Insert(
             target.definition(),
@@ -97,10 +93,9 @@ final class InsertPlanner {
             conflict,
             identities,
             checks,
-            all.expressions(),
-            all.planColumns(),
+            returning.expressions(), returning.planColumns(),
             input.notes());
-    return returning.modification(triggers.followed(plan, returning), target, scope);
+    return returning.modification(plan, target, scope);
   }
 
   private List<Integer> targetColumns() {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.dml;
 
+import java.util.EnumSet;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.MergeStatement;
@@ -60,7 +62,7 @@ final class MergePlanner {
     this.scope = scope;
     this.clauses = statement.clauses();
     this.target = TargetTable.of(clauses.table(), clauses.alias(), scope);
-    TableTriggers.requireNone(target.definition(), scope, clauses.table(), "MERGE");
+    
     this.policies = target.policies(scope);
   }
 
@@ -91,16 +93,30 @@ final class MergePlanner {
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
     ModifyPlan plan =
         new ModifyPlan.Merge(
-            target.definition(),
-            input,
-            checks,
+            target.definition(), input, changes(actions), assigned(actions), checks,
             returning.expressions(),
             returning.planColumns(),
             input.notes());
     return returning.modification(plan, target, scope);
   }
 
-  /** Columns that an INSERT action leaves out get their defaults. */
+  private static Set<TriggerDefinition.Event> changes(List<MergeAction> actions) {
+Set<TriggerDefinition.Event> events = EnumSet.noneOf(TriggerDefinition.Event.class);
+for (MergeAction action : actions) {
+switch (action.kind()) {
+case INSERT -> events.add(TriggerDefinition.Event.INSERT);
+case UPDATE -> events.add(TriggerDefinition.Event.UPDATE);
+case DELETE -> events.add(TriggerDefinition.Event.DELETE);
+case REMAINDER, NOTHING -> {}
+}}
+return events;
+}
+
+private List<Integer> assigned(List<MergeAction> actions) {
+return actions.stream().filter(action -> action.kind() == MergeAction.Kind.UPDATE).flatMap(action -> action.assignments().stream()).map(node -> target.ordinal(((Assignment) node).column())).distinct().toList();
+}
+
+/** Columns that an INSERT action leaves out get their defaults. */
   private PhysicalPlan withDefaults(
       PhysicalPlan input, List<MergeAction> actions, Map<Integer, Expression> defaults) {
     for (MergeAction action : actions) {

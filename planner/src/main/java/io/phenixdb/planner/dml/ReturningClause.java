@@ -101,10 +101,7 @@ record ReturningClause(
     if (later == null) {
       return new Modification(plan, columns, scope.parameters());
     }
-    if (plan instanceof ModifyPlan.WithTriggers) {
-      TableTriggers.requireNone(
-          target.definition(), scope, later.items(), "RETURNING with a subquery");
-    }
+    
     SqlParserPos position = later.items().getParserPosition();
     SqlIdentifier alias = new SqlIdentifier(later.alias(), position);
     SqlWithItem unread =

@@ -53,7 +53,7 @@ final class WithPlanner {
       return last;
     }
     if (last != null) {
-      return all(unnested(last.plan(), body), last.columns());
+      return all(unnested(last.plan()), last.columns());
     }
     Query query = scope.query(body);
     return all(query.plan(), query.columns());
@@ -73,7 +73,7 @@ final class WithPlanner {
       // Without RETURNING there are the generated keys at most, and these are for the client.
       return part(
           item,
-          unnested(planned.plan(), item.query),
+          unnested(planned.plan()),
           returning(item.query) == null ? List.of() : planned.columns());
     }
     if (ChangingQueries.isOne(item.query)) {
@@ -84,10 +84,8 @@ final class WithPlanner {
   }
 
   /** Takes over the parts of a statement that has some by itself; returns its last one. */
-  private PhysicalPlan unnested(PhysicalPlan plan, SqlNode place) {
-    if (plan instanceof ModifyPlan.WithTriggers all) {
-      TableTriggers.requireNone(all.change().table(), scope, place, "a WITH that changes rows");
-    }
+  private PhysicalPlan unnested(PhysicalPlan plan) {
+    
     if (!(plan instanceof ModifyPlan.WithModifications all)) {
       return plan;
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.dump;
 
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
@@ -92,14 +93,11 @@ public final class DumpScript {
    * A statement with expressions, which may name other objects of its schema without the schema.
    */
   private void add(QualifiedName object, String statement) {
-    boolean local =
-        Stream.of(
+    boolean local = Stream.concat(Stream.of(
                 catalog.tables(),
                 catalog.views(),
                 catalog.sequences(),
-                catalog.types(),
-                catalog.functions())
-            .flatMap(objects -> objects.keySet().stream())
+                catalog.types()).flatMap(objects -> objects.keySet().stream()), catalog.functions().stream().map(FunctionDefinition::name))
             .filter(name -> name.schema().equals(object.schema()) && !name.equals(object))
             .anyMatch(name ->
                 DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
@@ -116,7 +114,7 @@ public final class DumpScript {
 
   private boolean callsFunction(@Nullable String sql) {
     return sql != null
-        && catalog.functions().keySet().stream()
+        && catalog.functions().stream().map(FunctionDefinition::name)
             .anyMatch(name -> DependentTexts.mentions(sql, name.name()));
   }
 
@@ -154,7 +152,7 @@ public final class DumpScript {
                   checks(domain.checks(), false),
                   null)));
     }
-    permanent(catalog.functions())
+    catalog.functions().stream().filter(function -> isPermanent(function.name().schema()))
         .forEach(function -> add(function.name(), RoutineText.of(function)));
   }
 
@@ -233,7 +231,8 @@ public final class DumpScript {
           .triggersOf(table.id())
           .forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
       TableStatements statements = new TableStatements(table, catalog);
-      statements.tiering().forEach(statement -> add(table.name(), statement));
+      catalog.triggersOf(table.id()).stream().filter(trigger -> trigger.traits().disabled()).forEach(trigger -> add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
+statements.tiering().forEach(statement -> add(table.name(), statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(
             DumpStep.warning(

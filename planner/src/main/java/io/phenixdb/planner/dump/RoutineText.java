@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Writes functions and triggers as the statements that create them. Stateless. */
-final class RoutineText {
+public final class RoutineText {
   private RoutineText() {}
 
   static String of(FunctionDefinition function) {
@@ -20,15 +20,31 @@ final class RoutineText {
     for (int i = 1; (function.body() + "$").contains(quote); i++) {
       quote = "$body" + i + "$";
     }
-    return "CREATE FUNCTION %s%s RETURNS %s LANGUAGE %s%s AS %s"
-        .formatted(
-            ObjectText.name(function.name()),
-            parameters(function.parameters()),
-            result(function),
-            function.language().name().toLowerCase(Locale.ROOT),
-            function.strict() ? " STRICT" : "",
-            quote + function.body() + quote);
-  }
+    boolean procedure = function.traits().procedure();
+return "CREATE %s %s%s%s LANGUAGE %s%s AS %s".formatted(procedure ? "PROCEDURE" : "FUNCTION", ObjectText.name(function.name()), parameters(function.parameters()),
+procedure ? "" : " RETURNS " + result(function), function.language().name().toLowerCase(Locale.ROOT), traits(function), quote + function.body() + quote);
+}
+
+/** The name of a function with the types that tell it from its overloads. */
+static String signature(FunctionDefinition function) {
+return ObjectText.name(function.name()) + function.parameters().stream().filter(each -> each.mode() != FunctionDefinition.Mode.OUT).map(FunctionDefinition.Parameter::type).collect(Collectors.joining(", ", "(", ")"));
+}
+
+/** The clauses that say how a function runs, each with a blank before it. */
+public static String traits(FunctionDefinition function) {
+FunctionDefinition.Options options = function.traits();
+StringBuilder text = new StringBuilder(options.volatility() == null ? "" : " " + options.volatility());
+text.append(function.strict() ? " STRICT" : "").append(options.definer() ? " SECURITY DEFINER" : "");
+options.settings().forEach((name, value) -> text.append(" SET ").append(name).append(" TO ").append(name.equals("search_path") && !value.isEmpty() ? value : ObjectText.literal(value)));
+return text.toString();
+}
+
+/** The clauses of a trigger that stand between its table and FOR EACH, each with a blank before it. */
+public static String traits(TriggerDefinition trigger) {
+TriggerDefinition.Options options = trigger.traits();
+String tables = (options.oldTable() == null ? "" : " OLD TABLE AS " + Identifiers.text(options.oldTable())) + (options.newTable() == null ? "" : " NEW TABLE AS " + Identifiers.text(options.newTable()));
+return (options.deferrable() ? " DEFERRABLE INITIALLY " + (options.deferred() ? "DEFERRED" : "IMMEDIATE") : "") + (tables.isEmpty() ? "" : " REFERENCING" + tables);
+}
 
   private static String result(FunctionDefinition function) {
     if (function.isOfTriggers()) {
@@ -42,7 +58,7 @@ final class RoutineText {
   private static String parameters(List<FunctionDefinition.Parameter> parameters) {
     return parameters.stream()
         .map(each ->
-            (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
+            (each.mode() == null ? "" : each.mode() + " ") + (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
                 + each.type()
                 + (each.defaultSql() == null ? "" : " DEFAULT " + each.defaultSql()))
         .collect(Collectors.joining(", ", "(", ")"));
@@ -56,19 +72,15 @@ final class RoutineText {
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " OF ", ""));
     FunctionDefinition function =
-        catalog.functions().values().stream()
-            .filter(each -> each.id() == trigger.functionId())
-            .findAny()
-            .orElseThrow();
-    return "CREATE TRIGGER %s %s %s ON %s FOR EACH %s%s EXECUTE FUNCTION %s(%s)"
-        .formatted(
+        requireNonNull(catalog.function(trigger.functionId()));
+    return "CREATE %sTRIGGER %s %s %s ON %s%s FOR EACH %s%s EXECUTE FUNCTION %s(%s)".formatted(trigger.traits().deferrable() ? "CONSTRAINT " : "",
             Identifiers.text(trigger.name()),
             trigger.before() ? "BEFORE" : "AFTER",
             trigger.events().stream()
                 .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
                 .collect(Collectors.joining(" OR ")),
             ObjectText.name(requireNonNull(catalog.table(trigger.tableId())).name()),
-            trigger.eachRow() ? "ROW" : "STATEMENT",
+            traits(trigger), trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")",
             ObjectText.name(function.name()),
             trigger.arguments().stream()

@@ -55,7 +55,7 @@ final class ViewOrder {
 
   /** The body of a function is text, so each word in it may be the name of a view. */
   private void visitThroughFunctions(String text, Set<Long> seen) {
-    for (FunctionDefinition function : catalog.functions().values()) {
+    for (FunctionDefinition function : catalog.functions()) {
       if (DependentTexts.mentions(text, function.name().name()) && seen.add(function.id())) {
         queries.keySet().stream()
             .filter(view -> DependentTexts.mentions(function.body(), view.name()))

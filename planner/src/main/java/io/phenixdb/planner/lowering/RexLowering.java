@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.routine.InterpretedCall;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -122,7 +123,8 @@ final class RexLowering {
               operator.unit(), call.getOperands().get(0), call.getOperands().get(1), type);
       case NextValueCall operator ->
           new Expression.NextValue(operator.sequence().id(), DataType.BIGINT);
-      case ProbabilityCall operator ->
+      case InterpretedCall operator -> new Expression.Call(operator.function(), call.getOperands().stream().map(this::lower).toList(), type);
+case ProbabilityCall operator ->
           new Expression.Call(
               SessionFunction.EDGE_PROBABILITY,
               List.of(

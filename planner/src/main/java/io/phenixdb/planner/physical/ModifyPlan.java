@@ -1,10 +1,11 @@
 package io.phenixdb.planner.physical;
 
+import java.util.Set;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockStrength;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,43 +61,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     }
   }
 
-  /**
-   * A change of one table, and what its triggers do when it is made. The change returns what the
-   * statement does, then the columns of the new and the old row.
-   *
-   * @param returned what the statement returns, over the columns of the change
-   */
-  record WithTriggers(
-      OfTable change,
-      List<Reaction> reactions,
-      List<Expression> returned,
-      List<PlanColumn> columns,
-      PlanNotes notes)
-      implements ModifyPlan {
-    public WithTriggers {
-      reactions = List.copyOf(reactions);
-      returned = List.copyOf(returned);
-      columns = List.copyOf(columns);
-    }
-
-    @Override
-    public List<PhysicalPlan> inputs() {
-      return Stream.<@Nullable PhysicalPlan>concat(
-              Stream.of(change), reactions.stream().map(Reaction::statement))
-          .filter(Objects::nonNull)
-          .toList();
-    }
-  }
-
-  /**
-   * What a trigger does behind a change.
-   *
-   * @param eachRow whether it does so for each row, whose columns are the parameters; else once
-   * @param condition for which rows, or null for all
-   * @param statement or null where the condition fails or has no effect
-   */
-  record Reaction(
-      boolean eachRow, @Nullable Expression condition, @Nullable ModifyPlan statement) {}
+  
 
   /**
    * A condition over the table's columns.
@@ -145,13 +110,14 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param key position among {@code table.keys()} of the conflict target, -1 for any key
    * @param update null for DO NOTHING; else the whole new row, expressions over the existing row's
    *     columns then the proposed row's
+   * @param assigned ordinals of the columns that DO UPDATE sets
    * @param where condition over the same columns for DO UPDATE, or null
    * @param reachable what row policies demand of an existing row that is updated, over its columns,
    *     or null; 42501 where it is not true
    */
   record OnConflict(
       int key,
-      @Nullable List<Expression> update,
+      @Nullable List<Expression> update, List<Integer> assigned,
       @Nullable Expression where,
       @Nullable Expression reachable) {}
 
@@ -223,10 +189,13 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * policy, 42501, 5 insert what is left of a row and do not count it), the row id of the matched
    * row (NULL when not matched), then one column a table column. A target row that would be changed
    * twice raises 21000.
+   *
+   * @param events the kinds of its actions
+   * @param assigned ordinals of the columns that its UPDATE actions set
    */
   record Merge(
       TableDefinition table,
-      PhysicalPlan input,
+      PhysicalPlan input, Set<TriggerDefinition.Event> events, List<Integer> assigned,
       List<Check> checks,
       List<Expression> returning,
       List<PlanColumn> columns,

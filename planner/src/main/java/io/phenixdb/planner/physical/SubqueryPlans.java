@@ -86,10 +86,7 @@ public final class SubqueryPlans {
           Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));
       case ModifyPlan.OfTable modify -> modify.returning().stream();
       case ModifyPlan.WithModifications all -> Stream.empty();
-      case ModifyPlan.WithTriggers all ->
-          Stream.concat(
-              all.returned().stream(),
-              all.reactions().stream().map(ModifyPlan.Reaction::condition));
+      
     };
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite;
 
+import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
@@ -109,13 +110,13 @@ public final class SyntaxRewriter extends SqlShuttle {
       SqlValidator types,
       PlanningContext context,
       Function<SqlNode, RelDataType> rowTypes,
-      UnaryOperator<SqlNode> patterns) {
+      UnaryOperator<SqlNode> patterns, QueryPlanning queries) {
     this.patterns = patterns;
     this.types = types;
     this.context = context;
     this.sequences = new SequenceCalls(context);
     this.tables = new TableNames(context, rowTypes);
-    this.functions = new FunctionCalls(context, tables::columns);
+    this.functions = new FunctionCalls(context, tables::columns, queries);
   }
 
   /**

@@ -1,173 +1,145 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.parser.expression.FunctionOperator;
-import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import io.phenixdb.parser.expression.FunctionOperator;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
-import org.jspecify.annotations.Nullable;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import static java.util.Objects.requireNonNull;
+import org.apache.calcite.sql.SqlSpecialOperator;
 
 /**
- * The rows {@code NEW} and {@code OLD} of a trigger where they stand as a whole: {@code NEW.*},
- * {@code to_jsonb(OLD)}, {@code NEW IS DISTINCT FROM OLD}. Confined to one trigger.
+ * Spreads variables that are rows into their fields: {@code NEW.*}, {@code to_jsonb(OLD)}, {@code
+ * NEW IS DISTINCT FROM OLD}, {@code r IS NULL}. Anywhere else such a variable is a ROW of its fields.
  */
-final class RowVariables extends SqlShuttle {
-  private final TableDefinition table;
-  private final TriggerDefinition.Event event;
-  private final List<String> columns;
+public final class RowVariables extends SqlShuttle {
+  /** The name of a trigger's row as it will be. */
+  public static final String NEW = "new";
 
-  RowVariables(TableDefinition table, TriggerDefinition.Event event) {
-    this.table = table;
-    this.event = event;
-    this.columns =
-        table.columns().stream()
-            .filter(column -> !column.isHidden())
-            .map(ColumnDefinition::name)
-            .toList();
-  }
+  /** The name of a trigger's row as it was. */
+  public static final String OLD = "old";
 
-  /** The expression with columns in the place of rows. */
-  SqlNode in(SqlNode node) {
-    SqlNode result = node.accept(this);
-    return result == null ? node : result;
-  }
+  /** The operator of a row whose operands are its fields. */
+  private static final class Fields extends SqlSpecialOperator {
+    private final DeclaredType.Row type;
+    private final boolean spread;
 
-  /** The row that a name stands for, or null. */
-  private static @Nullable String row(SqlNode node) {
-    if (!(node instanceof SqlIdentifier name)) {
-      return null;
+    Fields(DeclaredType.Row type, boolean spread) {
+      super("ROW VARIABLE", SqlKind.OTHER);
+      this.type = type;
+      this.spread = spread;
     }
-    boolean whole = name.isSimple() || name.names.size() == 2 && name.isStar();
-    String first = name.names.getFirst();
-    return whole && (first.equals(TriggerBody.NEW) || first.equals(TriggerBody.OLD)) ? first : null;
   }
 
-  private List<SqlNode> fields(String row, SqlParserPos position) {
-    return columns.stream().map(column -> field(row, column, position)).toList();
+  /**
+   * What stands for a row until {@link #in} replaces it.
+   *
+   * @param spread whether it is written with a star
+   */
+  static SqlNode row(DeclaredType.Row type, boolean spread, List<SqlNode> fields) {
+    return new Fields(type, spread).createCall(SqlParserPos.ZERO, fields);
   }
 
-  /** A column of a row; there is no old row of an INSERT, and no new one of a DELETE. */
-  private SqlNode field(String row, String column, SqlParserPos position) {
-    int ordinal = table.columnOrdinal(column);
-    if (ordinal < 0) {
-      throw StatementErrors.at(
-          null,
-          SqlState.UNDEFINED_COLUMN,
-          "record \"" + row + "\" has no field \"" + column + "\"");
-    }
-    String absent =
-        switch (event) {
-          case INSERT -> TriggerBody.OLD;
-          case DELETE -> TriggerBody.NEW;
-          case UPDATE -> "";
+  /** The condition of a trigger with the columns of its table in the place of NEW and OLD. */
+  public static SqlNode withFields(SqlNode condition, TableDefinition table) {
+    DeclaredType.Row type = DeclaredType.Row.of(table);
+    SqlShuttle rows =
+        new SqlShuttle() {
+          @Override
+          public SqlNode visit(SqlIdentifier name) {
+            String first = name.names.getFirst();
+            if (!(name.isSimple() || name.isStar()) || !(first.equals(NEW) || first.equals(OLD))) {
+              return name;
+            }
+            return row(
+                type,
+                name.isStar(),
+                type.fields().stream().<SqlNode>map(field -> new SqlIdentifier(List.of(first, field.name()), name.getParserPosition())).toList());
+          }
         };
-    return row.equals(absent)
-        ? FunctionCalls.cast(
-            SqlLiteral.createNull(position),
-            table.columns().get(ordinal).type().toString(),
-            position)
-        : new SqlIdentifier(List.of(row, column), position);
+    return new RowVariables().in(requireNonNull(condition.accept(rows)));
   }
 
-  /** Refuses to assign to a column of NEW that there is not. */
-  void requireField(List<String> target) {
-    if (target.size() == 2 && target.getFirst().equals(TriggerBody.NEW)) {
-      var unused = field(TriggerBody.NEW, target.getLast(), SqlParserPos.ZERO);
-    }
+  /** A tree with fields in the place of rows. */
+  SqlNode in(SqlNode node) {
+    return requireNonNull(node.accept(this));
+  }
+
+  private static @Nullable Fields fieldsOf(@Nullable SqlNode node) {
+    return node instanceof SqlCall call && call.getOperator() instanceof Fields fields ? fields : null;
   }
 
   @Override
-  public SqlNode visit(SqlIdentifier name) {
-    String first = name.names.getFirst();
-    boolean field =
-        name.names.size() == 2
-            && !name.isStar()
-            && (first.equals(TriggerBody.NEW) || first.equals(TriggerBody.OLD));
-    return field ? field(first, name.names.getLast(), name.getParserPosition()) : name;
+  public SqlNode visit(SqlNodeList list) {
+    return new SqlNodeList(spread(list), list.getParserPosition());
   }
 
-  @Override
-  public @Nullable SqlNode visit(SqlNodeList list) {
-    List<SqlNode> nodes = new ArrayList<>();
-    for (SqlNode node : list) {
-      nodes.addAll(spread(node));
+  private List<SqlNode> spread(List<SqlNode> nodes) {
+    List<SqlNode> all = new ArrayList<>();
+    for (SqlNode node : nodes) {
+      if (fieldsOf(node) instanceof Fields fields && fields.spread) {
+        all.addAll(((SqlCall) node).getOperandList());
+      } else {
+        all.add(node == null ? null : in(node));
+      }
     }
-    return new SqlNodeList(nodes, list.getParserPosition());
-  }
-
-  /** {@code NEW.*} as all columns, anything else by itself. */
-  private List<SqlNode> spread(@Nullable SqlNode node) {
-    String row = node instanceof SqlIdentifier name && name.isStar() ? row(name) : null;
-    if (row != null) {
-      return fields(row, SqlParserPos.ZERO);
-    }
-    List<SqlNode> single = new ArrayList<>();
-    single.add(node == null ? null : in(node));
-    return single;
+    return all;
   }
 
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
     SqlParserPos position = call.getParserPosition();
-    if (call instanceof SqlSelect select) {
-      SqlNodeList items = (SqlNodeList) in(select.getSelectList());
-      select.setSelectList(items);
-      if (select.getWhere() != null) {
-        select.setWhere(in(select.getWhere()));
-      }
-      return select;
+    if (call.getKind() == SqlKind.ROW || call.getOperator() instanceof Fields) {
+      return SqlStdOperatorTable.ROW.createCall(position, spread(call.getOperandList()));
     }
-    if (call.getKind() == SqlKind.ROW) {
-      List<SqlNode> values = new ArrayList<>();
-      call.getOperandList().forEach(value -> values.addAll(spread(value)));
-      return call.getOperator().createCall(position, values);
-    }
-    String first = call.operandCount() > 0 && call.operand(0) != null ? row(call.operand(0)) : null;
-    if (first == null) {
+    Fields fields = call.operandCount() == 0 ? null : fieldsOf(call.getOperandList().getFirst());
+    if (fields == null) {
       return super.visit(call);
     }
-    boolean distinct = call.getKind() == SqlKind.IS_DISTINCT_FROM;
-    boolean compares = distinct || call.getKind() == SqlKind.IS_NOT_DISTINCT_FROM;
-    String second = compares ? row(call.operand(1)) : null;
-    if (second != null) {
-      return columns.stream()
-          .<SqlNode>map(column ->
-              call.getOperator()
-                  .createCall(
-                      position, field(first, column, position), field(second, column, position)))
-          .reduce((a, b) ->
-              (distinct ? SqlStdOperatorTable.OR : SqlStdOperatorTable.AND)
-                  .createCall(position, a, b))
-          .orElseThrow();
+    List<SqlNode> values = call.<SqlCall>operand(0).getOperandList();
+    if (call.isA(Set.of(SqlKind.IS_NULL, SqlKind.IS_NOT_NULL))) {
+      return joined(SqlStdOperatorTable.AND, values.size(), i -> call.getOperator().createCall(position, values.get(i)));
     }
-    String function = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    return switch (function) {
-      case "to_json", "to_jsonb", "row_to_json" -> {
-        List<SqlNode> members = new ArrayList<>();
-        for (String column : columns) {
-          members.add(SqlLiteral.createCharString(column, position));
-          members.add(field(first, column, position));
-        }
-        yield FunctionOperator.call(
-            function.equals("to_jsonb") ? "jsonb_build_object" : "json_build_object",
-            position,
-            members);
-      }
+    if (call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.IS_NOT_DISTINCT_FROM, SqlKind.EQUALS, SqlKind.NOT_EQUALS))
+        && fieldsOf(call.operand(1)) instanceof Fields other
+        && other.type.fields().size() == values.size()) {
+      // Rows in variables compare as composite values do: NULL equals NULL.
+      SqlCall others = call.operand(1);
+      SqlNode differs =
+          joined(SqlStdOperatorTable.OR, values.size(), i -> SqlStdOperatorTable.IS_DISTINCT_FROM.createCall(position, values.get(i), others.operand(i)));
+      return call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.NOT_EQUALS)) ? differs : SqlStdOperatorTable.NOT.createCall(position, differs);
+    }
+    return switch (call.getOperator().getName().toLowerCase(Locale.ROOT)) {
+      case "to_json", "row_to_json" -> object("json_build_object", fields.type, values);
+      case "to_jsonb" -> object("jsonb_build_object", fields.type, values);
       default -> super.visit(call);
     };
+  }
+
+  private static SqlNode joined(SqlOperator operator, int count, IntFunction<SqlNode> part) {
+    return IntStream.range(0, count).mapToObj(part).reduce((a, b) -> operator.createCall(SqlParserPos.ZERO, a, b)).orElseThrow();
+  }
+
+  private static SqlNode object(String function, DeclaredType.Row type, List<SqlNode> values) {
+    List<SqlNode> members = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      members.add(SqlLiteral.createCharString(type.fields().get(i).name(), SqlParserPos.ZERO));
+      members.add(values.get(i));
+    }
+    return FunctionOperator.call(function, SqlParserPos.ZERO, members);
   }
 }

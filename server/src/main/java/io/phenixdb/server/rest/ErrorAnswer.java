@@ -13,7 +13,7 @@ final class ErrorAnswer {
   private ErrorAnswer() {}
 
   static void send(DatabaseException error, HttpServletResponse response) throws IOException {
-    String state = error.state().code();
+    String state = error.code();
     int status = status(state);
     response.resetBuffer();
     response.setStatus(status);

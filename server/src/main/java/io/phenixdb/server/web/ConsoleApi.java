@@ -103,7 +103,7 @@ public final class ConsoleApi extends AbstractHandler {
     } catch (DatabaseException e) {
       return error(
           SqlErrors.of(
-              e.state().code(),
+              e.code(),
               ErrorPosition.decorate(
                   String.valueOf(e.getMessage()), e.line(), e.column(), e.hint()),
               e),

@@ -11,7 +11,13 @@ public enum GrantTarget {
   /** Property graphs. */
   GRAPH,
   /** All tables and views of schemas. */
-  ALL_TABLES;
+  ALL_TABLES,
+/** All sequences of schemas. */
+ALL_SEQUENCES,
+/** Functions and procedures. */
+FUNCTION,
+/** All functions and procedures of schemas. */
+ALL_FUNCTIONS;
 
   /** The words that announce it. */
   String words() {
@@ -21,6 +27,9 @@ public enum GrantTarget {
       case SEQUENCE -> "SEQUENCE";
       case GRAPH -> "PROPERTY GRAPH";
       case ALL_TABLES -> "ALL TABLES IN SCHEMA";
+case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
+case FUNCTION -> "FUNCTION";
+case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }
 }

@@ -73,12 +73,24 @@ public final class TableConstraint extends SyntaxNode {
       ReferentialAction onDelete,
       ReferentialAction onUpdate) {}
 
-  private final Kind kind;
+  /**
+ * When a constraint is checked.
+ *
+ * @param deferrable whether SET CONSTRAINTS may put it off until the commit
+ * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
+ * @param notValid whether the rows that exist are not checked
+ */
+public record Timing(boolean deferrable, boolean deferred, boolean notValid) {
+/** At the end of each statement, and for all rows. */
+public static final Timing USUAL = new Timing(false, false, false);
+}
+
+private final Kind kind;
   private final @Nullable SqlIdentifier name;
   private final SqlNodeList columns;
   private final @Nullable SqlNode condition;
   private final @Nullable Reference reference;
-  private final boolean deferred;
+  private final Timing timing;
   private final @Nullable SqlIdentifier period;
 
   private TableConstraint(
@@ -88,15 +100,14 @@ public final class TableConstraint extends SyntaxNode {
       SqlNodeList columns,
       @Nullable SqlNode condition,
       @Nullable Reference reference,
-      boolean deferred,
-      @Nullable SqlIdentifier period) {
+      Timing timing, @Nullable SqlIdentifier period) {
     super(position);
     this.kind = kind;
     this.name = name;
     this.columns = columns;
     this.condition = condition;
     this.reference = reference;
-    this.deferred = deferred;
+    this.timing = timing;
     this.period = period;
   }
 
@@ -117,14 +128,14 @@ public final class TableConstraint extends SyntaxNode {
       @Nullable SqlIdentifier name,
       SqlNodeList columns,
       @Nullable SqlIdentifier period) {
-    return new TableConstraint(position, kind, name, columns, null, null, false, period);
+    return new TableConstraint(position, kind, name, columns, null, null, Timing.USUAL, period);
   }
 
   /** Creates CHECK. */
   public static TableConstraint check(
       SqlParserPos position, @Nullable SqlIdentifier name, SqlNode condition) {
     return new TableConstraint(
-        position, Kind.CHECK, name, SqlNodeList.EMPTY, condition, null, false, null);
+        position, Kind.CHECK, name, SqlNodeList.EMPTY, condition, null, Timing.USUAL, null);
   }
 
   /** Creates FOREIGN KEY. */
@@ -134,19 +145,14 @@ public final class TableConstraint extends SyntaxNode {
       SqlNodeList columns,
       Reference reference) {
     return new TableConstraint(
-        position, Kind.FOREIGN_KEY, name, columns, null, reference, false, null);
+        position, Kind.FOREIGN_KEY, name, columns, null, reference, Timing.USUAL, null);
   }
 
-  /** Returns the constraint as one that is checked at the end of the transaction. */
-  public TableConstraint deferred() {
-    return new TableConstraint(
-        getParserPosition(), kind, name, columns, condition, reference, true, period);
-  }
+  /** Returns the constraint with another timing. */
+public TableConstraint with(Timing other) { return new TableConstraint(getParserPosition(), kind, name, columns, condition, reference, other, period); }
 
-  /** Returns whether it is checked at the end of the transaction. */
-  public boolean isDeferred() {
-    return deferred;
-  }
+/** Returns when it is checked. */
+public Timing timing() { return timing; }
 
   /** Returns the kind of constraint. */
   public Kind constraintKind() {
@@ -207,16 +213,15 @@ public final class TableConstraint extends SyntaxNode {
         children.findName(0),
         children.list(1),
         children.findNode(2),
-        target,
-        deferred,
+        target, timing,
         children.findName(5));
   }
 
   @Override
   protected List<Object> attributes() {
     return reference == null
-        ? List.of(kind, deferred)
-        : List.of(kind, deferred, reference.onDelete(), reference.onUpdate());
+        ? List.of(kind, timing)
+        : List.of(kind, timing, reference.onDelete(), reference.onUpdate());
   }
 
   @Override
@@ -242,9 +247,8 @@ public final class TableConstraint extends SyntaxNode {
   }
 
   private void writeTiming(SqlWriter writer) {
-    if (deferred) {
-      writer.keyword("DEFERRABLE INITIALLY DEFERRED");
-    }
+    Texts.wordsIf(timing.deferrable(), writer, timing.deferred() ? "DEFERRABLE INITIALLY DEFERRED" : "DEFERRABLE");
+Texts.wordsIf(timing.notValid(), writer, "NOT VALID");
   }
 
   /** Writes the form that stands behind a column's type. */

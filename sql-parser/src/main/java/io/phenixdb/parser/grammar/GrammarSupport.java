@@ -1,5 +1,7 @@
 package io.phenixdb.parser.grammar;
 
+import org.flywaydb.core.internal.parser.Token;
+import java.util.function.UnaryOperator;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.expression.ArraySlice;
@@ -9,12 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
-import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
@@ -53,15 +53,13 @@ abstract class GrammarSupport extends Lookahead {
   @Nullable SqlParserPos innerLock;
 
   /** Gives the node that stands for a parameter in an expression. */
-  Function<SqlDynamicParam, SqlNode> parameters = parameter -> parameter;
+  UnaryOperator<SqlNode> leaves = UnaryOperator.identity();
 
   private final Set<Integer> missedKinds = new TreeSet<>();
   private @Nullable Token missedToken;
   private boolean recording;
 
-  SqlNode parameter(SqlDynamicParam parameter) {
-    return parameters.apply(parameter);
-  }
+  SqlNode leaf(SqlNode written) { return leaves.apply(written); }
 
   /** Makes the parser note what it tries in vain; for the second run over a text with an error. */
   void recordMisses() {

@@ -1,11 +1,10 @@
 package io.phenixdb.parser.grammar;
 
+import java.util.function.UnaryOperator;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixConformance;
-import java.util.function.Function;
 import org.apache.calcite.avatica.util.Casing;
 import org.apache.calcite.runtime.CalciteContextException;
-import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl;
 import org.apache.calcite.util.SourceStringReader;
@@ -33,13 +32,13 @@ public final class ParserFactory {
   /**
    * Parses a whole text; {@code sql} must be within the limits that {@code PhenixParser} checks.
    *
-   * @param parameters gives the node that stands for a parameter in an expression
+   * @param leaves gives the node that stands for a parameter or a name in an expression
    */
   public static SqlNode parse(
-      String sql, Goal goal, Function<SqlDynamicParam, SqlNode> parameters) {
+      String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
     try {
       GeneratedParser parser = create(sql);
-      parser.parameters = parameters;
+      parser.leaves = leaves;
       return run(parser, goal);
     } catch (ParseException e) {
       throw explain(sql, goal);

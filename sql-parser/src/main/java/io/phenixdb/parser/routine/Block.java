@@ -1,69 +1,49 @@
 package io.phenixdb.parser.routine;
 
 import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
-
 /**
- * A body in PL/pgSQL.
+ * A block of PL/pgSQL: declarations, statements and exception handlers.
  *
- * @param variables in the order of their declaration
+ * @param label empty for none
  */
-public record Block(List<Variable> variables, List<Step> steps) {
+public record Block(
+    String label, List<Declaration> declarations, List<Step> steps, List<Handler> handlers)
+    implements Step {
   public Block {
-    variables = List.copyOf(variables);
+    declarations = List.copyOf(declarations);
     steps = List.copyOf(steps);
+    handlers = List.copyOf(handlers);
   }
 
-  /**
-   * A declared variable.
-   *
-   * @param type in SQL
-   * @param value what it holds first, or null
-   */
-  public record Variable(String name, String type, @Nullable SqlNode value) {}
-
-  /** One statement of a body. */
-  public sealed interface Step {}
-
-  /**
-   * An assignment.
-   *
-   * @param target a variable, or {@code new} and a column
-   */
-  public record Assign(List<String> target, SqlNode value) implements Step {
-    public Assign {
-      target = List.copyOf(target);
-    }
+  /** A block of statements alone. */
+  static Block of(List<Step> steps) {
+    return new Block("", List.of(), steps, List.of());
   }
 
-  /** {@code IF condition THEN steps ELSE others END IF}; ELSIF is an IF in {@code others}. */
-  public record If(SqlNode condition, List<Step> steps, List<Step> others) implements Step {
-    public If {
-      steps = List.copyOf(steps);
-      others = List.copyOf(others);
-    }
-  }
+  /** What gives a name a meaning within a block. */
+  public sealed interface Declaration {}
 
   /**
-   * RETURN.
+   * A variable.
    *
-   * @param value an expression, or the row variable {@code new} or {@code old}
+   * @param type in SQL, or with {@code %TYPE} or {@code %ROWTYPE}
+   * @param value its first value, or null for NULL
    */
-  public record Return(SqlNode value) implements Step {}
+  public record Variable(
+      String name, String type, boolean constant, boolean notNull, @Nullable Sql value)
+      implements Declaration {}
+
+  /** {@code name ALIAS FOR target}. */
+  public record Alias(String name, String target) implements Declaration {}
+
+  /** {@code name CURSOR (parameters) FOR query}. */
+  public record Cursor(String name, List<Variable> parameters, Sql query) implements Declaration {}
 
   /**
-   * RAISE EXCEPTION.
+   * {@code WHEN conditions THEN steps}.
    *
-   * @param message a text
-   * @param state SQLSTATE or the name of a condition, or null
+   * @param conditions names of conditions in lower case, and SQLSTATEs
    */
-  public record Raise(SqlNode message, @Nullable String state) implements Step {}
-
-  /**
-   * A change.
-   *
-   * @param statement one that changes rows, or the expression of PERFORM, whose value nobody wants
-   */
-  public record Change(SqlNode statement) implements Step {}
+  public record Handler(List<String> conditions, List<Step> steps) {}
 }

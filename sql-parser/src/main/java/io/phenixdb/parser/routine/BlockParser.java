@@ -1,281 +1,265 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.expression.FunctionOperator;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlSelect;
+import java.util.Map;
+import io.phenixdb.parser.ParseError;
+import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
+/** Reads the blocks, conditions and loops of PL/pgSQL. Confined to one body. */
+final class BlockParser {
+  private static final int MAX_DEPTH = 100;
 
-/**
- * Reads the part of PL/pgSQL whose effect can be told without running it: assignments, IF, RETURN,
- * RAISE and statements that change rows. Anything else is refused with its line. Confined to one
- * body.
- */
-public final class BlockParser {
-  private static final int MAX_DEPTH = 50;
+  /** Holds the value that CASE compares; no statement can declare it without quotes. */
+  private static final String CASE_SUBJECT = "case subject";
 
   private final RoutineReader reader;
+  private final StepParser simple;
+  private final Set<String> cursors = new HashSet<>();
+
+  /** The blocks and loops around the statement that is being read, innermost first. */
+  private final Deque<Enclosing> enclosing = new ArrayDeque<>();
+
   private int depth;
 
-  private BlockParser(String body) {
+  private record Enclosing(String label, boolean loop) {}
+
+  BlockParser(String body) {
     this.reader = new RoutineReader(body);
+    reader.shiftArguments();
+this.simple = new StepParser(reader);
   }
 
-  /**
-   * The block in a body.
-   *
-   * @throws ParseError 0A000 for a statement that is not supported, 42601 for what is none
-   */
-  public static Block parse(String body) {
-    return new BlockParser(body).block();
-  }
-
-  private Block block() {
-    List<Block.Variable> variables = new ArrayList<>();
-    if (reader.take("DECLARE")) {
-      while (!reader.sees("BEGIN")) {
-        variables.add(variable());
-      }
+  Body body() {
+    boolean columnsFirst = false;
+    while (reader.take("#")) {
+      String option = reader.word();
+      columnsFirst |= reader.word().equals("use_column") && option.equals("variable_conflict");
     }
-    reader.expect("BEGIN");
-    List<Block.Step> steps = steps("END");
-    reader.expect("END");
-    boolean unused = reader.take(";");
+    Block block = block(label());
+    reader.skip(";");
     if (!reader.atEnd()) {
       throw reader.unexpected("the end of the body");
     }
-    return new Block(variables, steps);
+    return new Body(block, columnsFirst, simple.statements());
   }
 
-  private Block.Variable variable() {
+  private String label() {
+    if (!reader.take("<<")) {
+      return "";
+    }
+    String label = reader.name();
+    reader.expect(">>");
+    return label;
+  }
+
+  private Block block(String label) {
+    List<Block.Declaration> declarations = new ArrayList<>();
+    if (reader.take("DECLARE")) {
+      while (!reader.sees("BEGIN")) {
+        if (!reader.take("DECLARE")) {
+          declarations.add(declaration());
+          reader.expect(";");
+        }
+      }
+    }
+    reader.expect("BEGIN");
+    enclosing.push(new Enclosing(label, false));
+    List<Step> steps = steps("EXCEPTION", "END");
+    List<Block.Handler> handlers = new ArrayList<>();
+    if (reader.take("EXCEPTION")) {
+      do {
+        handlers.add(handler());
+      } while (reader.sees("WHEN"));
+    }
+    enclosing.pop();
+    reader.expect("END");
+    endLabel(label);
+    return new Block(label, declarations, steps, handlers);
+  }
+
+  private void endLabel(String label) {
+    SqlParserPos place = reader.place();
+    if (!reader.atEnd() && !reader.sees(";") && !reader.name().equals(label)) {
+      throw ParseError.syntax(place, "the label after END is not that of its block", null);
+    }
+  }
+
+  private Block.Declaration declaration() {
     String name = reader.name();
-    boolean unused = reader.take("CONSTANT");
-    String type = reader.until(":=", "=", "default", ";");
-    if (type.contains("%")) {
-      throw unsupported("variables of the type of a column or row");
+    if (reader.take("ALIAS", "FOR")) {
+      return new Block.Alias(name, reader.take("$") ? "$" + reader.until(";") : reader.name());
     }
-    SqlNode value = null;
-    if (reader.take(":=") || reader.take("=") || reader.take("DEFAULT")) {
-      value = expression(";");
+    if (reader.take("CURSOR") || reader.take("SCROLL", "CURSOR") || reader.take("NO", "SCROLL", "CURSOR")) {
+      return cursor(name);
     }
-    reader.expect(";");
-    return new Block.Variable(name, type, value);
+    boolean constant = reader.take("CONSTANT");
+    String type = reader.until(":=", "=", "default", "not", ";");
+    if (type.isEmpty()) {
+      throw reader.unexpected("a type");
+    }
+    boolean notNull = reader.take("NOT", "NULL");
+    boolean given = reader.take(":=") || reader.take("=") || reader.take("DEFAULT");
+    return new Block.Variable(name, type, constant, notNull, given ? simple.expression(";") : null);
   }
 
-  private List<Block.Step> steps(String... ends) {
+  private Block.Cursor cursor(String name) {
+    List<Block.Variable> parameters = new ArrayList<>();
+    if (reader.take("(")) {
+      do {
+        parameters.add(new Block.Variable(reader.name(), reader.until(",", ")"), false, false, null));
+      } while (reader.take(","));
+      reader.expect(")");
+    }
+    if (!reader.take("IS")) {
+      reader.expect("FOR");
+    }
+    cursors.add(name);
+    return new Block.Cursor(name, parameters, simple.statement(";"));
+  }
+
+  private Block.Handler handler() {
+    reader.expect("WHEN");
+    List<String> conditions = new ArrayList<>();
+    do {
+      conditions.add(simple.condition());
+    } while (reader.take("OR"));
+    reader.expect("THEN");
+    return new Block.Handler(conditions, steps("WHEN", "END"));
+  }
+
+  private List<Step> steps(String... ends) {
     if (++depth > MAX_DEPTH) {
       throw ParseError.of(
-          ParseError.TOO_COMPLEX,
-          ParseError.Place.of(reader.place()),
-          "the body is nested deeper than " + MAX_DEPTH + " levels",
-          null);
+          ParseError.TOO_COMPLEX, ParseError.Place.of(reader.place()), "the body is nested deeper than " + MAX_DEPTH + " levels", null);
     }
-    List<Block.Step> steps = new ArrayList<>();
-    while (!java.util.Arrays.stream(ends).anyMatch(reader::sees)) {
-      Block.Step step = step();
-      if (step != null) {
-        steps.add(step);
+    List<Step> steps = new ArrayList<>();
+    while (Arrays.stream(ends).noneMatch(reader::sees)) {
+      if (!reader.take("NULL")) {
+        steps.add(step());
       }
+      reader.expect(";");
     }
     depth--;
-    return steps;
+    return List.copyOf(steps);
   }
 
-  /** The next statement; null for one without an effect. */
-  private Block.@Nullable Step step() {
-    SqlParserPos place = reader.place();
-    if (reader.take("IF")) {
-      Block.Step choice = choice();
-      reader.expect("END");
-      reader.expect("IF");
-      reader.expect(";");
+  private Step step() {
+    String label = label();
+    if (reader.sees("DECLARE") || reader.sees("BEGIN")) {
+      return block(label);
+    } else if (simple.seesAssignment()) {
+      return simple.assignment();
+    } else if (reader.sees("LOOP")) {
+      return new Step.While(label, null, loop(label));
+    } else if (reader.take("WHILE")) {
+      return new Step.While(label, simple.expression("loop"), loop(label));
+    } else if (reader.take("FOR")) {
+      return forLoop(label);
+    } else if (reader.take("FOREACH")) {
+      Step.Target target = simple.target();
+      int slice = reader.take("SLICE") ? reader.smallNumber() : 0;
+      reader.expect("IN", "ARRAY");
+      return new Step.ForEach(label, target, slice, simple.expression("loop"), loop(label));
+    } else if (reader.take("IF")) {
+      Step choice = choice();
+      reader.expect("END", "IF");
       return choice;
+    } else if (reader.take("CASE")) {
+      return cases();
     }
-    if (reader.take("RETURN")) {
-      if (reader.sees("QUERY") || reader.sees("NEXT")) {
-        throw unsupported("RETURN QUERY and RETURN NEXT");
-      }
-      SqlNode value = reader.sees(";") ? SqlLiteral.createNull(place) : expression(";");
-      reader.expect(";");
-      return new Block.Return(value);
-    }
-    if (reader.take("RAISE")) {
-      return raise(place);
-    }
-    if (reader.take("NULL")) {
-      reader.expect(";");
-      return null;
-    }
-    if (reader.take("PERFORM")) {
-      SqlNode call = expression(";");
-      reader.expect(";");
-      return new Block.Change(call);
-    }
-    if (reader.sees("INSERT") || reader.sees("UPDATE") || reader.sees("DELETE")) {
-      SqlNode statement = at(place, () -> PhenixParser.parseStatement(reader.until(";")));
-      reader.expect(";");
-      return new Block.Change(statement);
-    }
-    return reader.sees("SELECT") ? selected(place) : assignment();
+    return reader.sees("EXIT") || reader.sees("CONTINUE") ? jump() : simple.step();
   }
 
-  /** {@code SELECT value INTO variable FROM ...}: an assignment of what the query finds. */
-  private Block.Step selected(SqlParserPos place) {
-    String values = reader.until("into", ";");
-    if (!reader.take("INTO")) {
-      throw unsupported("SELECT without INTO");
-    }
-    boolean unused = reader.take("STRICT");
-    List<String> target = target();
-    if (reader.sees(",")) {
-      throw unsupported("SELECT INTO several variables");
-    }
-    String query = "(" + values + " " + reader.until(";") + ")";
-    reader.expect(";");
-    return new Block.Assign(target, at(place, () -> PhenixParser.parseExpression(query)));
+  private List<Step> loop(String label) {
+    reader.expect("LOOP");
+    enclosing.push(new Enclosing(label, true));
+    List<Step> body = steps("END");
+    enclosing.pop();
+    reader.expect("END", "LOOP");
+    endLabel(label);
+    return body;
   }
 
-  /** A variable, or a column of NEW. */
-  private List<String> target() {
-    SqlParserPos place = reader.place();
-    List<String> target = reader.qualifiedName();
-    if (target.size() > 2 || target.size() == 2 && !target.getFirst().equals("new")) {
-      throw ParseError.syntax(place, String.join(".", target) + " cannot be assigned", null);
+  private Step forLoop(String label) {
+    List<Step.Target> targets = simple.targets();
+    String variable = targets.getFirst().names().getLast();
+    reader.expect("IN");
+    if (reader.sees("EXECUTE")) {
+      return new Step.ForRows(label, targets, simple.source("loop"), loop(label));
     }
-    return target;
-  }
-
-  private Block.Step choice() {
-    SqlNode condition = expression("then");
-    reader.expect("THEN");
-    List<Block.Step> steps = steps("ELSIF", "ELSEIF", "ELSE", "END");
-    if (reader.take("ELSIF") || reader.take("ELSEIF")) {
-      return new Block.If(condition, steps, List.of(choice()));
+    if (cursors.stream().anyMatch(reader::seesName)) {
+      return new Step.ForCursor(label, variable, simple.open(), loop(label));
     }
-    return new Block.If(condition, steps, reader.take("ELSE") ? steps("END") : List.of());
-  }
-
-  private Block.Step assignment() {
+    boolean reverse = reader.take("REVERSE");
     int mark = reader.mark();
-    List<String> target = target();
-    if (!reader.take(":=") && !reader.take("=")) {
-      reader.reset(mark);
-      throw unsupported(target.getFirst().toUpperCase(java.util.Locale.ROOT));
+    boolean range = !reader.until("..", "loop").isEmpty() && reader.sees("..");
+    reader.reset(mark);
+    if (!range) {
+      return new Step.ForRows(label, targets, simple.source("loop"), loop(label));
     }
-    SqlNode value = expression(";");
-    reader.expect(";");
-    return new Block.Assign(target, value);
+    Sql from = simple.expression("..");
+    reader.expect("..");
+    Sql to = simple.expression("by", "loop");
+    Sql step = reader.take("BY") ? simple.expression("loop") : null;
+    return new Step.ForRange(label, variable, reverse, from, to, step, loop(label));
   }
 
-  /** RAISE EXCEPTION with its message; other levels say something to nobody. */
-  private Block.@Nullable Step raise(SqlParserPos place) {
-    for (String level : List.of("NOTICE", "WARNING", "INFO", "LOG", "DEBUG")) {
-      if (reader.take(level)) {
-        String unused = reader.until(";");
-        reader.expect(";");
-        return null;
-      }
+  private Step choice() {
+    Sql condition = simple.expression("then");
+    reader.expect("THEN");
+    List<Step> steps = steps("ELSIF", "ELSEIF", "ELSE", "END");
+    if (reader.take("ELSIF") || reader.take("ELSEIF")) {
+      return new Step.If(condition, steps, List.of(choice()));
     }
-    boolean unused = reader.take("EXCEPTION");
-    String format = reader.text();
-    List<SqlNode> values = new ArrayList<>();
-    while (reader.take(",")) {
-      values.add(expression(",", "using", ";"));
-    }
-    SqlNode message = format == null ? null : formatted(format, values, place);
-    String state = null;
-    if (reader.take("USING")) {
-      do {
-        String option = reader.word();
-        if (!reader.take("=")) {
-          reader.expect(":=");
-        }
-        if (option.equals("errcode")) {
-          state = reader.text();
-        } else {
-          SqlNode value = expression(",", ";");
-          message = option.equals("message") ? value : message;
-        }
-      } while (reader.take(","));
-    }
-    if (message == null) {
-      throw unsupported("RAISE without a message");
-    }
-    reader.expect(";");
-    return new Block.Raise(message, state);
+    return new Step.If(condition, steps, reader.take("ELSE") ? steps("END") : List.of());
   }
 
-  /** A message whose percent signs stand for values, as a joined text. */
-  private SqlNode formatted(String format, List<SqlNode> values, SqlParserPos place) {
-    List<SqlNode> parts = new ArrayList<>();
-    StringBuilder text = new StringBuilder();
-    int next = 0;
-    for (int i = 0; i < format.length(); i++) {
-      if (format.charAt(i) != '%') {
-        text.append(format.charAt(i));
-      } else if (format.startsWith("%%", i)) {
-        text.append('%');
-        i++;
-      } else if (next == values.size()) {
-        throw ParseError.syntax(place, "RAISE has fewer values than its message has %", null);
-      } else {
-        parts.add(SqlLiteral.createCharString(text.toString(), place));
-        parts.add(values.get(next++));
-        text.setLength(0);
-      }
+  /** CASE becomes a chain of IFs; its subject is computed once, into a variable. */
+  private Step cases() {
+    if (reader.sees("WHEN")) {
+      return Block.of(branches(false));
     }
-    if (next < values.size()) {
-      throw ParseError.syntax(place, "RAISE has more values than its message has %", null);
-    }
-    parts.add(SqlLiteral.createCharString(text.toString(), place));
-    return parts.size() == 1 ? parts.getFirst() : FunctionOperator.call("concat", place, parts);
+    int line = reader.line();
+    Sql subject = simple.noted(Sql.ofExpression("(" + reader.until("when") + "\n) AS v", line));
+    List<Step> steps = new ArrayList<>();
+    steps.add(new Step.Assign(new Step.Target(List.of(CASE_SUBJECT)), null, subject));
+    steps.addAll(branches(true));
+    return new Block("", List.of(new Block.Variable(CASE_SUBJECT, "record", false, false, null)), steps, List.of());
   }
 
-  private SqlNode expression(String... stops) {
+  private List<Step> branches(boolean compares) {
+    int line = reader.line();
+    if (reader.take("WHEN")) {
+      String test = reader.until("then");
+      reader.expect("THEN");
+      Sql condition = simple.noted(Sql.ofExpression(compares ? '"' + CASE_SUBJECT + "\".v IN (" + test + ")" : test, line));
+      return List.of(new Step.If(condition, steps("WHEN", "ELSE", "END"), branches(compares)));
+    }
+    List<Step> otherwise =
+        reader.take("ELSE")
+            ? steps("END")
+            : List.of(new Step.Raise("EXCEPTION", "case_not_found", Sql.ofExpression("'case not found'", line), List.of(), Map.of()));
+    reader.expect("END", "CASE");
+    return otherwise;
+  }
+
+  private Step jump() {
     SqlParserPos place = reader.place();
-    String text = reader.until(stops);
-    if (text.isBlank()) {
-      throw reader.unexpected("an expression");
+    boolean again = reader.word().equals("continue");
+    String label = reader.sees(";") || reader.sees("WHEN") ? "" : reader.name();
+    boolean enclosed =
+        enclosing.stream()
+            .anyMatch(each -> label.isEmpty() ? each.loop() : each.label().equals(label) && (each.loop() || !again));
+    if (!enclosed) {
+      throw ParseError.syntax(
+          place, (again ? "CONTINUE" : "EXIT") + " is not inside a loop" + (label.isEmpty() ? "" : " with the label " + label), null);
     }
-    return at(
-        place,
-        () -> {
-          SqlNode query = PhenixParser.parseStatement("SELECT " + text);
-          if (!(query instanceof SqlSelect select)
-              || select.getFrom() != null
-              || select.getSelectList().size() != 1) {
-            throw unsupported("queries outside of parentheses");
-          }
-          SqlNode value = select.getSelectList().get(0);
-          return value instanceof SqlIdentifier name ? name.clone(place) : value;
-        });
-  }
-
-  /** Says in which line of the body something is wrong. */
-  private static SqlNode at(SqlParserPos place, java.util.function.Supplier<SqlNode> parsing) {
-    try {
-      return parsing.get();
-    } catch (ParseError e) {
-      throw ParseError.of(
-          e.sqlState(),
-          ParseError.Place.of(place),
-          "line " + place.getLineNum() + " of the body: " + e.sentence(),
-          e.hint());
-    }
-  }
-
-  private ParseError unsupported(String what) {
-    SqlParserPos place = reader.place();
-    return ParseError.unsupported(
-        place,
-        "line " + place.getLineNum() + " of the body: " + what + " is not supported in PL/pgSQL",
-        "use assignments, IF, RETURN, RAISE, INSERT, UPDATE and DELETE, or write the function in"
-            + " SQL");
+    Step jump = new Step.Jump(label, again);
+    return reader.take("WHEN") ? new Step.If(simple.expression(";"), List.of(jump), List.of()) : jump;
   }
 }

@@ -1,12 +1,14 @@
 package io.phenixdb.parser.routine;
 
+import java.util.Map;
+import java.util.Optional;
 import io.phenixdb.parser.tree.Statement;
 import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code CREATE [OR REPLACE] FUNCTION}. */
+/** {@code CREATE [OR REPLACE] FUNCTION} and {@code PROCEDURE}. */
 public final class CreateFunction extends Statement {
   private final Clauses clauses;
   private final String text;
@@ -16,8 +18,17 @@ public final class CreateFunction extends Statement {
    *
    * @param name empty where it has none
    * @param type in SQL
+   * @param mode OUT, INOUT or VARIADIC; null for IN
    */
-  public record Parameter(String name, String type, @Nullable String defaultSql) {}
+public record Parameter(String name, String type, @Nullable String defaultSql, @Nullable String mode) {}
+
+/**
+ * The clauses that ALTER FUNCTION can change; null for what a statement does not say.
+ *
+ * @param volatility IMMUTABLE, STABLE or VOLATILE
+ * @param settings the values of settings; empty for a setting that is reset, or is {@code all}
+ */
+public record Traits(@Nullable String volatility, @Nullable Boolean strict, @Nullable Boolean definer, Map<String, Optional<String>> settings) {}
 
   /**
    * What the statement says.
@@ -25,7 +36,7 @@ public final class CreateFunction extends Statement {
    * @param result the type of the value, or null for rows with columns, and for triggers
    * @param columns of RETURNS TABLE
    * @param rows whether it returns rows
-   * @param ofTriggers whether it returns a trigger
+   * @param procedural whether it is written in PL/pgSQL
    */
   public record Clauses(
       List<String> name,
@@ -34,10 +45,9 @@ public final class CreateFunction extends Statement {
       @Nullable String result,
       List<Parameter> columns,
       boolean rows,
-      boolean ofTriggers,
+      boolean procedure,
       boolean procedural,
-      String body,
-      boolean strict) {
+      String body, Traits traits) {
     public Clauses {
       name = List.copyOf(name);
       parameters = List.copyOf(parameters);
@@ -59,7 +69,7 @@ public final class CreateFunction extends Statement {
 
   @Override
   public String title() {
-    return "CREATE FUNCTION";
+    return clauses.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION";
   }
 
   @Override

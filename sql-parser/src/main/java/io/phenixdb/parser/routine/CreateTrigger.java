@@ -14,7 +14,7 @@ public final class CreateTrigger extends Statement {
   /**
    * What the statement says.
    *
-   * @param events INSERT, UPDATE and DELETE, in upper case
+   * @param events INSERT, UPDATE, DELETE and TRUNCATE, in upper case
    * @param columns of UPDATE OF, or empty
    * @param condition in SQL, or null
    */
@@ -28,7 +28,7 @@ public final class CreateTrigger extends Statement {
       boolean eachRow,
       @Nullable String condition,
       List<String> function,
-      List<String> arguments) {
+      List<String> arguments, Options options) {
     public Clauses {
       events = List.copyOf(events);
       columns = List.copyOf(columns);
@@ -38,7 +38,10 @@ public final class CreateTrigger extends Statement {
     }
   }
 
-  /** Creates the node for a statement's text. */
+  /** The names of the transition tables, or null; and whether the trigger may wait for the commit. */
+public record Options(@Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred) {}
+
+/** Creates the node for a statement's text. */
   CreateTrigger(SqlParserPos position, Clauses clauses, String text) {
     super(position);
     this.clauses = clauses;

@@ -1,53 +1,60 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.routine.CreateFunction.Parameter;
 import java.util.ArrayList;
+import io.phenixdb.parser.tree.Identifiers;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.phenixdb.parser.ParseError;
 import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import io.phenixdb.parser.routine.CreateFunction.Parameter;
 
-/** Reads CREATE FUNCTION behind its first words. Confined to one statement. */
+/** Reads the parameters and clauses of functions and procedures. Confined to one statement. */
 final class FunctionParser {
   /** Second words of types, so that the first one is no name of a parameter. */
-  private static final Set<String> OF_TYPES =
-      Set.of("precision", "varying", "with", "without", "character", "char", "day", "year");
+  private static final Set<String> OF_TYPES = Set.of("precision", "varying", "with", "without", "array", "day", "year", "%");
+
+  /** What the clauses begin with, and so ends the one before. */
+  private static final String[] CLAUSES = {
+    "as", "language", "immutable", "stable", "volatile", "strict", "called", "returns", "return", "begin", "security",
+    "external", "parallel", "cost", "rows", "set", "reset", "not", "leakproof", "support", ";"
+  };
 
   private final RoutineReader reader;
-  private final String text;
-  private final List<Parameter> given = new ArrayList<>();
   private final List<Parameter> columns = new ArrayList<>();
+  private final Map<String, Optional<String>> settings = new LinkedHashMap<>();
   private @Nullable String result;
   private boolean rows;
   private boolean ofTriggers;
-  private boolean strict;
-  private @Nullable String language;
+  private @Nullable String volatility;
+  private @Nullable Boolean strict;
+  private @Nullable Boolean definer;
+  private String language = "sql";
   private @Nullable String body;
 
-  FunctionParser(RoutineReader reader, String text) {
+  FunctionParser(RoutineReader reader) {
     this.reader = reader;
-    this.text = text;
   }
 
-  CreateFunction create(SqlParserPos start, boolean replace) {
+  /** What follows CREATE FUNCTION or CREATE PROCEDURE. */
+  CreateFunction.Clauses create(boolean replace, boolean procedure) {
     List<String> name = reader.qualifiedName();
-    reader.expect("(");
-    List<Parameter> returned = new ArrayList<>();
-    while (!reader.take(")")) {
-      parameter(returned);
-      boolean unused = reader.take(",");
-    }
+    List<Parameter> parameters = parameters();
     SqlParserPos place = reader.place();
     while (!reader.atEnd() && !reader.sees(";")) {
       clause();
     }
-    takeReturned(returned, place);
-    String written = language == null ? "sql" : language;
-    if (!written.equals("sql") && !written.equals("plpgsql")) {
-      throw ParseError.unsupported(
-          place, "functions in " + written + " are not supported", "write it in SQL");
+    List<Parameter> outputs =
+        parameters.stream().filter(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode())).toList();
+    if (!outputs.isEmpty()) {
+      result = outputs.size() == 1 ? outputs.getFirst().type() : "record";
+    } else if (procedure) {
+      result = "void";
     }
     if (body == null) {
       throw ParseError.syntax(place, "the function has no body", "write AS $$ ... $$");
@@ -55,72 +62,77 @@ final class FunctionParser {
     if (result == null && columns.isEmpty() && !ofTriggers) {
       throw ParseError.syntax(place, "the function does not say what it returns", null);
     }
-    boolean procedural = written.equals("plpgsql");
-    CreateFunction.Clauses clauses =
-        new CreateFunction.Clauses(
-            name, replace, given, result, columns, rows, ofTriggers, procedural, body, strict);
-    if (procedural) {
-      // What is not supported is said when the function is made, not when it is called.
-      Block unused = BlockParser.parse(body);
-    }
-    return new CreateFunction(start, clauses, text);
+    return new CreateFunction.Clauses(
+        name, replace, parameters, result, columns, rows, procedure, isProcedural(language, place), body, traits());
   }
 
-  private void parameter(List<Parameter> returned) {
-    boolean out = reader.take("OUT");
-    if (!out) {
-      if (reader.sees("INOUT") || reader.sees("VARIADIC")) {
-        throw ParseError.unsupported(
-            reader.place(), "only IN and OUT parameters are supported", null);
-      }
-      boolean unused = reader.take("IN");
+  /** Whether a language is PL/pgSQL; 0A000 unless it is that or SQL. */
+  static boolean isProcedural(String language, SqlParserPos place) {
+    if (!language.equals("sql") && !language.equals("plpgsql")) {
+      throw ParseError.unsupported(place, "functions in " + language + " are not supported", "write it in SQL or PL/pgSQL");
     }
-    Parameter parameter = typed(",", ")", "default", "=");
-    String value = null;
-    if (reader.take("DEFAULT") || reader.take("=")) {
-      value = reader.until(",", ")");
-    }
-    (out ? returned : given).add(new Parameter(parameter.name(), parameter.type(), value));
+    return language.equals("plpgsql");
   }
 
-  /** {@code [name] type}. */
-  private Parameter typed(String... stops) {
+  /** The clauses of ALTER FUNCTION. */
+  CreateFunction.Traits changes() {
+    do {
+      trait();
+    } while (!reader.atEnd() && !reader.sees(";"));
+    return traits();
+  }
+
+  private CreateFunction.Traits traits() {
+    return new CreateFunction.Traits(volatility, strict, definer, settings);
+  }
+
+  /** A name, with the types of its inputs where parentheses follow. */
+  RoutineName signature() {
+    SqlParserPos place = reader.place();
+    List<String> names = reader.qualifiedName();
+    return new RoutineName(names, reader.sees("(") ? parameters() : null, place);
+  }
+
+  /** Parameters in parentheses. */
+  List<Parameter> parameters() {
+    List<Parameter> parameters = new ArrayList<>();
+    reader.expect("(");
+    for (boolean more = !reader.sees(")"); more; more = reader.take(",")) {
+      parameters.add(parameter());
+    }
+    reader.expect(")");
+    return parameters;
+  }
+
+  /** {@code [mode] [name] [mode] type [DEFAULT value]}. */
+  private Parameter parameter() {
+    String mode = mode();
     int mark = reader.mark();
-    String first = reader.name();
-    String name = "";
-    boolean type =
-        reader.sees(".")
-            || reader.sees("(")
-            || reader.sees("[")
-            || java.util.Arrays.stream(stops).anyMatch(reader::sees)
-            || OF_TYPES.stream().anyMatch(reader::sees);
-    if (type) {
+    String name = reader.name();
+    boolean isType =
+        Stream.concat(Stream.of(".", "(", "[", ",", ")", "default", "="), OF_TYPES.stream()).anyMatch(reader::sees);
+    if (isType) {
       reader.reset(mark);
-    } else {
-      name = first;
     }
-    return new Parameter(name, reader.until(stops), null);
+    mode = mode == null ? mode() : mode;
+    String type = reader.until(",", ")", "default", "=");
+    String value = reader.take("DEFAULT") || reader.take("=") ? reader.until(",", ")") : null;
+    return new Parameter(isType ? "" : name, type, value, mode);
   }
 
-  private void takeReturned(List<Parameter> returned, SqlParserPos place) {
-    if (returned.size() == 1 && columns.isEmpty()) {
-      result = returned.getFirst().type();
-    } else if (!returned.isEmpty()) {
-      throw ParseError.unsupported(
-          place,
-          "several OUT parameters are not supported",
-          "write RETURNS TABLE (name type, ...)");
+  private @Nullable String mode() {
+    if (reader.take("IN", "OUT")) {
+      return "INOUT";
     }
+    reader.skip("IN");
+    return Stream.of("OUT", "INOUT", "VARIADIC").filter(reader::take).findFirst().orElse(null);
   }
 
   private void clause() {
-    if (reader.take("RETURNS", "NULL", "ON", "NULL", "INPUT") || reader.take("STRICT")) {
-      strict = true;
-    } else if (reader.take("RETURNS")) {
+    if (!reader.sees("RETURNS", "NULL") && reader.take("RETURNS")) {
       returns();
     } else if (reader.take("LANGUAGE")) {
-      String quoted = reader.text();
-      language = quoted == null ? reader.name() : quoted.toLowerCase(Locale.ROOT);
+      language = language(reader);
     } else if (reader.take("AS")) {
       body = reader.text();
       if (body == null || reader.sees(",")) {
@@ -131,99 +143,70 @@ final class FunctionParser {
     } else if (reader.take("BEGIN", "ATOMIC")) {
       body = reader.until("end");
       reader.expect("END");
-    } else if (reader.take("SECURITY", "DEFINER")
-        || reader.take("EXTERNAL", "SECURITY", "DEFINER")) {
-      throw ParseError.unsupported(
-          reader.place(),
-          "SECURITY DEFINER is not supported: a function has the rights of who uses it",
-          "grant these, or let a view read the tables with the rights of its owner");
     } else {
-      property();
+      trait();
     }
   }
 
-  /** What nothing here depends on. */
-  private void property() {
-    if (reader.take("CALLED", "ON", "NULL", "INPUT")
-        || reader.take("SECURITY", "INVOKER")
-        || reader.take("EXTERNAL", "SECURITY", "INVOKER")
-        || reader.take("NOT", "LEAKPROOF")) {
+  /** The name behind LANGUAGE. */
+  static String language(RoutineReader reader) {
+    String quoted = reader.text();
+    return quoted == null ? reader.name() : quoted.toLowerCase(Locale.ROOT);
+  }
+
+  private void trait() {
+    reader.skip("EXTERNAL");
+    if (reader.take("RETURNS", "NULL", "ON", "NULL", "INPUT") || reader.take("STRICT")) {
+      strict = true;
+    } else if (reader.take("CALLED", "ON", "NULL", "INPUT")) {
+      strict = false;
+    } else if (reader.take("SECURITY", "DEFINER") || reader.take("SECURITY", "INVOKER")) {
+      definer = reader.follows("DEFINER");
+    } else if (Stream.of("IMMUTABLE", "STABLE", "VOLATILE").anyMatch(reader::sees)) {
+      volatility = reader.word().toUpperCase(Locale.ROOT);
+    } else if (reader.take("SET")) {
+      setting();
+    } else if (reader.take("RESET")) {
+      settings.put(String.join(".", reader.qualifiedName()), Optional.empty());
+    } else if (Stream.of("PARALLEL", "COST", "ROWS", "SUPPORT").anyMatch(reader::take)) {
+      String unused = reader.until(CLAUSES); // These are hints to PostgreSQL's planner.
+    } else if (!reader.take("LEAKPROOF") && !reader.take("NOT", "LEAKPROOF")) {
+      throw reader.unexpected("LANGUAGE, AS or another clause of a function");
+    }
+  }
+
+  private void setting() {
+    String name = reader.take("TIME", "ZONE") ? "timezone" : String.join(".", reader.qualifiedName());
+    if (reader.sees("FROM", "CURRENT")) {
+      throw ParseError.unsupported(reader.place(), "SET FROM CURRENT is not supported", "write the value");
+    }
+    reader.skip("=");
+    reader.skip("TO");
+    if (reader.take("DEFAULT")) {
+      settings.put(name, Optional.empty());
       return;
     }
-    switch (reader.word()) {
-      case "immutable", "stable", "volatile", "leakproof", "window" -> {}
-      case "parallel", "cost", "rows", "support" -> {
-        String unused =
-            reader.until(
-                "as",
-                "language",
-                "returns",
-                "immutable",
-                "stable",
-                "volatile",
-                "strict",
-                "cost",
-                "rows",
-                "parallel",
-                "set",
-                ";");
+    List<String> values = new ArrayList<>();
+    do {
+      String text = reader.text();
+      if (text == null) {
+        text = reader.seesAnyName() ? reader.name() : reader.until(CLAUSES);
       }
-      case "set" -> {
-        String unused =
-            reader.until(
-                "as",
-                "language",
-                "immutable",
-                "stable",
-                "volatile",
-                "strict",
-                "cost",
-                "rows",
-                "parallel",
-                "set",
-                ";");
-      }
-      default -> throw reader.unexpected("LANGUAGE, AS or another clause of CREATE FUNCTION");
-    }
+      values.add(name.equals("search_path") && !text.isEmpty() ? Identifiers.text(text) : text);
+    } while (reader.take(","));
+    settings.put(name.toLowerCase(Locale.ROOT), Optional.of(String.join(", ", values)));
   }
 
   private void returns() {
     if (reader.take("TABLE")) {
       rows = true;
-      reader.expect("(");
-      while (!reader.take(")")) {
-        columns.add(typed(",", ")"));
-        boolean unused = reader.take(",");
-      }
+      columns.addAll(parameters());
       return;
     }
     rows = reader.take("SETOF");
-    if (reader.take("TRIGGER")) {
-      ofTriggers = true;
-      return;
+    ofTriggers = reader.take("TRIGGER");
+    if (!ofTriggers) {
+      result = reader.take("VOID") ? "void" : reader.take("RECORD") ? "record" : reader.until(CLAUSES);
     }
-    result =
-        reader.until(
-            "as",
-            "language",
-            "immutable",
-            "stable",
-            "volatile",
-            "strict",
-            "called",
-            "returns",
-            "return",
-            "begin",
-            "security",
-            "external",
-            "parallel",
-            "cost",
-            "rows",
-            "set",
-            "not",
-            "leakproof",
-            "window",
-            "support",
-            ";");
   }
 }

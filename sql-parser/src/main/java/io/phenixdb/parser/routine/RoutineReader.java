@@ -1,5 +1,7 @@
 package io.phenixdb.parser.routine;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import io.phenixdb.parser.ParseError;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,7 @@ final class RoutineReader {
               + "|(?<text>'(?:[^']|'')*+')"
               + "|(?<name>\"(?:[^\"]|\"\")*+\")"
               + "|(?<tag>\\$(?:[\\p{L}_][\\p{L}\\p{N}_]*+)?\\$)"
-              + "|(?<number>\\d[\\w.]*+)"
+              + "|(?<number>\\d++(?:\\.(?!\\.))?\\w*+)"
               + "|(?<sign>:=|=>|::|<<|>>|\\.\\.|(?s:.)))");
 
   /** What a token is. */
@@ -38,11 +40,14 @@ final class RoutineReader {
   }
 
   private final String source;
+private final int[] lineBreaks;
   private final List<Token> tokens = new ArrayList<>();
   private int at;
+private boolean shiftsArguments;
 
   RoutineReader(String source) {
     this.source = source;
+this.lineBreaks = IntStream.range(0, source.length()).filter(i -> source.charAt(i) == '\n').toArray();
     Matcher matcher = TOKEN.matcher(source);
     int from = 0;
     while (matcher.find(from) && matcher.start() == from) {
@@ -102,12 +107,34 @@ final class RoutineReader {
     return seen;
   }
 
-  /** Passes a word or sign, or refuses the statement. */
-  void expect(String word) {
-    if (!take(word)) {
-      throw unexpected(word);
-    }
-  }
+  /** Passes words or signs that may be left out. */
+void skip(String... words) { at += sees(words) ? words.length : 0; }
+
+/** Passes words or signs, or refuses the statement. */
+void expect(String... words) { for (String word : words) { if (!take(word)) { throw unexpected(word); } } }
+
+/** Whether a word is the last that was passed. */
+boolean follows(String word) { return at > 0 && tokens.get(at - 1).is(word); }
+
+/** Whether a word or a name in quotes comes next. */
+boolean seesAnyName() { return !atEnd() && (tokens.get(at).kind() == Kind.WORD || tokens.get(at).kind() == Kind.NAME); }
+
+/** Whether a certain name comes next, in quotes or not. */
+boolean seesName(String name) { return sees(name) || (seesAnyName() && tokens.get(at).value().equals(name)); }
+
+/** The next token as a number of up to four digits. */
+int smallNumber() {
+if (atEnd() || !tokens.get(at).value().matches("[0-9]{1,4}")) { throw unexpected("a number"); }
+return Integer.parseInt(tokens.get(at++).value());
+}
+
+/** Whether one of some words in lower case is still to come. */
+boolean holdsAny(Set<String> words) {
+return tokens.stream().skip(at).anyMatch(token -> token.kind() == Kind.WORD && words.contains(token.value().toLowerCase(Locale.ROOT)));
+}
+
+/** The line of the next token, from 1. */
+int line() { return place().getLineNum(); }
 
   ParseError unexpected(String wanted) {
     return ParseError.syntax(
@@ -158,29 +185,41 @@ final class RoutineReader {
       Token token = tokens.get(at);
       boolean plain = token.kind() == Kind.WORD || token.kind() == Kind.OTHER;
       String value = plain ? token.value().toLowerCase(Locale.ROOT) : "";
-      if (depth == 0 && wanted.contains(value)) {
+      if ((depth <= 0 && wanted.contains(value)) || (value.equals(";") && wanted.contains(value))) {
         break;
       }
-      depth +=
-          switch (value) {
+      boolean field = follows(".") || follows("AS");
+depth += switch (field && token.kind() == Kind.WORD && !value.equals("case") ? "" : value) {
             case "(", "[", "case" -> 1;
             case ")", "]", "end" -> -1;
             default -> 0;
           };
       at++;
     }
-    return first == at ? "" : source.substring(tokens.get(first).start(), tokens.get(at - 1).end());
-  }
+    return first == at ? "" : source(first, at);
+}
 
-  /** The position where the cursor stands, for {@link #since}. */
+/** The source of some tokens. The subscripts of TG_ARGV count from 0, so each gets 1 added. */
+private String source(int from, int to) {
+StringBuilder text = new StringBuilder();
+int copied = tokens.get(from).start();
+for (int i = from + 1; shiftsArguments && i < to; i++) {
+if (tokens.get(i).is("[") && tokens.get(i - 1).is("tg_argv")) {
+text.append(source, copied, tokens.get(i).end()).append("1 + ");
+copied = tokens.get(i).end();
+}}
+return text.append(source, copied, tokens.get(to - 1).end()).toString();
+}
+
+/** Says that the text is a body in PL/pgSQL, where TG_ARGV has its meaning. */
+void shiftArguments() { shiftsArguments = true; }
+
+  /** The position where the cursor stands, for {@link #reset}. */
   int mark() {
     return at;
   }
 
-  /** How many tokens lie behind a mark. */
-  int passedSince(int mark) {
-    return at - mark;
-  }
+  
 
   /** Goes back to a mark. */
   void reset(int mark) {
@@ -193,7 +232,8 @@ final class RoutineReader {
   }
 
   private SqlParserPos place(int offset) {
-    int line = 1 + (int) source.chars().limit(offset).filter(c -> c == '\n').count();
+    int found = Arrays.binarySearch(lineBreaks, offset);
+int line = 1 + (found < 0 ? -found - 1 : found);
     return new SqlParserPos(line, offset - source.lastIndexOf('\n', offset - 1));
   }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Cuts any text into tokens of SQL, without ever failing: a string or comment that is not closed
  * goes to the end. Confined to one thread.
  */
-final class SqlTokens {
+public final class SqlTokens {
   /** What a token is. */
   enum Kind {
     SPACE,
@@ -34,7 +34,16 @@ final class SqlTokens {
     this.opening = OPENING.matcher(sql);
   }
 
-  Kind kind() {
+  /** Whether the first token of a text, but for blanks and comments, is a word. */
+public static boolean beginsWith(String sql, String word) {
+SqlTokens tokens = new SqlTokens(sql);
+while (tokens.next()) {
+if (tokens.kind != Kind.SPACE && tokens.kind != Kind.COMMENT) { return tokens.text().equalsIgnoreCase(word); }
+}
+return false;
+}
+
+Kind kind() {
     return kind;
   }
 

@@ -17,5 +17,7 @@ public enum Privilege {
   /** Reaching the objects of a schema, or drawing from a sequence. */
   USAGE,
   /** Creating objects in a schema. */
-  CREATE
+  CREATE,
+/** Calling a function or procedure. */
+EXECUTE
 }

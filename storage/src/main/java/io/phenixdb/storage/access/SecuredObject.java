@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * An object that has an owner and privileges.
  *
- * @param id of a table, view, sequence or graph; 0 for a schema
+ * @param id of a table, view, sequence, graph or function; 0 for a schema
  * @param schema name of a schema; empty for everything else
  */
 public record SecuredObject(Kind kind, long id, String schema) {
@@ -22,7 +22,9 @@ public record SecuredObject(Kind kind, long id, String schema) {
     /** A sequence. */
     SEQUENCE,
     /** A property graph. */
-    GRAPH;
+GRAPH,
+/** A function or a procedure. */
+FUNCTION;
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -33,6 +35,7 @@ public record SecuredObject(Kind kind, long id, String schema) {
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
         case SEQUENCE -> EnumSet.of(Privilege.USAGE);
+case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
       };
     }
 
@@ -44,6 +47,7 @@ public record SecuredObject(Kind kind, long id, String schema) {
         case VIEW -> "view";
         case SEQUENCE -> "sequence";
         case GRAPH -> "property graph";
+case FUNCTION -> "function";
       };
     }
   }

@@ -102,8 +102,17 @@ public interface Catalog {
 
   SortedMap<QualifiedName, PropertyGraphDefinition> graphs();
 
-  /** The functions that users have defined. */
-  SortedMap<QualifiedName, FunctionDefinition> functions();
+  /** The functions and procedures that users have defined, in the order of their names. */
+List<FunctionDefinition> functions();
+
+/** The functions and procedures of one name, oldest first; they differ in their parameters. */
+List<FunctionDefinition> overloads(QualifiedName name);
+
+/** The function or procedure with an id, or null. */
+@Nullable FunctionDefinition function(long id);
+
+/** Whether a function or procedure has a name. */
+default boolean hasFunction(QualifiedName name) { return !overloads(name).isEmpty(); }
 
   /** The triggers of all tables. */
   Collection<TriggerDefinition> triggers();

@@ -54,7 +54,7 @@ public sealed interface CatalogChange {
   /** Refused with 2BP01 while a column or a domain is of the type. */
   record DropType(long typeId) implements CatalogChange {}
 
-  /** Makes a function, or replaces the one of that name, whose id it has. */
+  /** Makes a function, or replaces the one with its id. */
   record PutFunction(FunctionDefinition function) implements CatalogChange {}
 
   /** Refused with 2BP01 while a trigger calls the function. */

@@ -28,7 +28,7 @@ final class CatalogEditor {
   final SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes = new TreeMap<>();
   final SortedMap<QualifiedName, TextIndexDefinition> textIndexes = new TreeMap<>();
 
-  final SortedMap<QualifiedName, FunctionDefinition> functions = new TreeMap<>();
+  final SortedMap<Long, FunctionDefinition> functions = new TreeMap<>();
   final SortedMap<Long, TriggerDefinition> triggers = new TreeMap<>();
 
   final List<TierPolicy> tierPolicies = new ArrayList<>();
@@ -123,13 +123,7 @@ final class CatalogEditor {
         TypeUses.requireUnused(drop.typeId(), tables.values(), types.values());
         remove(types, TypeDefinition::id, drop.typeId(), "type");
       }
-      case CatalogChange.PutFunction put -> {
-        requireSchema(put.function().name());
-        functions.values().removeIf(old -> old.id() == put.function().id());
-        if (functions.putIfAbsent(put.function().name(), put.function()) != null) {
-          throw taken(SqlState.DUPLICATE_FUNCTION, "function", put.function().name());
-        }
-      }
+      case CatalogChange.PutFunction put -> putFunction(put.function());
       case CatalogChange.DropFunction drop -> {
         for (TriggerDefinition trigger : triggers.values()) {
           if (trigger.functionId() == drop.functionId()) {
@@ -137,6 +131,7 @@ final class CatalogEditor {
           }
         }
         remove(functions, FunctionDefinition::id, drop.functionId(), "function");
+forget(SecuredObject.Kind.FUNCTION, drop.functionId());
       }
       case CatalogChange.PutTrigger put -> {
         TriggerDefinition trigger = put.trigger();
@@ -203,7 +198,20 @@ final class CatalogEditor {
     }
   }
 
-  private void dropTier(String name) {
+  private void putFunction(FunctionDefinition function) {
+requireSchema(function.name());
+for (FunctionDefinition other : functions.values()) {
+if (other.id() != function.id() && other.name().equals(function.name()) && inputTypes(other).equals(inputTypes(function))) {
+throw taken(SqlState.DUPLICATE_FUNCTION, "function", function.name());
+}}
+functions.put(function.id(), function);
+}
+
+private static List<String> inputTypes(FunctionDefinition function) {
+return function.inputs().stream().map(FunctionDefinition.Parameter::type).toList();
+}
+
+private void dropTier(String name) {
     for (TierPolicy policy : tierPolicies) {
       if (policy.target().name().equalsIgnoreCase(name)) {
         throw needed("tier " + name, "tier policy " + policy.name());
@@ -501,9 +509,7 @@ final class CatalogEditor {
             views,
             sequences,
             types,
-            graphs,
-            functions,
-            indexes,
+            graphs, indexes,
             vectorIndexes,
             textIndexes)) {
       for (QualifiedName object : objects.keySet()) {
@@ -512,7 +518,10 @@ final class CatalogEditor {
         }
       }
     }
-    schemas.remove(name);
+    for (FunctionDefinition function : functions.values()) {
+if (function.name().schema().equals(name)) { throw needed("schema " + name, function.name().toString()); }
+}
+schemas.remove(name);
     access = access.without(SecuredObject.schema(name));
   }
 
@@ -542,7 +551,7 @@ final class CatalogEditor {
   }
 
   private static <T> void remove(
-      SortedMap<QualifiedName, T> map, Function<T, Long> id, long wanted, String kind) {
+      SortedMap<?, T> map, Function<T, Long> id, long wanted, String kind) {
     if (!map.values().removeIf(object -> id.apply(object) == wanted)) {
       throw missing(kind, "with id " + wanted);
     }

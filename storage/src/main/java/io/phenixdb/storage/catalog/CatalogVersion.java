@@ -1,5 +1,7 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import java.util.ArrayList;
@@ -31,7 +33,9 @@ public final class CatalogVersion implements Catalog {
   final SortedMap<QualifiedName, IndexDefinition> indexes;
   final SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes;
   final SortedMap<QualifiedName, TextIndexDefinition> textIndexes;
-  final SortedMap<QualifiedName, FunctionDefinition> functions;
+  final SortedMap<Long, FunctionDefinition> functions;
+private final List<FunctionDefinition> functionsByName;
+private final Map<QualifiedName, List<FunctionDefinition>> overloads;
   final SortedMap<Long, TriggerDefinition> triggers;
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
@@ -64,6 +68,8 @@ public final class CatalogVersion implements Catalog {
     this.vectorIndexes = Collections.unmodifiableSortedMap(from.vectorIndexes);
     this.textIndexes = Collections.unmodifiableSortedMap(from.textIndexes);
     this.functions = Collections.unmodifiableSortedMap(from.functions);
+this.functionsByName = functions.values().stream().sorted(Comparator.comparing(FunctionDefinition::name)).toList();
+this.overloads = functionsByName.stream().collect(Collectors.groupingBy(FunctionDefinition::name, Collectors.toUnmodifiableList()));
     this.triggers = Collections.unmodifiableSortedMap(from.triggers);
     this.tierPolicies = List.copyOf(from.tierPolicies);
     this.tiers = List.copyOf(from.tiers);
@@ -133,7 +139,7 @@ public final class CatalogVersion implements Catalog {
     contents.indexes().forEach(index -> editor.indexes.put(index.name(), index));
     contents.vectorIndexes().forEach(index -> editor.vectorIndexes.put(index.name(), index));
     contents.textIndexes().forEach(index -> editor.textIndexes.put(index.name(), index));
-    contents.functions().forEach(function -> editor.functions.put(function.name(), function));
+    contents.functions().forEach(function -> editor.functions.put(function.id(), function));
     contents.triggers().forEach(trigger -> editor.triggers.put(trigger.id(), trigger));
     editor.tierPolicies.addAll(contents.tierPolicies());
     editor.tiers.addAll(contents.tiers());
@@ -170,7 +176,7 @@ public final class CatalogVersion implements Catalog {
         rowPolicies.tables(),
         rowPolicies.policies(),
         List.copyOf(types.values()),
-        List.copyOf(functions.values()),
+        functionsByName,
         List.copyOf(triggers.values()),
         tierPolicies,
         tiers);
@@ -348,9 +354,11 @@ public final class CatalogVersion implements Catalog {
   }
 
   @Override
-  public SortedMap<QualifiedName, FunctionDefinition> functions() {
-    return functions;
-  }
+  public List<FunctionDefinition> functions() { return functionsByName; }
+
+@Override public List<FunctionDefinition> overloads(QualifiedName name) { return overloads.getOrDefault(name, List.of()); }
+
+@Override public @Nullable FunctionDefinition function(long id) { return functions.get(id); }
 
   @Override
   public Collection<TriggerDefinition> triggers() {

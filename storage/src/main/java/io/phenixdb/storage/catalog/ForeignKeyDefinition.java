@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param onDelete what deleting a referenced row does
  * @param onUpdate what another key of a referenced row does; null for NO_ACTION
  * @param deferred whether it is checked when the transaction ends, not each statement
+ * @param deferrable whether SET CONSTRAINTS may defer it; true where it is deferred
+ * @param notValid whether rows that are older than it were not checked
  */
 public record ForeignKeyDefinition(
     String name,
@@ -21,10 +23,11 @@ public record ForeignKeyDefinition(
     List<Integer> referencedColumns,
     ReferentialAction onDelete,
     @Nullable ReferentialAction onUpdate,
-    boolean deferred) {
+    boolean deferred, boolean deferrable, boolean notValid) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
+deferrable |= deferred;
   }
 
   /** A foreign key that refuses other keys at the end of each statement. */
@@ -34,22 +37,32 @@ public record ForeignKeyDefinition(
       long referencedTableId,
       List<Integer> referencedColumns,
       ReferentialAction onDelete) {
-    this(name, columns, referencedTableId, referencedColumns, onDelete, null, false);
+    this(name, columns, referencedTableId, referencedColumns, onDelete, null, false, false, false);
   }
 
   /** The same over columns at other places. */
   public ForeignKeyDefinition withColumns(List<Integer> own, List<Integer> referenced) {
     return new ForeignKeyDefinition(
-        name, own, referencedTableId, referenced, onDelete, onUpdate, deferred);
+        name, own, referencedTableId, referenced, onDelete, onUpdate, deferred, deferrable, notValid);
   }
 
   /** The same under another name. */
   public ForeignKeyDefinition named(String other) {
     return new ForeignKeyDefinition(
-        other, columns, referencedTableId, referencedColumns, onDelete, onUpdate, deferred);
+        other, columns, referencedTableId, referencedColumns, onDelete, onUpdate, deferred, deferrable, notValid);
   }
 
-  /** What happens to referencing rows. */
+  /** The same, checked at another time. */
+public ForeignKeyDefinition timed(boolean isDeferrable, boolean isDeferred) {
+return new ForeignKeyDefinition(name, columns, referencedTableId, referencedColumns, onDelete, onUpdate, isDeferred, isDeferrable, notValid);
+}
+
+/** The same for all rows. */
+public ForeignKeyDefinition validated() {
+return new ForeignKeyDefinition(name, columns, referencedTableId, referencedColumns, onDelete, onUpdate, deferred, deferrable, false);
+}
+
+/** What happens to referencing rows. */
   public enum ReferentialAction {
     NO_ACTION,
     CASCADE,

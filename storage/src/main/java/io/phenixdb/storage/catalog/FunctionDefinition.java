@@ -1,19 +1,23 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 /**
- * A function that users have defined. Immutable.
+ * A function or procedure that users have defined. Immutable.
  *
  * @param id unique among all catalog objects, never used again
- * @param result the type of its value in SQL; null for a function of triggers, or one of rows that
- *     have {@code columns}
- * @param columns names and types of the rows that it returns, or empty
- * @param rows whether it returns rows, not one value
- * @param language SQL or PLPGSQL
+ * @param parameters as they were declared, output parameters included
+ * @param result the type of its value in SQL: {@value #VOID} for none, {@value #RECORD} for several
+ *     output parameters; null for a trigger function, and where it has {@code columns}
+ * @param columns those of RETURNS TABLE, or empty
+ * @param rows whether it returns any number of rows, not one value or row
  * @param body as its creator wrote it
  * @param strict whether it is NULL when an argument is
+ * @param options null for {@link Options#DEFAULT}; see {@link #traits}
  */
 public record FunctionDefinition(
     long id,
@@ -25,10 +29,18 @@ public record FunctionDefinition(
     Language language,
     String body,
     boolean strict,
-    @Nullable String comment) {
+    @Nullable String comment,
+    @Nullable Options options) {
+  /** The result of a function that returns nothing, and of a procedure. */
+  public static final String VOID = "void";
+
+  /** The result of a function with several output parameters. */
+  public static final String RECORD = "record";
+
   public FunctionDefinition {
     parameters = List.copyOf(parameters);
     columns = List.copyOf(columns);
+    options = Options.DEFAULT.equals(options) ? null : options;
   }
 
   /**
@@ -37,8 +49,33 @@ public record FunctionDefinition(
    * @param name empty for a parameter without one
    * @param type in SQL
    * @param defaultSql what stands for an argument that is left out, or null
+   * @param mode null for IN
    */
-  public record Parameter(String name, String type, @Nullable String defaultSql) {}
+  public record Parameter(
+      String name, String type, @Nullable String defaultSql, @Nullable Mode mode) {
+    /** An input parameter, or a column. */
+    public Parameter(String name, String type, @Nullable String defaultSql) {
+      this(name, type, defaultSql, null);
+    }
+
+    /** Whether the caller gets its last value. */
+    public boolean isOutput() {
+      return mode == Mode.OUT || mode == Mode.INOUT;
+    }
+
+    /** The same with another type. */
+    public Parameter withType(String other) {
+      return new Parameter(name, other, defaultSql, mode);
+    }
+  }
+
+  /** How a parameter is passed, unless it is IN. */
+  public enum Mode {
+    OUT,
+    INOUT,
+    /** An array that takes the remaining arguments. */
+    VARIADIC
+  }
 
   /** What a body is written in. */
   public enum Language {
@@ -46,8 +83,99 @@ public record FunctionDefinition(
     PLPGSQL
   }
 
+  /** What the creator promises about the results. */
+  public enum Volatility {
+    IMMUTABLE,
+    STABLE,
+    VOLATILE
+  }
+
+  /**
+   * How a function runs.
+   *
+   * @param procedure whether CALL runs it, and no expression
+   * @param volatility null where none was declared
+   * @param definer whether it runs with the privileges of its owner
+   * @param settings the values that settings have while it runs
+   * @param restricted whether EXECUTE was revoked from PUBLIC
+   */
+  public record Options(
+      boolean procedure,
+      @Nullable Volatility volatility,
+      boolean definer,
+      Map<String, String> settings,
+      boolean restricted) {
+    /** Those of a function that declares none. */
+    public static final Options DEFAULT = new Options(false, null, false, Map.of(), false);
+
+    public Options {
+      settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    }
+
+    /** The same with EXECUTE revoked from PUBLIC, or granted to it. */
+    public Options restricted(boolean wanted) {
+      return new Options(procedure, volatility, definer, settings, wanted);
+    }
+  }
+
+  /** Its options. */
+  public Options traits() {
+    return options == null ? Options.DEFAULT : options;
+  }
+
   /** Whether only triggers call it. */
   public boolean isOfTriggers() {
     return result == null && columns.isEmpty();
+  }
+
+  /** Whether it may change the database. */
+  public boolean isVolatile() {
+    return traits().volatility() == null || traits().volatility() == Volatility.VOLATILE;
+  }
+
+  /** The parameters that a call has arguments for. A CALL has some for output parameters, too. */
+  public List<Parameter> inputs() {
+    return traits().procedure()
+        ? parameters
+        : parameters.stream().filter(each -> each.mode() != Mode.OUT).toList();
+  }
+
+  /** The columns of RETURNS TABLE, or else the output parameters. */
+  public List<Parameter> outputs() {
+    return columns.isEmpty() ? parameters.stream().filter(Parameter::isOutput).toList() : columns;
+  }
+
+  /** The same under another name. */
+  public FunctionDefinition named(QualifiedName other) {
+    return new FunctionDefinition(
+        id, other, parameters, result, columns, rows, language, body, strict, comment, options);
+  }
+
+  /** The same with other options. */
+  public FunctionDefinition with(boolean isStrict, Options other) {
+return new FunctionDefinition(id, name, parameters, result, columns, rows, language, body, isStrict, comment, other);
+}
+
+  /** The same with another comment. */
+  public FunctionDefinition withComment(@Nullable String other) {
+    return new FunctionDefinition(
+        id, name, parameters, result, columns, rows, language, body, strict, other, options);
+  }
+
+  /** The same with each type of its parameters and its result replaced. */
+  public FunctionDefinition withTypes(UnaryOperator<String> type) {
+    UnaryOperator<Parameter> typed = each -> each.withType(type.apply(each.type()));
+    return new FunctionDefinition(
+        id,
+        name,
+        parameters.stream().map(typed).toList(),
+        result == null ? null : type.apply(result),
+        columns.stream().map(typed).toList(),
+        rows,
+        language,
+        body,
+        strict,
+        comment,
+        options);
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition what must be true of OLD and NEW, in SQL, or null
  * @param eachRow whether it runs for each row, not once for a statement
  * @param arguments what the function finds in TG_ARGV
+ * @param options null for {@link Options#DEFAULT}; see {@link #traits}
  */
 public record TriggerDefinition(
     long id,
@@ -25,12 +26,41 @@ public record TriggerDefinition(
     @Nullable String condition,
     boolean eachRow,
     long functionId,
-    List<String> arguments) {
+    List<String> arguments, @Nullable Options options) {
   public TriggerDefinition {
     events = List.copyOf(events);
     columns = List.copyOf(columns);
     arguments = List.copyOf(arguments);
-  }
+options = Options.DEFAULT.equals(options) ? null : options;
+}
+
+/**
+ * The rarer properties of a trigger.
+ *
+ * @param oldTable the name under which its function reads all old rows, or null
+ * @param newTable the same for the new rows
+ * @param deferrable whether SET CONSTRAINTS may put it off until the commit
+ * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
+ */
+public record Options(@Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred, boolean disabled) {
+/** Those of a trigger that declares none. */
+public static final Options DEFAULT = new Options(null, null, false, false, false);
+}
+
+/** Its options. */
+public Options traits() { return options == null ? Options.DEFAULT : options; }
+
+/** The same under another name. */
+public TriggerDefinition named(String other) {
+return new TriggerDefinition(id, other, tableId, before, events, columns, condition, eachRow, functionId, arguments, options);
+}
+
+/** The same, switched off or on. */
+public TriggerDefinition disabled(boolean wanted) {
+Options old = traits();
+Options other = new Options(old.oldTable(), old.newTable(), old.deferrable(), old.deferred(), wanted);
+return new TriggerDefinition(id, name, tableId, before, events, columns, condition, eachRow, functionId, arguments, other);
+}
 
   /** The trigger with other columns and another condition. */
   public TriggerDefinition with(List<String> otherColumns, @Nullable String otherCondition) {
@@ -44,13 +74,11 @@ public record TriggerDefinition(
         otherCondition,
         eachRow,
         functionId,
-        arguments);
+        arguments, options);
   }
 
   /** What happens to rows. */
   public enum Event {
     INSERT,
-    UPDATE,
-    DELETE
-  }
+    UPDATE, DELETE, TRUNCATE }
 }

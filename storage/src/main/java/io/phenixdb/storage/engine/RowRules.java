@@ -41,4 +41,10 @@ public interface RowRules {
    * @throws io.phenixdb.storage.error.DatabaseException 23514 or 23502 when a row violates a rule
    */
   Batch apply(Transaction transaction, Change change, Batch rows);
+
+/** Replaces rows for a referential action. */
+default void update(Transaction transaction, Change change, long[] rowIds, Batch rows) { transaction.update(change.table(), rowIds, rows); }
+
+/** Deletes rows for a referential action. */
+default void delete(Transaction transaction, TableDefinition table, long[] rowIds) { transaction.delete(table, rowIds, rowIds.length); }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -49,7 +50,16 @@ public interface Transaction extends AutoCloseable {
    */
   void enforceForeignKeys(boolean enforced);
 
-  /** Says who applies the rules of tables to the rows that referential actions change. */
+  /** Which of the deferrable constraints are deferred. */
+ConstraintModes constraintModes();
+
+/** Changes which constraints are deferred; it checks nothing. */
+void setConstraintModes(ConstraintModes modes);
+
+/** Checks the deferrable foreign keys that are not deferred, for all that was written so far (23503). */
+void checkImmediateConstraints();
+
+/** Says who applies the rules of tables to the rows that referential actions change. */
   void setRowRules(RowRules rules);
 
   /** Those of some visible rows that no foreign key without an ON DELETE action refers to. */

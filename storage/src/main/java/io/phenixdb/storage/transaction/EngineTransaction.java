@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
@@ -70,6 +71,8 @@ final class EngineTransaction implements Transaction, RowSource {
   private long firstSnapshot;
   private Durability durability;
   private boolean foreignKeys = true;
+private ConstraintModes constraintModes = ConstraintModes.DECLARED;
+private boolean modesChanged;
   private RowRules rowRules = RowRules.NONE;
   private boolean ended;
 
@@ -138,7 +141,19 @@ final class EngineTransaction implements Transaction, RowSource {
     rowRules = rules;
   }
 
-  RowRules rowRules() {
+  @Override public ConstraintModes constraintModes() { return constraintModes; }
+
+@Override public void setConstraintModes(ConstraintModes modes) { constraintModes = modes; modesChanged = true; }
+
+/** Whether any deferrable constraint may have been deferred for a time. */
+boolean modesChanged() { return modesChanged; }
+
+@Override public void checkImmediateConstraints() {
+checkActive();
+if (foreignKeys) { new ForeignKeys(this).completeImmediate(); }
+}
+
+RowRules rowRules() {
     return rowRules;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import java.util.function.Predicate;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -30,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignKeys {
   private final EngineTransaction transaction;
-  private boolean ending;
+  
+
+/** The keys of a check of all that the transaction has written; null at the end of a statement. */
+private @Nullable Predicate<Reference> rechecked;
 
   ForeignKeys(EngineTransaction transaction) {
     this.transaction = transaction;
@@ -120,16 +124,26 @@ final class ForeignKeys {
 
   /** Checks the foreign keys that are deferred (23503). */
   void completeTransaction() {
-    if (transaction.writeSet().catalog().defersForeignKeys()) {
-      ending = true;
-      complete(0);
-    }
-  }
+    boolean changed = transaction.modesChanged();
+if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
+rechecked = reference -> changed ? reference.key().deferrable() : reference.key().deferred();
+complete(0);
+}
+}
 
-  /** Whether a foreign key is checked now. */
-  private boolean isDue(Reference reference) {
-    return reference.key().deferred() == ending;
-  }
+/** Checks the foreign keys that may have been deferred and are not (23503). */
+void completeImmediate() {
+rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
+complete(0);
+}
+
+private boolean isDeferred(Reference reference) {
+ForeignKeyDefinition key = reference.key();
+return key.deferrable() && transaction.constraintModes().defers(reference.child(), key.name(), key.deferred());
+}
+
+/** Whether a foreign key is checked now. */
+private boolean isDue(Reference reference) { return rechecked == null ? !isDeferred(reference) : rechecked.test(reference); }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#completeStatement} says. */
   void complete(int position) {
@@ -146,7 +160,7 @@ final class ForeignKeys {
                   ? next.from()
                   : -1;
           for (Reference reference : to(writes.catalog(), parent)) {
-            if (!ending || reference.key().deferred()) {
+            if (rechecked == null || isDue(reference)) {
               release(reference, ended, (int) firstNew);
             }
           }
@@ -217,7 +231,7 @@ final class ForeignKeys {
       case RESTRICT -> throw reference.stillUsed(columns, row);
       case CASCADE -> {
         if (successor < 0) {
-          transaction.delete(reference.child(), users, users.length);
+          transaction.rowRules().delete(transaction, reference.child(), users);
         } else {
           refer(reference, users, newKey(reference, successor), false);
         }
@@ -270,9 +284,7 @@ final class ForeignKeys {
     }
     Batch rows = Batch.of(users.length, changed);
     RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
-    transaction.update(
-        child,
-        users,
+    transaction.rowRules().update(transaction, change, users,
         change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
   }
 

@@ -128,7 +128,7 @@ class ManifestFormatTest {
             FunctionDefinition.Language.SQL,
             "SELECT 1",
             false,
-            null);
+            null, null);
     assertEquals(1L, writtenVersion(plain));
     assertEquals(2L, writtenVersion(plain.apply(new CatalogChange.PutFunction(function), 1)));
   }

@@ -7,8 +7,6 @@ import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.Locale;
@@ -37,25 +35,12 @@ public final class ValueFunctions {
       case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case RECORD_TEXT -> args -> (row, out) -> out.appendString(record(args, row));
-      case RAISE ->
-          args ->
-              (row, out) -> {
-                String message = args.isNull(1, row) ? "" : args.string(1, row);
-                throw new DatabaseException(state(args.string(0, row)), message);
-              };
+      
       case DOMAIN_VALUE -> DomainValues::of;
     };
   }
 
-  /** The state with a code or, as PL/pgSQL allows, a name such as check_violation. */
-  private static SqlState state(String wanted) {
-    for (SqlState state : SqlState.values()) {
-      if (state.code().equals(wanted) || state.name().equalsIgnoreCase(wanted)) {
-        return state;
-      }
-    }
-    return SqlState.RAISE_EXCEPTION;
-  }
+  
 
   private static String record(Arguments args, int row) {
     StringBuilder text = new StringBuilder("(");

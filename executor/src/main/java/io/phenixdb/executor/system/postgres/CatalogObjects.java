@@ -44,7 +44,7 @@ final class CatalogObjects {
     this.principals = new Principals(catalog.access());
     readSchemas();
     catalog.types().values().forEach(type -> types.put(ObjectIds.of(type.id()), type));
-    catalog.functions().values().forEach(each -> functions.put(ObjectIds.of(each.id()), each));
+    catalog.functions().forEach(each -> functions.put(ObjectIds.of(each.id()), each));
     for (TableIndex index : new IndexReader(catalog).read()) {
       indexes.put(index.oid(), index);
     }

@@ -279,7 +279,7 @@ final class FunctionCalls implements CatalogCalls {
   private boolean isVisibleFunction(long oid) {
     FunctionDefinition function = objects.functions().get(oid);
     return function == null
-        || schemas.isVisible(function.name(), objects.catalog().functions()::containsKey);
+        || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
   }
 
   /** The comment of an object; its OID alone tells what it is, for the ranges are apart. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.dump.RoutineText;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -27,8 +28,7 @@ final class FunctionTexts {
 
   /** The types of the arguments with commas between them. */
   String argumentTypes(FunctionDefinition function) {
-    return function.parameters().stream()
-        .map(parameter -> type(parameter.type()))
+    return function.inputs().stream().map(parameter -> type(parameter.type()))
         .collect(Collectors.joining(", "));
   }
 
@@ -39,8 +39,7 @@ final class FunctionTexts {
    */
   String arguments(FunctionDefinition function, boolean defaults) {
     return function.parameters().stream()
-        .map(parameter ->
-            named(parameter)
+        .map(parameter -> (parameter.mode() == null ? "" : parameter.mode() + " ") + named(parameter)
                 + (defaults && parameter.defaultSql() != null
                     ? " DEFAULT " + parameter.defaultSql()
                     : ""))
@@ -67,16 +66,17 @@ final class FunctionTexts {
 
   /** The statement that makes a function. */
   String definition(FunctionDefinition function) {
-    String quote = function.body().contains("$function$") ? "$phenix$" : "$function$";
-    return "CREATE OR REPLACE FUNCTION "
+    boolean procedure = function.traits().procedure();
+String traits = RoutineText.traits(function);
+String quote = function.body().contains("$function$") ? "$phenix$" : "$function$";
+    return "CREATE OR REPLACE " + (procedure ? "PROCEDURE " : "FUNCTION ")
         + schemas.full(function.name())
         + "("
         + arguments(function, true)
-        + ")\n RETURNS "
-        + result(function)
+        + (procedure ? ")" : ")\n RETURNS " + result(function))
         + "\n LANGUAGE "
         + function.language().name().toLowerCase(Locale.ROOT)
-        + (function.strict() ? "\n STRICT" : "")
+        + (traits.isEmpty() ? "" : "\n" + traits)
         + "\nAS "
         + quote
         + function.body()
@@ -98,24 +98,21 @@ final class FunctionTexts {
             .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
             .collect(Collectors.joining(" OR "));
     FunctionDefinition function =
-        objects.catalog().functions().values().stream()
-            .filter(each -> each.id() == trigger.functionId())
-            .findAny()
-            .orElseThrow();
+        Objects.requireNonNull(objects.catalog().function(trigger.functionId()));
     String arguments =
         trigger.arguments().stream()
             .map(argument -> "'" + argument.replace("'", "''") + "'")
             .collect(Collectors.joining(", "));
-    return "CREATE TRIGGER "
+    return (trigger.traits().deferrable() ? "CREATE CONSTRAINT TRIGGER " : "CREATE TRIGGER ")
         + SchemaNames.quoted(trigger.name())
         + (trigger.before() ? " BEFORE " : " AFTER ")
         + events
         + " ON "
         + schemas.full(Objects.requireNonNull(objects.catalog().table(trigger.tableId())).name())
-        + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
+        + RoutineText.traits(trigger) + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")")
         + " EXECUTE FUNCTION "
-        + schemas.text(function.name(), objects.catalog().functions()::containsKey)
+        + schemas.text(function.name(), objects.catalog()::hasFunction)
         + "("
         + arguments
         + ")";

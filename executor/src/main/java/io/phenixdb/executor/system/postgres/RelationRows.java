@@ -239,6 +239,7 @@ final class RelationRows {
               case INSERT -> 4;
               case DELETE -> 8;
               case UPDATE -> 16;
+case TRUNCATE -> 32;
             };
       }
       Relation table = Objects.requireNonNull(objects.relation(ObjectIds.of(trigger.tableId())));
@@ -249,7 +250,11 @@ final class RelationRows {
           "tgname", trigger.name(),
           "tgfoid", ObjectIds.of(trigger.functionId()),
           "tgtype", kind,
-          "tgenabled", 'O',
+          "tgenabled", trigger.traits().disabled() ? 'D' : 'O',
+"tgdeferrable", trigger.traits().deferrable(),
+"tginitdeferred", trigger.traits().deferred(),
+"tgoldtable", trigger.traits().oldTable(),
+"tgnewtable", trigger.traits().newTable(),
           "tgnargs", trigger.arguments().size(),
           "tgattr", columns,
           "tgqual", trigger.condition());

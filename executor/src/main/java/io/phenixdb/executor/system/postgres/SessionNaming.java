@@ -24,12 +24,12 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
 
   @Override
   public List<String> functionParts(QualifiedName written) {
-    var functions = objects.catalog().functions();
+    Catalog catalog = objects.catalog();
     QualifiedName name =
-        functions.containsKey(written)
+        catalog.hasFunction(written)
             ? written
             : new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name());
-    return !functions.containsKey(name) || schemas.isVisible(name, functions::containsKey)
+    return !catalog.hasFunction(name) || schemas.isVisible(name, catalog::hasFunction)
         ? List.of(name.name())
         : List.of(schemas.shown(name.schema()), name.name());
   }

@@ -143,7 +143,7 @@ public final class DropSet {
     catalog.sequences().values().stream()
         .filter(s -> in(schema, s.name()) && catalog.table(s.ownerTableId()) == null)
         .forEach(s -> sequenceIds.add(s.id()));
-    catalog.functions().values().stream()
+    catalog.functions().stream()
         .filter(f -> in(schema, f.name()))
         .forEach(f -> functionIds.add(f.id()));
   }

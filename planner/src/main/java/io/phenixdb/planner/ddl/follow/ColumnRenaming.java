@@ -8,7 +8,7 @@ import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.routine.TriggerBody;
+import io.phenixdb.planner.routine.RowVariables;
 import io.phenixdb.planner.syntax.CommonColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -101,8 +101,8 @@ public final class ColumnRenaming {
               new Source(requireNonNull(text.table()).name().name(), own, columns(text.table())));
       case TRIGGER ->
           List.of(
-              new Source(TriggerBody.NEW, own, List.of()),
-              new Source(TriggerBody.OLD, own, List.of()));
+              new Source(RowVariables.NEW, own, List.of()),
+              new Source(RowVariables.OLD, own, List.of()));
     };
   }
 

@@ -90,7 +90,7 @@ public final class DependentTexts {
   public @Nullable String functionWarning(
       String oldName, Predicate<FunctionDefinition> candidates) {
     String names =
-        scope.catalog().functions().values().stream()
+        scope.catalog().functions().stream()
             .filter(function -> mentions(function.body(), oldName) && candidates.test(function))
             .map(function -> function.name().toString())
             .collect(Collectors.joining(", "));

@@ -8,7 +8,7 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DomainConditions;
-import io.phenixdb.planner.routine.TriggerBody;
+import io.phenixdb.planner.routine.RowVariables;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -81,7 +81,7 @@ public record StoredText(
   }
 
   /** A query in which the names of the text mean what they mean in its definition. */
-  SqlNode asQuery() {
+  public SqlNode asQuery() {
     SqlNode tree = parse();
     return switch (kind) {
       case QUERY -> tree;
@@ -90,13 +90,13 @@ public record StoredText(
           select(type == null ? tree : assigned(tree), row(requireNonNull(table).name().name()));
       case TRIGGER ->
           select(
-              TriggerBody.withFields(tree, requireNonNull(table)),
+              RowVariables.withFields(tree, requireNonNull(table)),
               new SqlJoin(
                   NOWHERE,
-                  row(TriggerBody.NEW),
+                  row(RowVariables.NEW),
                   SqlLiteral.createBoolean(false, NOWHERE),
                   JoinType.CROSS.symbol(NOWHERE),
-                  row(TriggerBody.OLD),
+                  row(RowVariables.OLD),
                   JoinConditionType.NONE.symbol(NOWHERE),
                   null));
       case VALUE -> select(assigned(tree), null);

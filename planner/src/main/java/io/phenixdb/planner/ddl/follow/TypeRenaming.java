@@ -10,7 +10,6 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -44,24 +43,9 @@ public record TypeRenaming(DdlScope scope, TypeDefinition type, QualifiedName ne
   /** The changes of the functions whose parameters or results are of the type. */
   public List<CatalogChange> functions() {
     List<CatalogChange> changes = new ArrayList<>();
-    for (FunctionDefinition old : scope.catalog().functions().values()) {
+    for (FunctionDefinition old : scope.catalog().functions()) {
       String schema = old.name().schema();
-      UnaryOperator<FunctionDefinition.Parameter> parameter =
-          each ->
-              new FunctionDefinition.Parameter(
-                  each.name(), inType(each.type(), schema), each.defaultSql());
-      FunctionDefinition function =
-          new FunctionDefinition(
-              old.id(),
-              old.name(),
-              old.parameters().stream().map(parameter).toList(),
-              old.result() == null ? null : inType(old.result(), schema),
-              old.columns().stream().map(parameter).toList(),
-              old.rows(),
-              old.language(),
-              old.body(),
-              old.strict(),
-              old.comment());
+      FunctionDefinition function = old.withTypes(sql -> inType(sql, schema));
       if (!function.equals(old)) {
         changes.add(new CatalogChange.PutFunction(function));
       }

@@ -68,7 +68,7 @@ public final class ConstraintPlanner {
    * @param column the column behind which a CHECK stands, or null
    */
   public void add(TableDraft draft, TableConstraint constraint, @Nullable String column) {
-    if (constraint.isDeferred()
+    if (constraint.timing().deferred()
         && constraint.constraintKind() != TableConstraint.Kind.FOREIGN_KEY) {
       throw StatementErrors.unsupported(
           constraint,

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.table;
 
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
@@ -101,7 +102,7 @@ public final class ContinuousAggregatePlanner {
   private void requireRepeatable() {
     for (SqlCall call : query.calls()) {
       if (call.getOperator() instanceof SqlFunction function
-          && scope.catalog().functions().keySet().stream()
+          && scope.catalog().functions().stream().map(FunctionDefinition::name)
               .anyMatch(name -> name.name().equals(function.getName()))) {
         throw AggregateQuery.refused(
             "cannot call " + function.getName() + ", which can be replaced",

@@ -62,7 +62,7 @@ final class ForeignKeyPlanner {
             key.columns(),
             action(reference.onDelete()),
             action(reference.onUpdate()),
-            constraint.isDeferred()));
+            constraint.timing().deferred(), constraint.timing().deferrable(), constraint.timing().notValid()));
   }
 
   private TableDefinition referenced(TableDraft draft, TableConstraint.Reference reference) {

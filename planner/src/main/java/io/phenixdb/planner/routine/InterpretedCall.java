@@ -1,0 +1,55 @@
+package io.phenixdb.planner.routine;
+
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.planner.type.PhenixTypeFactory;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlFunctionCategory;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.validate.SqlValidator;
+import org.apache.calcite.sql.validate.SqlValidatorScope;
+import org.apache.calcite.sql.type.OperandTypes;
+
+/** The operator of a call of a function that the executor interprets. */
+public final class InterpretedCall extends SqlFunction {
+  private final InterpretedFunction function;
+  private final DataType type;
+
+  /** The operator of calls that have a type. */
+  public InterpretedCall(InterpretedFunction function, DataType type) {
+    super(
+        function.definition().name() + "#" + function.definition().id(),
+        SqlKind.OTHER_FUNCTION,
+        binding -> ((PhenixTypeFactory) binding.getTypeFactory()).of(type, true),
+        null,
+        OperandTypes.VARIADIC,
+        SqlFunctionCategory.SYSTEM);
+    this.function = function;
+    this.type = type;
+  }
+
+  /** The function. */
+  public InterpretedFunction function() {
+    return function;
+  }
+
+  /** The type of its value. */
+  public DataType type() {
+    return type;
+  }
+
+  @Override
+  public boolean isDeterministic() {
+    return !function.hasEffect();
+  }
+
+  @Override
+  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
+    call.getOperandList().forEach(operand -> validator.deriveType(scope, operand));
+    RelDataType result = ((PhenixTypeFactory) validator.getTypeFactory()).of(type, true);
+    validator.setValidatedNodeType(call, result);
+    return result;
+  }
+}

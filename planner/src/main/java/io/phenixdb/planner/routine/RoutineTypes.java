@@ -1,0 +1,112 @@
+package io.phenixdb.planner.routine;
+
+import java.util.ArrayList;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.syntax.Selects;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.parser.routine.TypeReference;
+import static java.util.Objects.requireNonNull;
+/** Resolves the types that routines declare. Confined to one statement. */
+public final class RoutineTypes {
+  private final PlanningContext context;
+  private final QueryPlanning queries;
+
+  /** Resolves names as a statement does. */
+  public RoutineTypes(PlanningContext context, QueryPlanning queries) {
+    this.context = context;
+    this.queries = queries;
+  }
+
+  /**
+   * The type of a text: a type of SQL, {@code record}, a table or view with or without {@code
+   * %ROWTYPE}, or {@code table.column%TYPE}.
+   *
+   * @throws DatabaseException 42704, 42P01 or 42703 for a name that means nothing
+   */
+  public DeclaredType of(String text) {
+    TypeReference reference = TypeReference.of(text);
+    List<String> names = reference.names();
+    if (reference.kind() == TypeReference.Kind.TYPE_OF && names.size() > 1) {
+      return new DeclaredType.Scalar(column(requiredRow(names.subList(0, names.size() - 1)), names.getLast()));
+    } else if (reference.kind() == TypeReference.Kind.ROW_OF) {
+      return requiredRow(names);
+    } else if (names.equals(List.of(FunctionDefinition.RECORD))) {
+      return DeclaredType.Row.RECORD;
+    } else if (names.equals(List.of(FunctionDefinition.VOID))) {
+      return new DeclaredType.Scalar(DataType.VARCHAR);
+    }
+    try {
+      SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")");
+      return new DeclaredType.Scalar(queries.type(cast.operand(1)));
+    } catch (RuntimeException noType) {
+      DeclaredType.Row row = names.isEmpty() ? null : row(names);
+      if (row == null) {
+        throw noType;
+      }
+      return row;
+    }
+  }
+
+  /** The type of a parameter; 0A000 for a row. */
+  public DataType scalar(String text) {
+    if (of(text) instanceof DeclaredType.Scalar scalar) {
+      return scalar.type();
+    }
+    throw new DatabaseException(
+        SqlState.FEATURE_NOT_SUPPORTED, "parameters of the row type " + text + " are not supported; pass its fields");
+  }
+
+  /** What a function returns: one value, or a row of its output parameters or its result type. */
+  public DeclaredType result(FunctionDefinition function) {
+    List<FunctionDefinition.Parameter> outputs = function.outputs();
+    if (outputs.isEmpty()) {
+      return of(requireNonNull(function.result()));
+    }
+    List<DeclaredType.Field> fields = new ArrayList<>();
+    for (FunctionDefinition.Parameter output : outputs) {
+      String name = output.name().isEmpty() ? "column" + (fields.size() + 1) : output.name();
+      fields.add(new DeclaredType.Field(name, scalar(output.type())));
+    }
+    return new DeclaredType.Row(fields);
+  }
+
+  private static DataType column(DeclaredType.Row row, String name) {
+    return row.fields().stream()
+        .filter(field -> field.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new DatabaseException(SqlState.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist"))
+        .type();
+  }
+
+  private DeclaredType.Row requiredRow(List<String> names) {
+    DeclaredType.Row row = row(names);
+    if (row == null) {
+      throw new DatabaseException(SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", names) + "\" does not exist");
+    }
+    return row;
+  }
+
+  private DeclaredType.@Nullable Row row(List<String> names) {
+    if (context.find(names, context.catalog()::table) instanceof TableDefinition table) {
+      return DeclaredType.Row.of(table);
+    }
+    if (context.find(names, context.catalog()::view) == null) {
+      return null;
+    }
+    SqlParserPos nowhere = SqlParserPos.ZERO;
+    return DeclaredType.Row.of(
+        queries.columns(Selects.of(nowhere, SqlNodeList.of(SqlIdentifier.star(nowhere)), new SqlIdentifier(names, nowhere), null)));
+  }
+}

@@ -1,0 +1,64 @@
+package io.phenixdb.parser.routine;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.SqlWriter;
+import io.phenixdb.parser.tree.Statement;
+/** A statement about functions, procedures or triggers other than CREATE, or DO. */
+public final class RoutineStatement extends Statement {
+  private final String title;
+  private final Action action;
+  private final String text;
+
+  /** What the statement does. */
+  public sealed interface Action {}
+
+  /** DROP FUNCTION, PROCEDURE or ROUTINE. */
+  public record Drop(List<RoutineName> names, boolean ifExists, boolean cascade) implements Action {}
+
+  /** ALTER FUNCTION with clauses of CREATE FUNCTION. */
+  public record Alter(RoutineName name, CreateFunction.Traits traits) implements Action {}
+
+  /** ALTER FUNCTION with RENAME TO or SET SCHEMA; null for the part of the name that stays. */
+  public record Rename(RoutineName name, @Nullable String schema, @Nullable String newName) implements Action {}
+
+  /** COMMENT ON FUNCTION. */
+  public record Comment(RoutineName name, @Nullable String comment) implements Action {}
+
+  /** DROP TRIGGER. */
+  public record DropTrigger(String name, List<String> table, boolean ifExists) implements Action {}
+
+  /** ALTER TRIGGER with RENAME TO. */
+  public record RenameTrigger(String name, List<String> table, String newName) implements Action {}
+
+  /** DO. */
+  public record Do(String body) implements Action {}
+
+  RoutineStatement(SqlParserPos position, String title, Action action, String text) {
+    super(position);
+    this.title = title;
+    this.action = action;
+    this.text = text;
+  }
+
+  /** Returns what the statement does. */
+  public Action action() {
+    return action;
+  }
+
+  @Override
+  public String title() {
+    return title;
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(text);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.literal(text);
+  }
+}

@@ -1,0 +1,27 @@
+package io.phenixdb.parser.routine;
+
+import java.util.List;
+/**
+ * A type that a routine declares by a name.
+ *
+ * @param names the parts of the name; empty for a type such as {@code numeric(10, 2)}
+ */
+public record TypeReference(Kind kind, List<String> names) {
+  /** What the name stands for. */
+  public enum Kind {
+    /** A type, or a table for its rows. */
+    PLAIN,
+    /** {@code name%TYPE}: a column or a variable. */
+    TYPE_OF,
+    /** {@code name%ROWTYPE}: a table or a view. */
+    ROW_OF
+  }
+
+  /** Reads the text of a type. */
+  public static TypeReference of(String text) {
+    RoutineReader reader = new RoutineReader(text);
+    List<String> names = reader.qualifiedName();
+    Kind kind = reader.take("%", "TYPE") ? Kind.TYPE_OF : reader.take("%", "ROWTYPE") ? Kind.ROW_OF : Kind.PLAIN;
+    return reader.atEnd() ? new TypeReference(kind, names) : new TypeReference(Kind.PLAIN, List.of());
+  }
+}
