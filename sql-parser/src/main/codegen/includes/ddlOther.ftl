@@ -364,6 +364,7 @@ Statement DropObjectStatement() :
         { return new DropRole(s.end(this), names, ifExists); }
     ]
     object = DroppedObject()
+    [ LOOKAHEAD({ object == SchemaObject.INDEX && wordAhead("CONCURRENTLY") }) SimpleIdentifier() ]
     ifExists = IfExists()
     names = NameList()
     cascade = CascadeOption()

@@ -203,7 +203,7 @@ TableConstraint TableConstraintBody(Span s, SqlIdentifier name) :
     { return TableConstraint.check(s.end(this), name, condition); }
 |
     <FOREIGN> { s.add(this); } <KEY> columns = ParenthesizedSimpleIdentifierList()
-    reference = ForeignKeyReference()
+    reference = ForeignKeyReference(columns)
     { return TableConstraint.foreignKey(s.end(this), name, columns, reference); }
 }
 
@@ -215,7 +215,15 @@ SqlNode ParenthesizedCondition() :
     <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { return e; }
 }
 
-TableConstraint.Reference ForeignKeyReference() :
+/** Over one column, MATCH FULL is the same as MATCH SIMPLE. */
+JAVACODE void requireOneColumn(SqlNodeList columns) {
+    if (columns.size() > 1) {
+        throw ParseError.unsupported(getPos(), "MATCH FULL over several columns is not supported",
+            "add a CHECK that all of them are NULL or none");
+    }
+}
+
+TableConstraint.Reference ForeignKeyReference(SqlNodeList own) :
 {
     final SqlIdentifier table;
     SqlNodeList columns = null;
@@ -225,9 +233,9 @@ TableConstraint.Reference ForeignKeyReference() :
 {
     <REFERENCES> table = CompoundIdentifier()
     [ columns = ParenthesizedSimpleIdentifierList() ]
+    [ LOOKAHEAD(2) <MATCH> ( <SIMPLE> | <FULL> { requireOneColumn(own); } ) ]
     (
-        LOOKAHEAD(2)
-        <ON> <DELETE> onDelete = ReferentialActionWords()
+        LOOKAHEAD(2) <ON> <DELETE> onDelete = ReferentialActionWords()
     |
         LOOKAHEAD(2)
         <ON> <UPDATE> onUpdate = ReferentialActionWords()
@@ -340,7 +348,7 @@ TableConstraint ColumnConstraint(Span s, SqlIdentifier name, SqlIdentifier colum
     <CHECK> { s.add(this); } condition = ParenthesizedCondition()
     { return TableConstraint.check(s.end(this), name, condition); }
 |
-    { s.add(this); } reference = ForeignKeyReference()
+    { s.add(this); } reference = ForeignKeyReference(columns)
     { return TableConstraint.foreignKey(s.end(this), name, columns, reference); }
 }
 
@@ -487,6 +495,9 @@ SqlNode AlterTableAction() :
 }
 {
     (
+        LOOKAHEAD({ namedActionAhead() })
+        action = NamedAction()
+    |
         action = AddAction()
     |
         action = DropAction()
@@ -688,4 +699,59 @@ SqlNode RowSecurityAction() :
         }
         return new SetRowSecurity(s.end(this), false, text.equals("ENABLE"));
     }
+}
+
+/** SET SCHEMA, VALIDATE CONSTRAINT, ALTER CONSTRAINT, ENABLE TRIGGER, DISABLE TRIGGER. */
+SqlNode NamedAction() :
+{
+    final Span s = Span.of();
+    NamedAction.Kind kind;
+    final SqlIdentifier name;
+    final TableConstraint.Timing timing;
+}
+{
+    (
+        <SET> { s.add(this); kind = NamedAction.Kind.SET_SCHEMA; } <SCHEMA> name = SimpleIdentifier()
+    |
+        <ALTER> { s.add(this); } <CONSTRAINT> name = SimpleIdentifier() timing = ConstraintTiming() {
+            kind = timing.deferred() ? NamedAction.Kind.DEFERRED
+                : timing.deferrable() ? NamedAction.Kind.DEFERRABLE : NamedAction.Kind.NOT_DEFERRABLE;
+        }
+    |
+        SimpleIdentifier() {
+            s.add(this);
+            kind = getToken(0).image.equalsIgnoreCase("ENABLE")
+                ? NamedAction.Kind.ENABLE_TRIGGER : NamedAction.Kind.DISABLE_TRIGGER;
+        }
+        (
+            <CONSTRAINT> { kind = NamedAction.Kind.VALIDATE; } name = SimpleIdentifier()
+        |
+            <TRIGGER> ( <USER> { name = new SqlIdentifier("user", getPos()); } | name = SimpleIdentifier() )
+        )
+    )
+    { return new NamedAction(s.end(this), kind, name); }
+}
+
+/** {VIEW | MATERIALIZED VIEW | INDEX | SEQUENCE} [IF EXISTS] name {RENAME ... | SET SCHEMA name}. */
+Statement AlterRelationStatement(Span s) :
+{
+    final SchemaObject object;
+    final boolean ifExists;
+    final SqlIdentifier name;
+    final SqlNode action;
+}
+{
+    object = RenamedRelation() ifExists = IfExists() name = CompoundIdentifier()
+    ( action = RenameAction() | action = NamedAction() )
+    { return new AlterTable(s.end(this), object, name, ifExists, SqlNodeList.of(action)); }
+}
+
+SchemaObject RenamedRelation() :
+{
+}
+{
+    <VIEW> { return SchemaObject.VIEW; }
+|   <MATERIALIZED> <VIEW> { return SchemaObject.MATERIALIZED_VIEW; }
+|   <INDEX> { return SchemaObject.INDEX; }
+|   <SEQUENCE> { return SchemaObject.SEQUENCE; }
 }

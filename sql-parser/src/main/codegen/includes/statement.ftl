@@ -38,6 +38,9 @@ SqlNode SqlStmt() :
         (
             statement = AlterTableStatement(s)
         |
+            LOOKAHEAD(RenamedRelation() IfExists() CompoundIdentifier() ( <RENAME> | <SET> <SCHEMA> ))
+            statement = AlterRelationStatement(s)
+        |
             LOOKAHEAD(AlterSequenceHead())
             statement = AlterSequenceStatement(s)
         |
@@ -356,15 +359,26 @@ LockTables.Mode LockMode() :
     }
 }
 
+/** REINDEX [(VERBOSE)] {INDEX | TABLE | SCHEMA} [CONCURRENTLY] name. */
 SqlNode ReindexStatement() :
 {
+    final Span s;
+    final SchemaObject object;
+    final SqlIdentifier name;
 }
 {
-    SimpleIdentifier()
-    {
-        throw ParseError.unsupported(getPos(), "REINDEX is not supported: indexes follow their tables and need none",
-            "CHECK DATABASE compares indexes with their tables; DROP INDEX and CREATE INDEX build one anew");
-    }
+    SimpleIdentifier() { s = span(); }
+    [ OptionList() ]
+    (
+        <INDEX> { object = SchemaObject.INDEX; }
+    |
+        <TABLE> { object = SchemaObject.TABLE; }
+    |
+        <SCHEMA> { object = SchemaObject.SCHEMA; }
+    )
+    [ LOOKAHEAD({ wordAhead("CONCURRENTLY") }) SimpleIdentifier() ]
+    name = CompoundIdentifier()
+    { return new Reindex(s.end(this), object, name); }
 }
 
 /** VACUUM [FULL] [VERBOSE] [ANALYZE] [table]: old row versions go by themselves, so that ANALYZE is left of it. */

@@ -1,15 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.routine.DeclaredType;
-import io.phenixdb.planner.routine.EmbeddedPlan;
-import io.phenixdb.planner.routine.RoutineTypes;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.SqlWithItem;
-import java.util.function.Supplier;
-import io.phenixdb.planner.routine.VariableBinder;
-import io.phenixdb.planner.routine.Variables;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -31,6 +21,11 @@ import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.resolve.NameSuggestions;
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.routine.EmbeddedPlan;
+import io.phenixdb.planner.routine.RoutineTypes;
+import io.phenixdb.planner.routine.VariableBinder;
+import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
@@ -38,7 +33,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * The planner on Calcite's parts: parse, validate, convert, rewrite by a fixed program, lower.
@@ -150,45 +150,81 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
-public EmbeddedPlan plan(String sql, PlanningContext context, Variables variables) {
-VariableBinder binder = new VariableBinder(variables, context);
-PlannedStatement planned = translating(sql, context, () -> binder.parse(sql), statement -> plan(statement, context, variables.tables()));
-return new EmbeddedPlan(planned, binder.bindings());
-}
+  public EmbeddedPlan plan(String sql, PlanningContext context, Variables variables) {
+    VariableBinder binder = new VariableBinder(variables, context);
+    PlannedStatement planned =
+        translating(
+            sql,
+            context,
+            () -> binder.parse(sql),
+            statement -> plan(statement, context, variables.tables()));
+    return new EmbeddedPlan(planned, binder.bindings());
+  }
 
-@Override
-public DeclaredType declaredType(String text, PlanningContext context) {
-try { return new RoutineTypes(context, new StatementScope(context, graphs)).of(text); } catch (RuntimeException e) { throw ValidationErrors.translate(e); }
-}
+  @Override
+  public DeclaredType declaredType(String text, PlanningContext context) {
+    try {
+      return new RoutineTypes(context, new StatementScope(context, graphs)).of(text);
+    } catch (RuntimeException e) {
+      throw ValidationErrors.translate(e);
+    }
+  }
 
-private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
-return translating(sql, context, () -> PhenixParser.parseStatement(sql, casts::apply), statement -> ShownResults.of(plan(statement, context, Map.of())));
-}
+  private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
+    return translating(
+        sql,
+        context,
+        () -> PhenixParser.parseStatement(sql, casts::apply),
+        statement -> ShownResults.of(plan(statement, context, Map.of())));
+  }
 
-private static PlannedStatement translating(String sql, PlanningContext context, Supplier<SqlNode> parse, Function<SqlNode, PlannedStatement> plan) {
-try {
-SqlNode statement = parse.get();
-return PlanningLimits.within(sql, PhenixParser.depth(statement), () -> plan.apply(statement));
-} catch (RuntimeException e) {
-throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
-} catch (StackOverflowError e) { throw ValidationErrors.tooDeep(e); } catch (AssertionError e) { throw ValidationErrors.translate(e); }
-}
+  private static PlannedStatement translating(
+      String sql,
+      PlanningContext context,
+      Supplier<SqlNode> parse,
+      Function<SqlNode, PlannedStatement> plan) {
+    try {
+      SqlNode statement = parse.get();
+      return PlanningLimits.within(sql, PhenixParser.depth(statement), () -> plan.apply(statement));
+    } catch (RuntimeException e) {
+      throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
+    } catch (StackOverflowError e) {
+      throw ValidationErrors.tooDeep(e);
+    } catch (AssertionError e) {
+      throw ValidationErrors.translate(e);
+    }
+  }
 
   /** Plans a tree, which may read the transition tables of a trigger. */
-private PlannedStatement plan(SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
-if (statement instanceof ExplainStatement explain) {
-return new PlannedStatement.Explain(ShownResults.of(plan(explain.statement(), context, tables)), explain.options().analyze(), explain.options().format() == ExplainOptions.Format.JSON, explain.options().verbose());
-}
-StatementScope scope = new StatementScope(context, graphs);
-tables.forEach((name, row) -> {
-SqlIdentifier table = new SqlIdentifier(name, SqlParserPos.ZERO);
-SqlWithItem item = new SqlWithItem(SqlParserPos.ZERO, table, null, table, SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
-scope.addNamed(scope.reading(item, name, row.columns()));
-});
-PlannedStatement planned = ModificationPlanner.plan(statement, scope);
-if (planned == null) { planned = commands.plan(statement, context, scope); }
-return planned == null ? scope.query(statement) : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
-}
+  private PlannedStatement plan(
+      SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
+    if (statement instanceof ExplainStatement explain) {
+      return new PlannedStatement.Explain(
+          ShownResults.of(plan(explain.statement(), context, tables)),
+          explain.options().analyze(),
+          explain.options().format() == ExplainOptions.Format.JSON,
+          explain.options().verbose());
+    }
+    StatementScope scope = new StatementScope(context, graphs);
+    tables.forEach((name, row) -> {
+      SqlIdentifier table = new SqlIdentifier(name, SqlParserPos.ZERO);
+      SqlWithItem item =
+          new SqlWithItem(
+              SqlParserPos.ZERO,
+              table,
+              null,
+              table,
+              SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
+      scope.addNamed(scope.reading(item, name, row.columns()));
+    });
+    PlannedStatement planned = ModificationPlanner.plan(statement, scope);
+    if (planned == null) {
+      planned = commands.plan(statement, context, scope);
+    }
+    return planned == null
+        ? scope.query(statement)
+        : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
+  }
 
   private static boolean stillFits(Cached cached, PlanningContext context) {
     for (Map.Entry<Long, Integer> entry : cached.magnitudes().entrySet()) {

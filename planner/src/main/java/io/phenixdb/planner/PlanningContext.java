@@ -208,7 +208,7 @@ public record PlanningContext(
   }
 
   /** The same inside a stored definition, or outside of any for null. */
-public PlanningContext inside(@Nullable DefinitionScope other) {
+  public PlanningContext inside(@Nullable DefinitionScope other) {
     return new PlanningContext(
         catalog,
         schema,

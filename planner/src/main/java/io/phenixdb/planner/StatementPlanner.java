@@ -1,12 +1,12 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.routine.DeclaredType;
-import io.phenixdb.planner.routine.EmbeddedPlan;
-import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.routine.EmbeddedPlan;
+import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.Map;
 
@@ -27,13 +27,15 @@ public interface StatementPlanner {
   /** Plans one statement, some of whose parameters have given types. */
   PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts);
 
-  /** Plans a statement of a routine. Its results keep their own types, and its plan is not cached. */
-EmbeddedPlan plan(String sql, PlanningContext context, Variables variables);
+  /**
+   * Plans a statement of a routine. Its results keep their own types, and its plan is not cached.
+   */
+  EmbeddedPlan plan(String sql, PlanningContext context, Variables variables);
 
-/** The type that a routine declares by a text; see {@link RoutineTypes#of}. */
-DeclaredType declaredType(String text, PlanningContext context);
+  /** The type that a routine declares by a text; see {@link RoutineTypes#of}. */
+  DeclaredType declaredType(String text, PlanningContext context);
 
-/** What a statement that can be planned does with its parameters, by their indexes. */
+  /** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);
 
   /** Plans what follows for the rows that a referential action changes. */

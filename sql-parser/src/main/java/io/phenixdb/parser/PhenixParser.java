@@ -1,6 +1,5 @@
 package io.phenixdb.parser;
 
-import java.util.function.UnaryOperator;
 import io.phenixdb.parser.dml.CopyStatement;
 import io.phenixdb.parser.grammar.ParserFactory;
 import io.phenixdb.parser.grammar.ParserFactory.Goal;
@@ -8,6 +7,7 @@ import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 
@@ -36,19 +36,23 @@ public final class PhenixParser {
    * @param parameters gives the node that stands for a parameter
    */
   public static SqlNode parseStatement(String sql, Function<SqlDynamicParam, SqlNode> parameters) {
-    return parseReplacing(sql, leaf -> leaf instanceof SqlDynamicParam parameter ? parameters.apply(parameter) : leaf);
-}
+    return parseReplacing(
+        sql,
+        leaf -> leaf instanceof SqlDynamicParam parameter ? parameters.apply(parameter) : leaf);
+  }
 
-/**
- * Parses one statement and replaces the parameters and names in its expressions.
- *
- * @param leaves gives the node that stands for a parameter or a name
- */
-public static SqlNode parseReplacing(String sql, UnaryOperator<SqlNode> leaves) {
-checkLength(sql);
-CopyText copy = CopyText.of(sql);
-return copy == null ? parseOne(sql, leaves) : ((CopyStatement) parseOne(copy.statement(), leaves)).withData(copy.data());
-}
+  /**
+   * Parses one statement and replaces the parameters and names in its expressions.
+   *
+   * @param leaves gives the node that stands for a parameter or a name
+   */
+  public static SqlNode parseReplacing(String sql, UnaryOperator<SqlNode> leaves) {
+    checkLength(sql);
+    CopyText copy = CopyText.of(sql);
+    return copy == null
+        ? parseOne(sql, leaves)
+        : ((CopyStatement) parseOne(copy.statement(), leaves)).withData(copy.data());
+  }
 
   private static SqlNode parseOne(String text, UnaryOperator<SqlNode> leaves) {
     Statement foreign = PostgresObjects.find(text);
@@ -74,8 +78,7 @@ return copy == null ? parseOne(sql, leaves) : ((CopyStatement) parseOne(copy.sta
     }
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
-    return parse(
-        sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, leaves);
+    return parse(sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, leaves);
   }
 
   /**
@@ -117,8 +120,7 @@ return copy == null ? parseOne(sql, leaves) : ((CopyStatement) parseOne(copy.sta
     return parse(sql, Goal.QUERY, SqlNode.class::cast);
   }
 
-  private static SqlNode parse(
-      String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
+  private static SqlNode parse(String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
     try {
       return TreeDepth.check(ParserFactory.parse(sql, goal, leaves));
     } catch (StackOverflowError e) {

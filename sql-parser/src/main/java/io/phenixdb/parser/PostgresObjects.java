@@ -1,8 +1,8 @@
 package io.phenixdb.parser;
 
-import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.tree.Statement;
 import java.util.Locale;
 import java.util.Set;
@@ -37,7 +37,6 @@ final class PostgresObjects {
               + "|TABLE\\s+(?:ONLY\\s+)?\\S+\\s+(?:"
               + "REPLICA\\s+IDENTITY\\b|CLUSTER\\s+ON\\b|SET\\s+WITHOUT\\s+(?:OIDS|CLUSTER)\\b"
               + "|(?:SET|RESET)\\s*\\(|SET\\s+(?:TABLESPACE|LOGGED|UNLOGGED)\\b"
-              + "|VALIDATE\\s+CONSTRAINT\\b"
               + "|ALTER\\s+(?:COLUMN\\s+)?\\S+\\s+SET\\s+(?:STATISTICS|STORAGE|COMPRESSION)\\b))",
           Pattern.CASE_INSENSITIVE);
 
@@ -61,8 +60,10 @@ final class PostgresObjects {
    * @throws ParseError 0A000 for an object that we have not
    */
   static @Nullable Statement find(String sql) {
-    if (SqlTokens.beginsWith(sql, "DO")) { return RoutineParser.parse(sql); }
-Matcher triggers = ALL_TRIGGERS.matcher(sql);
+    if (SqlTokens.beginsWith(sql, "DO")) {
+      return RoutineParser.parse(sql);
+    }
+    Matcher triggers = ALL_TRIGGERS.matcher(sql);
     if (triggers.matches()) {
       boolean off = triggers.group("switch").equalsIgnoreCase("DISABLE");
       return (Statement)
@@ -82,7 +83,7 @@ Matcher triggers = ALL_TRIGGERS.matcher(sql);
     String title = verb + " " + kind;
     boolean create = verb.equals("CREATE");
     boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
-if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
+    if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
       return RoutineParser.parse(sql);
     }
     if (verb.startsWith("COMMENT")) {

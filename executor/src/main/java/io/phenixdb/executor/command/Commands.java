@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.storage.database.Placement;
 import io.phenixdb.executor.copy.FileExport;
 import io.phenixdb.executor.copy.FileImport;
 import io.phenixdb.executor.mirror.TierMirrors;
@@ -52,7 +51,7 @@ public final class Commands implements CommandRunner {
       case Command.CheckDatabase ignored -> MaintenanceCommands.CHECK_COLUMNS;
       case Command.AnalyzeCompression ignored -> CompressionRows.COLUMNS;
       case Command.Call call -> AdministrativeCalls.columns(call);
-case Command.RunProcedure call -> call.columns();
+      case Command.RunProcedure call -> call.columns();
       default -> List.of();
     };
   }
@@ -63,6 +62,7 @@ case Command.RunProcedure call -> call.columns();
       case Command.ChangeCatalog ignored -> Placement.WRITING;
       case Command.ChangeAndFill ignored -> Placement.WRITING;
       case Command.CreateTableAs ignored -> Placement.WRITING;
+      case Command.Script ignored -> Placement.WRITING;
       case Command.InSteps ignored -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
@@ -73,8 +73,8 @@ case Command.RunProcedure call -> call.columns();
       case Command.CopyTo ignored -> Placement.READING;
       case Command.SetTier ignored -> Placement.READING;
       case Command.Call ignored -> Placement.READING;
-case Command.RunProcedure ignored -> Placement.READING;
-case Command.SetConstraints ignored -> Placement.READING;
+      case Command.RunProcedure ignored -> Placement.READING;
+      case Command.SetConstraints ignored -> Placement.READING;
       case Command.Begin ignored -> Placement.OUTSIDE;
       case Command.Commit ignored -> Placement.OUTSIDE;
       case Command.Rollback ignored -> Placement.OUTSIDE;
@@ -121,6 +121,14 @@ case Command.SetConstraints ignored -> Placement.READING;
           warnings.addAll(run(step, parameters, context).warnings());
         }
         yield new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
+      }
+      case Command.Script script -> {
+        List<String> warnings = new ArrayList<>();
+        for (String statement : script.statements()) {
+          warnings.addAll(
+              run((Command) context.planAsWritten(statement), parameters, context).warnings());
+        }
+        yield new Outcome(0, List.of(), warnings);
       }
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);
       case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
@@ -193,8 +201,11 @@ case Command.SetConstraints ignored -> Placement.READING;
       case Command.Analyze analyze -> maintenance.analyze(analyze);
       case Command.AnalyzeCompression analyze -> CompressionRows.of(analyze.table(), context);
       case Command.Call call -> calls.run(call, parameters, context);
-case Command.RunProcedure call -> context.runProcedure(call, parameters);
-case Command.SetConstraints set -> { context.setConstraints(set); yield Outcome.DONE; }
+      case Command.RunProcedure call -> context.runProcedure(call, parameters);
+      case Command.SetConstraints set -> {
+        context.setConstraints(set);
+        yield Outcome.DONE;
+      }
     };
   }
 

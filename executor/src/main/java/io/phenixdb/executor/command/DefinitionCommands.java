@@ -1,10 +1,9 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.StatementActivity;
@@ -19,8 +18,11 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +52,8 @@ final class DefinitionCommands {
         context.engine().prepareTier(create.tier());
       } else if (each instanceof CatalogChange.DropTier drop) {
         context.engine().requireEmptyTier(drop.name());
+      } else if (each instanceof AlterTable alter) {
+        requireSameKey(alter.table(), context);
       }
     }
     boolean open = context.transaction().catalog().access().isOpen();
@@ -65,6 +69,19 @@ final class DefinitionCommands {
     }
     String notice = change.notice();
     return notice == null ? Outcome.DONE : Outcome.warning(notice);
+  }
+
+  /** The rows of an encrypted database have the key of their schema. */
+  private static void requireSameKey(TableDefinition table, CommandContext context) {
+    if (context.transaction().catalog().table(table.id()) instanceof TableDefinition before
+        && !before.name().schema().equals(table.name().schema())
+        && context.engine().encryption() != null) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "table "
+              + before.name()
+              + " is encrypted with the key of its schema and cannot go to another; make it there with CREATE TABLE AS");
+    }
   }
 
   /** The index is committed: a time-out or a cancellation ends the wait and nothing else. */
@@ -107,7 +124,9 @@ final class DefinitionCommands {
     }
     // Rows that a policy hides from the user must be filled and checked, too.
     for (String fill : change.fillSql()) {
-      modify(context.planUnlimited(fill), context.execution(new @Nullable Object[0], null).withTriggers(Triggers.NONE));
+      modify(
+          context.planUnlimited(fill),
+          context.execution(new @Nullable Object[0], null).withTriggers(Triggers.NONE));
     }
     if (relaxed) {
       for (CatalogChange each : change.changes()) {
@@ -238,15 +257,19 @@ final class DefinitionCommands {
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
-try (Triggers triggers = context.execution(new @Nullable Object[0], null).routines().triggers()) {
-truncate.tables().forEach(table -> triggers.begin(Triggers.Change.of(table, TriggerDefinition.Event.TRUNCATE)));
-empty(truncate, context);
-triggers.finish();
-}
-return Outcome.DONE;
-}
+    try (Triggers triggers =
+        context.execution(new @Nullable Object[0], null).routines().triggers()) {
+      truncate
+          .tables()
+          .forEach(
+              table -> triggers.begin(Triggers.Change.of(table, TriggerDefinition.Event.TRUNCATE)));
+      empty(truncate, context);
+      triggers.finish();
+    }
+    return Outcome.DONE;
+  }
 
-private void empty(Command.Truncate truncate, CommandContext context) {
+  private void empty(Command.Truncate truncate, CommandContext context) {
     Transaction transaction = context.transaction();
     truncate.tables().forEach(transaction::truncate);
     int position = transaction.position();

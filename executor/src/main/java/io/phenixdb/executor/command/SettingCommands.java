@@ -39,7 +39,7 @@ public final class SettingCommands {
   }
 
   /** Runs SetOption, SetSchema or SetRole. */
-public static Outcome change(Command change, CommandContext context) {
+  public static Outcome change(Command change, CommandContext context) {
     switch (change) {
       case Command.SetOption option -> set(option, context);
       case Command.SetSchema set -> context.session().setSchema(set.schema());
@@ -117,6 +117,7 @@ public static Outcome change(Command change, CommandContext context) {
       context.session().setRole(null);
       context.resetAll();
       context.channels().unlisten(null);
+      context.releaseLocks();
       context.namedStatements().remove(null);
     }
     if (discard.temporaryTables()) {

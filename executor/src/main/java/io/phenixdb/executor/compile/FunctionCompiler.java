@@ -1,10 +1,5 @@
 package io.phenixdb.executor.compile;
 
-import java.util.Arrays;
-import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.operator.ExecutionContext;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
@@ -47,6 +42,8 @@ import io.phenixdb.executor.function.text.TextFunctions;
 import io.phenixdb.executor.function.text.ValueFunctions;
 import io.phenixdb.executor.function.vector.OpenVectorFunctions;
 import io.phenixdb.executor.function.vector.VectorFunctions;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.BitStringFunction;
@@ -56,8 +53,10 @@ import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.EncodingFunction;
 import io.phenixdb.planner.builtin.ExtendedFunction;
 import io.phenixdb.planner.builtin.HstoreFunction;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.IntervalFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.builtin.LockFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.MathFunction;
 import io.phenixdb.planner.builtin.NetworkFunction;
@@ -83,7 +82,9 @@ import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the evaluator of a function call by the function and the types of its arguments. Where a
@@ -124,8 +125,10 @@ final class FunctionCompiler {
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
       case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
-      case InterpretedFunction routine -> call(routine, interpreted(routine, type), arguments, type);
-case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
+      case InterpretedFunction routine ->
+          call(routine, interpreted(routine, type), arguments, type);
+      case LockFunction lock -> call(lock, LockFunctions.of(lock), arguments, type);
+      case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
     };
   }
 
@@ -159,14 +162,16 @@ case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), argu
   }
 
   private static RowFunction.Factory interpreted(InterpretedFunction function, DataType type) {
-return args -> (row, out) -> {
-@Nullable Object[] values = new @Nullable Object[args.count()];
-Arrays.setAll(values, i -> BoxedValues.get(args.column(i), args.position(i, row)));
-BoxedValues.append(out, ((ExecutionContext) args.context()).routines().call(function, values, type));
-};
-}
+    return args ->
+        (row, out) -> {
+          @Nullable Object[] values = new @Nullable Object[args.count()];
+          Arrays.setAll(values, i -> BoxedValues.get(args.column(i), args.position(i, row)));
+          BoxedValues.append(
+              out, ((ExecutionContext) args.context()).routines().call(function, values, type));
+        };
+  }
 
-private static Evaluator logic(LogicOperator operator, List<Evaluator> arguments, DataType type) {
+  private static Evaluator logic(LogicOperator operator, List<Evaluator> arguments, DataType type) {
     return switch (operator) {
       case AND ->
           arguments.size() == 1 ? arguments.getFirst() : new LogicEvaluator(arguments, true);

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.compile;
 
-import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
 import io.phenixdb.executor.modify.InsertModification;
@@ -13,6 +12,7 @@ import io.phenixdb.executor.modify.WithModifications;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ReferentialUpdate;
@@ -39,11 +39,8 @@ final class ModificationCompiler {
     return switch (plan) {
       case ModifyPlan.OfTable one -> compile(one);
       case ModifyPlan.WithModifications all -> compile(all);
-      
     };
   }
-
-  
 
   private WithModifications compile(ModifyPlan.WithModifications plan) {
     List<WithModifications.Part> parts = new ArrayList<>();
@@ -112,7 +109,8 @@ final class ModificationCompiler {
     return new ConflictRule(
         conflict.key(),
         conflict.update() == null ? null : expressions.compileAll(conflict.update()),
-        conflict.assigned(), expressions.compileOptional(conflict.where()),
+        conflict.assigned(),
+        expressions.compileOptional(conflict.where()),
         expressions.compileOptional(conflict.reachable()));
   }
 
@@ -121,7 +119,9 @@ final class ModificationCompiler {
    * be changed while it goes on, for a scan does not see what came after its start.
    */
   private static boolean readsOnce(PhysicalPlan plan) {
-    return SubqueryPlans.of(plan).isEmpty() && !Effects.callsRoutine(plan, function -> true) && switch (plan) {
+    return SubqueryPlans.of(plan).isEmpty()
+        && !Effects.callsRoutine(plan, function -> true)
+        && switch (plan) {
           case PhysicalPlan.SegmentScan scan -> true;
           case PhysicalPlan.IndexScan index -> index.order() == null;
           case PhysicalPlan.KeyLookup lookup -> lookup.index() == null;
@@ -150,7 +150,9 @@ final class ModificationCompiler {
           case PhysicalPlan.IndexScan index -> index.scan().table().id() != tableId;
           default -> false;
         };
-    return itself && !Effects.callsRoutine(plan, function -> true) && SubqueryPlans.of(plan).isEmpty()
+    return itself
+        && !Effects.callsRoutine(plan, function -> true)
+        && SubqueryPlans.of(plan).isEmpty()
         && plan.inputs().stream().allMatch(input -> independent(input, tableId));
   }
 }

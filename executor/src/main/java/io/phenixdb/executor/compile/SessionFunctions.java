@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.EdgeProbability;
@@ -14,9 +15,13 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 
 /** Functions that tell about the session, and random UUIDs. */
 final class SessionFunctions {
+  /** How long a sleep goes on before it looks whether the statement is cancelled. */
+  private static final double SLEEP_STEP_NANOS = 10_000_000;
+
   private SessionFunctions() {}
 
   /** The computation of a function. */
@@ -92,6 +97,12 @@ final class SessionFunctions {
                 args.context().sessions().channels().send(channel, payload);
                 out.appendString("");
               };
+      case PG_SLEEP ->
+          args ->
+              (row, out) -> {
+                sleep(args.doubleAt(0, row), args.context());
+                out.appendString("");
+              };
       case LISTENING_CHANNELS ->
           args ->
               (row, out) -> {
@@ -127,6 +138,16 @@ final class SessionFunctions {
       long time = last[0] >>> 12 << 16 | 0x7000 | last[0] & 0xFFF;
       append(out, new UUID(time, UUID.randomUUID().getLeastSignificantBits()));
     };
+  }
+
+  private static void sleep(double seconds, EvaluationContext context) {
+    long start = System.nanoTime();
+    for (double left = seconds * 1e9;
+        left > 0;
+        left = seconds * 1e9 - (double) (System.nanoTime() - start)) {
+      context.checkCancelled();
+      LockSupport.parkNanos((long) Math.min(left, SLEEP_STEP_NANOS));
+    }
   }
 
   private static String json(Notification notification) {

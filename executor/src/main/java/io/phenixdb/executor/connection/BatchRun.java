@@ -72,7 +72,9 @@ final class BatchRun {
     while (done < counts.length) {
       int end = Math.min(counts.length, done + GROUP_SETS);
       statement.activity().cancellation().check();
-      if (end - done >= MIN_GROUP_SETS && modification.takesParameterRows(statement.unit().transaction().catalog()) && runGroup(end)) {
+      if (end - done >= MIN_GROUP_SETS
+          && modification.takesParameterRows(statement.unit().transaction().catalog())
+          && runGroup(end)) {
         Arrays.fill(counts, done, end, 1);
         done = end;
       } else {

@@ -1,14 +1,14 @@
 package io.phenixdb.executor.connection;
 
-import java.util.function.Consumer;
-import io.phenixdb.executor.operator.Notice;
-import io.phenixdb.executor.routine.RoutineCache;
-import io.phenixdb.executor.routine.RoutineRunner;
+import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Cancellation;
+import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.executor.routine.RoutineCache;
+import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +80,14 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final SequenceValues sequences = new SequenceValues();
   private final StatementRecorder recorder;
   private @Nullable CopySource copySource;
-private @Nullable Consumer<Notice> noticeListener;
-private final RoutineCache routines;
-private final DeferredTriggers deferredTriggers;
+  private @Nullable Consumer<Notice> noticeListener;
+  private final RoutineCache routines;
+  private final SessionLocks locks;
+  private final DeferredTriggers deferredTriggers;
 
-/** Whether a SECURITY DEFINER function runs. */
-private boolean acting;
+  /** Whether a SECURITY DEFINER function runs. */
+  private boolean acting;
+
   private volatile boolean closed;
   private volatile boolean leaderOnly;
   private volatile String endReason = "the session is closed";
@@ -105,10 +108,14 @@ private boolean acting;
     this.effects = new TransactionEffects(services.registry().channels());
     this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
     this.routines = new RoutineCache(services.planner(), services.runner());
-this.deferredTriggers = new DeferredTriggers(effects);
-this.temporaryTables = new TemporaryTables(services, id);
+
+    this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
         new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
+    this.locks =
+        new SessionLocks(
+            services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
+    this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
     this.values = services.values().in(datetimeInput());
     this.preparer = new StatementPreparer(services, planning, user, temporaryTables.schema());
@@ -174,33 +181,59 @@ this.temporaryTables = new TemporaryTables(services, id);
     return requestCancel.of(Cancellation.after(limit));
   }
 
-  RoutineRunner newRoutines(RunningStatement statement) { return new RoutineRunner(new SessionRoutineHost(this, services, transactions, preparer, statement), routines); }
+  RoutineRunner newRoutines(RunningStatement statement) {
+    return new RoutineRunner(
+        new SessionRoutineHost(this, services, transactions, preparer, statement), routines);
+  }
 
-DeferredTriggers deferredTriggers() { return deferredTriggers; }
+  SessionLocks locks() {
+    return locks;
+  }
 
-@Nullable Consumer<Notice> noticeListener() { return noticeListener; }
+  DeferredTriggers deferredTriggers() {
+    return deferredTriggers;
+  }
 
-@Override public void onNotice(Consumer<Notice> listener) { noticeListener = listener; }
+  @Nullable Consumer<Notice> noticeListener() {
+    return noticeListener;
+  }
 
-/** Runs statements in the name of a function's owner; gives what ends that. */
-Runnable actAs(String owner) {
-String before = role;
-boolean wasActing = acting;
-act(owner, true);
-return () -> act(before, wasActing);
-}
+  @Override
+  public void onNotice(Consumer<Notice> listener) {
+    noticeListener = listener;
+  }
 
-private void act(String name, boolean ofDefiner) { role = name; acting = ofDefiner; preparer.actAs(name); view = newView(); }
+  /** Runs statements in the name of a function's owner; gives what ends that. */
+  Runnable actAs(String owner) {
+    String before = role;
+    boolean wasActing = acting;
+    act(owner, true);
+    return () -> act(before, wasActing);
+  }
 
-/** Fires the triggers that wait for the commit of the open transaction; when one fails, it is rolled back. */
-private void fireDeferred() {
-if (!deferredTriggers.isEmpty() && transactions.open() != null) {
-try (PreparedStatement immediate = prepare("SET CONSTRAINTS ALL IMMEDIATE")) { immediate.execute(List.of(), 0, 0).close(); }
-catch (DatabaseException failure) { transactions.rollback(); throw failure; }
-}
-}
+  private void act(String name, boolean ofDefiner) {
+    role = name;
+    acting = ofDefiner;
+    preparer.actAs(name);
+    view = newView();
+  }
 
-PlanningWatch planning() {
+  /**
+   * Fires the triggers that wait for the commit of the open transaction; when one fails, it is
+   * rolled back.
+   */
+  private void fireDeferred() {
+    if (!deferredTriggers.isEmpty() && transactions.open() != null) {
+      try (PreparedStatement immediate = prepare("SET CONSTRAINTS ALL IMMEDIATE")) {
+        immediate.execute(List.of(), 0, 0).close();
+      } catch (DatabaseException failure) {
+        transactions.rollback();
+        throw failure;
+      }
+    }
+  }
+
+  PlanningWatch planning() {
     return planning;
   }
 
@@ -375,12 +408,20 @@ PlanningWatch planning() {
 
   @Override
   public void setAutoCommit(boolean autoCommit) {
-    locked(() -> { if (autoCommit && !transactions.autoCommit()) { fireDeferred(); } transactions.setAutoCommit(autoCommit); });
+    locked(() -> {
+      if (autoCommit && !transactions.autoCommit()) {
+        fireDeferred();
+      }
+      transactions.setAutoCommit(autoCommit);
+    });
   }
 
   @Override
   public void commit() {
-    locked(() -> { fireDeferred(); transactions.commit(); });
+    locked(() -> {
+      fireDeferred();
+      transactions.commit();
+    });
   }
 
   @Override
@@ -520,8 +561,12 @@ PlanningWatch planning() {
   @Override
   public void setRole(@Nullable String name) {
     locked(() -> {
-      if (acting) { throw new DatabaseException(SqlState.INSUFFICIENT_PRIVILEGE, "permission denied: a SECURITY DEFINER function cannot set the role"); }
-String wanted = name == null ? user : name;
+      if (acting) {
+        throw new DatabaseException(
+            SqlState.INSUFFICIENT_PRIVILEGE,
+            "permission denied: a SECURITY DEFINER function cannot set the role");
+      }
+      String wanted = name == null ? user : name;
       AccessControl access = catalog().access();
       if (name != null && access.role(name) == null) {
         throw new DatabaseException(
@@ -673,6 +718,7 @@ String wanted = name == null ? user : name;
       closed = true;
       transactions.close();
       channels.close();
+      locks.releaseAll();
       preparer.clear();
       temporaryTables.drop();
     } finally {

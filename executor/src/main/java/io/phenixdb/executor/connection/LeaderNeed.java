@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.planner.builtin.CatalogFunction;
+import io.phenixdb.planner.builtin.LockFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.command.Command;
@@ -46,17 +47,19 @@ public enum LeaderNeed {
   }
 
   private static boolean isOfLeader(ScalarFunction function) {
-    return function == SessionFunction.SETVAL
+    return function instanceof LockFunction
+        || function == SessionFunction.SETVAL
         || function == SessionFunction.PG_NOTIFY
         || function == CatalogFunction.PG_XACT_STATUS;
   }
 
   /**
    * Whether a session has what its {@link SessionState} does not carry to another node: temporary
-   * tables, statements named by PREPARE, or channels that it listens to.
+   * tables, advisory locks, statements named by PREPARE, or channels that it listens to.
    */
   public static boolean isBoundToNode(EmbeddedSession session) {
     return session.hasTemporaryTables()
+        || !session.locks().isEmpty()
         || session.options().hasNamedStatements()
         || !session.channels().listening().isEmpty();
   }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
+import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.storage.error.DatabaseException;
@@ -66,5 +67,10 @@ final class OtherSessions implements SessionControl {
               + " is another user's: a superuser may cancel and end it, or that user");
     }
     return other;
+  }
+
+  @Override
+  public SessionLocks locks() {
+    return session.locks();
   }
 }

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
@@ -13,6 +12,7 @@ import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,12 +72,21 @@ record PreparedPlan(
    * @param routines whether it calls interpreted functions
    * @param writing whether one of those may write
    */
-  record QueryBody(CompiledPlan plan, boolean effective, boolean files, boolean routines, boolean writing) implements Body {
-QueryBody(CompiledPlan plan) { this(plan, Effects.callsRoutine(plan.plan(), function -> true)); }
+  record QueryBody(
+      CompiledPlan plan, boolean effective, boolean files, boolean routines, boolean writing)
+      implements Body {
+    QueryBody(CompiledPlan plan) {
+      this(plan, Effects.callsRoutine(plan.plan(), function -> true));
+    }
 
-private QueryBody(CompiledPlan plan, boolean routines) {
-this(plan, routines || Effects.of(plan.plan()), FileReads.in(plan.plan()), routines, routines && Effects.callsRoutine(plan.plan(), FunctionDefinition::isVolatile));
-}
+    private QueryBody(CompiledPlan plan, boolean routines) {
+      this(
+          plan,
+          routines || Effects.of(plan.plan()),
+          FileReads.in(plan.plan()),
+          routines,
+          routines && Effects.callsRoutine(plan.plan(), FunctionDefinition::isVolatile));
+    }
   }
 
   /**
@@ -86,10 +95,15 @@ this(plan, routines || Effects.of(plan.plan()), FileReads.in(plan.plan()), routi
    * @param brief whether it takes turns with other writers ({@link WriterTurns})
    * @param files whether it reads files
    */
-  record ModificationBody(CompiledModification modification, boolean brief, boolean files, boolean routines)
+  record ModificationBody(
+      CompiledModification modification, boolean brief, boolean files, boolean routines)
       implements Body {
     ModificationBody(CompiledModification modification) {
-      this(modification, WriterTurns.brief(modification.plan()), FileReads.in(modification.plan()), Effects.callsRoutine(modification.plan(), function -> true));
+      this(
+          modification,
+          WriterTurns.brief(modification.plan()),
+          FileReads.in(modification.plan()),
+          Effects.callsRoutine(modification.plan(), function -> true));
     }
   }
 
@@ -148,27 +162,36 @@ this(plan, routines || Effects.of(plan.plan()), FileReads.in(plan.plan()), routi
   }
 
   /** Whether it writes, or runs a routine that writes if the transaction lets it. */
-boolean mayWrite() {
-return writes() || switch (body) {
-case QueryBody query -> query.writing();
-case ExplainBody explain -> explain.statement().analyze() && explain.statement().statement() instanceof PlannedStatement.Query query && Effects.callsRoutine(query.plan(), FunctionDefinition::isVolatile);
-default -> planned instanceof Command.RunProcedure || planned instanceof Command.SetConstraints;
-};
-}
+  boolean mayWrite() {
+    return writes()
+        || switch (body) {
+          case QueryBody query -> query.writing();
+          case ExplainBody explain ->
+              explain.statement().analyze()
+                  && explain.statement().statement() instanceof PlannedStatement.Query query
+                  && Effects.callsRoutine(query.plan(), FunctionDefinition::isVolatile);
+          default ->
+              planned instanceof Command.RunProcedure || planned instanceof Command.SetConstraints;
+        };
+  }
 
-/** Whether its plans may call interpreted functions. */
-boolean callsRoutine() {
-return switch (body) {
-case QueryBody query -> query.routines();
-case ModificationBody modification -> modification.routines();
-case ExplainBody _, CommandBody _ -> !catalog.functions().isEmpty();
-};
-}
+  /** Whether its plans may call interpreted functions. */
+  boolean callsRoutine() {
+    return switch (body) {
+      case QueryBody query -> query.routines();
+      case ModificationBody modification -> modification.routines();
+      case ExplainBody _, CommandBody _ -> !catalog.functions().isEmpty();
+    };
+  }
 
-/** Whether it depends on its snapshot while the routines that it calls run. */
-boolean readsTables() { return body instanceof QueryBody query ? Effects.readsTables(query.plan().plan()) : !(planned instanceof Command.RunProcedure); }
+  /** Whether it depends on its snapshot while the routines that it calls run. */
+  boolean readsTables() {
+    return body instanceof QueryBody query
+        ? Effects.readsTables(query.plan().plan())
+        : !(planned instanceof Command.RunProcedure);
+  }
 
-/** Under which kind its time is counted. */
+  /** Under which kind its time is counted. */
   StatementKind kind() {
     return switch (body) {
       case QueryBody ignored -> StatementKind.QUERY;
@@ -183,6 +206,7 @@ boolean readsTables() { return body instanceof QueryBody query ? Effects.readsTa
       case Command.ChangeCatalog ignored -> StatementKind.DEFINITION;
       case Command.ChangeAndFill ignored -> StatementKind.DEFINITION;
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
+      case Command.Script ignored -> StatementKind.DEFINITION;
       case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
@@ -223,8 +247,8 @@ boolean readsTables() { return body instanceof QueryBody query ? Effects.readsTa
       case Command.Analyze ignored -> StatementKind.OTHER;
       case Command.AnalyzeCompression ignored -> StatementKind.OTHER;
       case Command.Call ignored -> StatementKind.OTHER;
-case Command.RunProcedure ignored -> StatementKind.OTHER;
-case Command.SetConstraints ignored -> StatementKind.TRANSACTION;
+      case Command.RunProcedure ignored -> StatementKind.OTHER;
+      case Command.SetConstraints ignored -> StatementKind.TRANSACTION;
     };
   }
 

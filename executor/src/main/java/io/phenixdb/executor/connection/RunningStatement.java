@@ -1,14 +1,12 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.session.Caller;
-import java.util.function.Function;
-import io.phenixdb.executor.routine.RoutineRunner;
-import java.util.function.Supplier;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.executor.routine.RoutineRunner;
+import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -21,6 +19,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningStatement {
   private static final int MAX_WARNINGS = 1_000;
 
-private final SessionServices services;
+  private final SessionServices services;
   private final SessionView view;
   private final StatementActivity activity;
   private List<String> warnings = List.of();
@@ -43,49 +43,72 @@ private final SessionServices services;
   private final WorkingTime time = new WorkingTime(System::nanoTime);
   private final StatementResources resources;
   private StatementUnit unit;
-private final Function<RunningStatement, RoutineRunner> newRoutines;
-private final DeferredTriggers deferred;
-private @Nullable RoutineRunner routines;
+  private final Function<RunningStatement, RoutineRunner> newRoutines;
+  private final DeferredTriggers deferred;
+  private @Nullable RoutineRunner routines;
   private boolean ended;
 
-  RunningStatement(EmbeddedSession session, SessionServices services, StatementActivity activity, PreparedPlan plan, Instant start, StatementUnit unit) {
-this.services = services;
-this.view = session.view();
-this.activity = activity;
-this.running = session.activities();
-this.plan = plan;
-this.recorder = session.recorder();
-this.start = start;
-this.resources = session.newResources();
-this.unit = unit;
-this.newRoutines = session::newRoutines;
-this.deferred = session.deferredTriggers();
-running.add(activity);
-}
+  RunningStatement(
+      EmbeddedSession session,
+      SessionServices services,
+      StatementActivity activity,
+      PreparedPlan plan,
+      Instant start,
+      StatementUnit unit) {
+    this.services = services;
+    this.view = session.view();
+    this.activity = activity;
+    this.running = session.activities();
+    this.plan = plan;
+    this.recorder = session.recorder();
+    this.start = start;
+    this.resources = session.newResources();
+    this.unit = unit;
+    this.newRoutines = session::newRoutines;
+    this.deferred = session.deferredTriggers();
+    running.add(activity);
+  }
 
-PreparedPlan plan() { return plan; }
+  PreparedPlan plan() {
+    return plan;
+  }
 
-/** Who runs its functions and triggers. */
-RoutineRunner routines() {
-if (routines == null) { routines = newRoutines.apply(this); }
-return routines;
-}
+  /** Who runs its functions and triggers. */
+  RoutineRunner routines() {
+    if (routines == null) {
+      routines = newRoutines.apply(this);
+    }
+    return routines;
+  }
 
-/** Adds a warning to its result. */
-void warn(String sentence) {
-if (warnings.size() < MAX_WARNINGS) { warnings = Stream.concat(warnings.stream(), Stream.of(sentence)).toList(); }
-}
+  /** Adds a warning to its result. */
+  void warn(String sentence) {
+    if (warnings.size() < MAX_WARNINGS) {
+      warnings = Stream.concat(warnings.stream(), Stream.of(sentence)).toList();
+    }
+  }
 
-/** Ends the transaction that is its own, and goes on in another. */
-void chain(boolean commit, Supplier<StatementUnit> next) {
-if (commit) { fireDeferred(); unit.succeed(CommitWait.SLEEPING); } else { unit.fail(false, false); }
-unit = next.get();
-unit.transaction().setCaller(Caller.current(), new StatementLockWait(activity.cancellation(), services.writerTurns().begin(false), 0), true);
-}
+  /** Ends the transaction that is its own, and goes on in another. */
+  void chain(boolean commit, Supplier<StatementUnit> next) {
+    if (commit) {
+      fireDeferred();
+      unit.succeed(CommitWait.SLEEPING);
+    } else {
+      unit.fail(false, false);
+    }
+    unit = next.get();
+    unit.transaction()
+        .setCaller(
+            Caller.current(),
+            new StatementLockWait(activity.cancellation(), services.writerTurns().begin(false), 0),
+            true);
+  }
 
-private void fireDeferred() {
-if (!deferred.isEmpty() && unit.commits()) { deferred.fire(call -> true, routines()); }
-}
+  private void fireDeferred() {
+    if (!deferred.isEmpty() && unit.commits()) {
+      deferred.fire(call -> true, routines());
+    }
+  }
 
   StatementUnit unit() {
     return unit;
@@ -124,17 +147,32 @@ if (!deferred.isEmpty() && unit.commits()) { deferred.fire(call -> true, routine
   /** A context to run a plan in. */
   ExecutionContext context(@Nullable Object[] parameters, @Nullable QueryProfile profile) {
     ExecutionContext context = context(parameters, profile, view);
-if (plan.mayWrite()) { unit.transaction().setRowRules(services.referentialUpdates().within(context)); }
-if (plan.callsRoutine()) { context.keepToThread(); }
-return context;
-}
+    if (plan.mayWrite()) {
+      unit.transaction().setRowRules(services.referentialUpdates().within(context));
+    }
+    if (plan.callsRoutine()) {
+      context.keepToThread();
+    }
+    return context;
+  }
 
-/** A context for a statement of a routine, which may have changed the session. */
-ExecutionContext context(@Nullable Object[] parameters, @Nullable QueryProfile profile, SessionView session) {
-ExecutionContext context = new ExecutionContext(unit.transaction(), parameters, start, session, services.systemTables(), activity.cancellation(), activity, resources, profile);
-context.setRoutines(routines());
-return context;
-}
+  /** A context for a statement of a routine, which may have changed the session. */
+  ExecutionContext context(
+      @Nullable Object[] parameters, @Nullable QueryProfile profile, SessionView session) {
+    ExecutionContext context =
+        new ExecutionContext(
+            unit.transaction(),
+            parameters,
+            start,
+            session,
+            services.systemTables(),
+            activity.cancellation(),
+            activity,
+            resources,
+            profile);
+    context.setRoutines(routines());
+    return context;
+  }
 
   /** Ends it well; a failing commit makes it a failed statement. */
   void succeeded() {
@@ -150,8 +188,9 @@ return context;
     if (ended) {
       return;
     }
-    try { fireDeferred();
-unit.succeed(
+    try {
+      fireDeferred();
+      unit.succeed(
           new CommitWait() {
             @Override
             public void await(CompletableFuture<Void> applied) {

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -12,7 +10,9 @@ import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -163,16 +163,30 @@ final class SessionCommandContext implements CommandContext {
     session.view().sequences().forget();
   }
 
-@Override public Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters) { return statement.routines().run(call, parameters, true); }
+  @Override
+  public Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters) {
+    return statement.routines().run(call, parameters, true);
+  }
 
-@Override public void setConstraints(Command.SetConstraints set) {
-Transaction transaction = transaction();
-ConstraintModes before = transaction.constraintModes();
-transaction.setConstraintModes(before.with(set.names(), set.deferred()));
-transactions.onEnd(() -> transaction.setConstraintModes(before));
-if (!set.deferred()) {
-transaction.checkImmediateConstraints();
-session.deferredTriggers().fire(call -> !call.isDeferred(transaction), statement.routines());
-}
-}
+  @Override
+  public void setConstraints(Command.SetConstraints set) {
+    Transaction transaction = transaction();
+    ConstraintModes before = transaction.constraintModes();
+    transaction.setConstraintModes(before.with(set.names(), set.deferred()));
+    transactions.onEnd(() -> transaction.setConstraintModes(before));
+    if (!set.deferred()) {
+      transaction.checkImmediateConstraints();
+      session.deferredTriggers().fire(call -> !call.isDeferred(transaction), statement.routines());
+    }
+  }
+
+  @Override
+  public PlannedStatement planAsWritten(String sql) {
+    return services.planner().plan(sql, preparer.context(session.schema(), transaction()));
+  }
+
+  @Override
+  public void releaseLocks() {
+    session.locks().releaseAll();
+  }
 }

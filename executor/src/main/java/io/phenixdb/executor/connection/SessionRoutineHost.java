@@ -1,114 +1,185 @@
 package io.phenixdb.executor.connection;
 
-import java.util.ArrayDeque;
-import io.phenixdb.planner.command.Command;
+import io.phenixdb.executor.command.SettingCommands;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.routine.RoutineHost;
+import io.phenixdb.executor.routine.TriggerCall;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
-import java.util.function.Consumer;
-import io.phenixdb.storage.error.DatabaseException;
-import java.util.Deque;
-import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.phenixdb.executor.operator.Notice;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.executor.routine.RoutineHost;
-import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.executor.command.SettingCommands;
-import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.planner.command.StatementTag;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.executor.routine.TriggerCall;
+import org.jspecify.annotations.Nullable;
+
 /** The session as the routines of one statement see it. Confined to the session. */
 final class SessionRoutineHost implements RoutineHost {
-private static final List<String> LEVELS = List.of("debug", "log", "notice", "warning", "error");
+  private static final List<String> LEVELS = List.of("debug", "log", "notice", "warning", "error");
 
-private final EmbeddedSession session;
-private final SessionServices services;
-private final TransactionScope transactions;
-private final StatementPreparer preparer;
-private final RunningStatement statement;
+  private final EmbeddedSession session;
+  private final SessionServices services;
+  private final TransactionScope transactions;
+  private final StatementPreparer preparer;
+  private final RunningStatement statement;
 
-SessionRoutineHost(EmbeddedSession session, SessionServices services, TransactionScope transactions, StatementPreparer preparer, RunningStatement statement) {
-this.session = session; this.services = services; this.transactions = transactions; this.preparer = preparer; this.statement = statement;
-}
+  SessionRoutineHost(
+      EmbeddedSession session,
+      SessionServices services,
+      TransactionScope transactions,
+      StatementPreparer preparer,
+      RunningStatement statement) {
+    this.session = session;
+    this.services = services;
+    this.transactions = transactions;
+    this.preparer = preparer;
+    this.statement = statement;
+  }
 
-@Override public Transaction transaction() { return statement.unit().transaction(); }
+  @Override
+  public Transaction transaction() {
+    return statement.unit().transaction();
+  }
 
-@Override public PlanningContext planning() { return preparer.context(session.schema(), transaction()); }
+  @Override
+  public PlanningContext planning() {
+    return preparer.context(session.schema(), transaction());
+  }
 
-@Override public ExecutionContext execution(@Nullable Object[] parameters) { return statement.context(parameters, null, session.view()); }
+  @Override
+  public ExecutionContext execution(@Nullable Object[] parameters) {
+    return statement.context(parameters, null, session.view());
+  }
 
-@Override public Outcome run(PlannedStatement planned, @Nullable Object[] parameters) {
-CommandContext context = new SessionCommandContext(session, services, transactions, preparer, statement);
-transaction().setRowRules(rowRules());
-if (planned instanceof PlannedStatement.Explain explain) { return services.commands().explain(explain, parameters, context); }
-Command command = (Command) planned;
-if (command instanceof Command.SetLocal set && !session.inTransaction()) {
-// The statement's own transaction is the one that the setting lasts for.
-return session.changeLocally(set.setting(), () -> SettingCommands.change(set.change(), context));
-}
-boolean ofSession = command instanceof Command.SetOption || command instanceof Command.SetLocal || command instanceof Command.SetSchema || command instanceof Command.SetRole
-|| command instanceof Command.ShowOption || command instanceof Command.Analyze || command instanceof Command.PrepareNamed || command instanceof Command.DeallocateNamed;
-if (!ofSession && services.commands().placement(command) == CommandRunner.Placement.OUTSIDE) {
-throw new DatabaseException(SqlState.ACTIVE_TRANSACTION, StatementTag.of(command) + " cannot run in a routine");
-}
-return services.commands().run(command, parameters, context);
-}
+  @Override
+  public Outcome run(PlannedStatement planned, @Nullable Object[] parameters) {
+    CommandContext context =
+        new SessionCommandContext(session, services, transactions, preparer, statement);
+    transaction().setRowRules(rowRules());
+    if (planned instanceof PlannedStatement.Explain explain) {
+      return services.commands().explain(explain, parameters, context);
+    }
+    Command command = (Command) planned;
+    if (command instanceof Command.SetLocal set && !session.inTransaction()) {
+      // The statement's own transaction is the one that the setting lasts for.
+      return session.changeLocally(
+          set.setting(), () -> SettingCommands.change(set.change(), context));
+    }
+    boolean ofSession =
+        command instanceof Command.SetOption
+            || command instanceof Command.SetLocal
+            || command instanceof Command.SetSchema
+            || command instanceof Command.SetRole
+            || command instanceof Command.ShowOption
+            || command instanceof Command.Analyze
+            || command instanceof Command.PrepareNamed
+            || command instanceof Command.DeallocateNamed;
+    if (!ofSession && services.commands().placement(command) == CommandRunner.Placement.OUTSIDE) {
+      throw new DatabaseException(
+          SqlState.ACTIVE_TRANSACTION, StatementTag.of(command) + " cannot run in a routine");
+    }
+    return services.commands().run(command, parameters, context);
+  }
 
-@Override public List<PlannedStatement.ResultColumn> columns(PlannedStatement planned) { return services.commands().columns(planned); }
+  @Override
+  public List<PlannedStatement.ResultColumn> columns(PlannedStatement planned) {
+    return services.commands().columns(planned);
+  }
 
-@Override public RowRules rowRules() { return services.referentialUpdates().within(execution(new @Nullable Object[0])); }
+  @Override
+  public RowRules rowRules() {
+    return services.referentialUpdates().within(execution(new @Nullable Object[0]));
+  }
 
-@Override public boolean firesTriggers() { return !session.option(SettingDefinition.REPLICATION_ROLE).equals(SettingDefinition.REPLICA); }
+  @Override
+  public boolean firesTriggers() {
+    return !session.option(SettingDefinition.REPLICATION_ROLE).equals(SettingDefinition.REPLICA);
+  }
 
-@Override public void notice(Notice notice) {
-int least = Math.max(0, LEVELS.indexOf(session.option("client_min_messages").toLowerCase(Locale.ROOT)));
-if (!notice.level().equals("INFO") && LEVELS.indexOf(notice.level().toLowerCase(Locale.ROOT)) < least) { return; }
-if (session.noticeListener() instanceof Consumer<Notice> listener) { listener.accept(notice); } else { statement.warn(notice.message()); }
-}
+  @Override
+  public void notice(Notice notice) {
+    int least =
+        Math.max(0, LEVELS.indexOf(session.option("client_min_messages").toLowerCase(Locale.ROOT)));
+    if (!notice.level().equals("INFO")
+        && LEVELS.indexOf(notice.level().toLowerCase(Locale.ROOT)) < least) {
+      return;
+    }
+    if (session.noticeListener() instanceof Consumer<Notice> listener) {
+      listener.accept(notice);
+    } else {
+      statement.warn(notice.message());
+    }
+  }
 
-@Override public Runnable savepoint() {
-Transaction transaction = transaction();
-int position = transaction.position();
-int effects = transactions.effects();
-return () -> { transaction.rollbackTo(position); transactions.undoEffects(effects); };
-}
+  @Override
+  public Runnable savepoint() {
+    Transaction transaction = transaction();
+    int position = transaction.position();
+    int effects = transactions.effects();
+    return () -> {
+      transaction.rollbackTo(position);
+      transactions.undoEffects(effects);
+    };
+  }
 
-@Override public <T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work) {
-if (user == null && settings.isEmpty()) { return work.get(); }
-Deque<Runnable> restorers = new ArrayDeque<>();
-try {
-if (user != null) { restorers.push(session.actAs(user)); }
-settings.forEach((name, value) -> {
-String setting = SettingDefinition.nameOf(name);
-Runnable restorer = session.options().restorer(setting);
-session.options().change(setting, value);
-restorers.push(restorer);
-});
-return work.get();
-} finally { restorers.forEach(Runnable::run); }
-}
+  @Override
+  public <T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work) {
+    if (user == null && settings.isEmpty()) {
+      return work.get();
+    }
+    Deque<Runnable> restorers = new ArrayDeque<>();
+    try {
+      if (user != null) {
+        restorers.push(session.actAs(user));
+      }
+      settings.forEach((name, value) -> {
+        String setting = SettingDefinition.nameOf(name);
+        Runnable restorer = session.options().restorer(setting);
+        session.options().change(setting, value);
+        restorers.push(restorer);
+      });
+      return work.get();
+    } finally {
+      restorers.forEach(Runnable::run);
+    }
+  }
 
-@Override public boolean takeSnapshot() {
-if (statement.plan().readsTables() || transaction().isolation() != IsolationLevel.READ_COMMITTED) { return false; }
-transaction().startStatement();
-return true;
-}
+  @Override
+  public boolean takeSnapshot() {
+    if (statement.plan().readsTables()
+        || transaction().isolation() != IsolationLevel.READ_COMMITTED) {
+      return false;
+    }
+    transaction().startStatement();
+    return true;
+  }
 
-@Override public void endTransaction(boolean commit) {
-if (!transactions.eachCommits()) {
-throw new DatabaseException(SqlState.INVALID_TRANSACTION_TERMINATION, "invalid transaction termination: the routine runs inside a transaction block");
-}
-statement.chain(commit, () -> transactions.begin(!transactions.readOnly()));
-}
+  @Override
+  public void endTransaction(boolean commit) {
+    if (!transactions.eachCommits()) {
+      throw new DatabaseException(
+          SqlState.INVALID_TRANSACTION_TERMINATION,
+          "invalid transaction termination: the routine runs inside a transaction block");
+    }
+    statement.chain(commit, () -> transactions.begin(!transactions.readOnly()));
+  }
 
-@Override public void defer(TriggerCall call) { session.deferredTriggers().add(call); }
+  @Override
+  public void defer(TriggerCall call) {
+    session.deferredTriggers().add(call);
+  }
 }

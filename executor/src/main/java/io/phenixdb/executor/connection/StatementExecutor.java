@@ -96,7 +96,9 @@ final class StatementExecutor {
 
   /** A refresh races with that in the background. */
   private static boolean races(PreparedPlan plan) {
-    return plan.body() instanceof ModificationBody || (plan.body() instanceof QueryBody query && query.writing()) || (plan.body() instanceof CommandBody body
+    return plan.body() instanceof ModificationBody
+        || (plan.body() instanceof QueryBody query && query.writing())
+        || (plan.body() instanceof CommandBody body
             && body.command() instanceof Command.RefreshContinuous);
   }
 
@@ -162,7 +164,7 @@ final class StatementExecutor {
     return switch (plan) {
       case ModifyPlan.Insert insert -> insert.onConflict() != null;
       case ModifyPlan.OfTable other -> false;
-      
+
       case ModifyPlan.WithModifications all ->
           all.inputs().stream()
               .anyMatch(part -> part instanceof ModifyPlan inner && resolvesConflicts(inner));
@@ -263,7 +265,8 @@ final class StatementExecutor {
     StatementActivity activity =
         new StatementActivity(plan.sql(), now.toEpochMilli(), cancellation);
     try {
-      return new RunningStatement(session, services, activity, plan, now, unit(plan, cancellation, turn));
+      return new RunningStatement(
+          session, services, activity, plan, now, unit(plan, cancellation, turn));
     } catch (RuntimeException | Error failure) {
       DatabaseException translated = Failures.translate(failure);
       services.metrics().failed(translated.state());
@@ -278,9 +281,11 @@ final class StatementExecutor {
     if (outside) {
       return StatementUnit.none();
     }
-    boolean writes = plan.writes() || (plan.mayWrite() && !transactions.readOnly() && services.engine().mayWrite());
-StatementUnit unit = transactions.begin(writes);
-if (writes) {
+    boolean writes =
+        plan.writes()
+            || (plan.mayWrite() && !transactions.readOnly() && services.engine().mayWrite());
+    StatementUnit unit = transactions.begin(writes);
+    if (writes) {
       unit.transaction()
           .setCaller(
               Caller.current(),

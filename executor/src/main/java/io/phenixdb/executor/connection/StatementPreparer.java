@@ -232,12 +232,17 @@ final class StatementPreparer {
   }
 
   /** What the statements of a routine are planned with. */
-PlanningContext context(String schema, Transaction transaction) { return context(GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false); }
+  PlanningContext context(String schema, Transaction transaction) {
+    return context(
+        GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false);
+  }
 
-/** Plans in the name of another user for a time; a plan that is kept knows its user. */
-void actAs(String name) { user = name; }
+  /** Plans in the name of another user for a time; a plan that is kept knows its user. */
+  void actAs(String name) {
+    user = name;
+  }
 
-private PlanningContext context(
+  private PlanningContext context(
       GeneratedKeys generatedKeys,
       Catalog catalog,
       String schema,

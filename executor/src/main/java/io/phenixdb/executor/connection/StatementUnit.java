@@ -70,9 +70,11 @@ final class StatementUnit {
   }
 
   /** Whether its success commits changes. */
-boolean commits() { return own && writes && !ended; }
+  boolean commits() {
+    return own && writes && !ended;
+  }
 
-void bind(TransactionBound result) {
+  void bind(TransactionBound result) {
     if (scope != null && !own) {
       scope.bind(result);
     }

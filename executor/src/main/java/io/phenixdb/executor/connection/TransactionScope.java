@@ -433,9 +433,17 @@ final class TransactionScope {
   }
 
   /** Has a step taken when the transaction ends, or when what happens now is undone. */
-void onEnd(Runnable step) { effects.add(new TransactionEffects.Effect() { @Override public void end() { step.run(); } }); }
+  void onEnd(Runnable step) {
+    effects.add(
+        new TransactionEffects.Effect() {
+          @Override
+          public void end() {
+            step.run();
+          }
+        });
+  }
 
-/** What the end of the transaction does so far, for {@link #undoEffects}. */
+  /** What the end of the transaction does so far, for {@link #undoEffects}. */
   int effects() {
     return effects.count();
   }

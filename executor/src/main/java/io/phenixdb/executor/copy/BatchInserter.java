@@ -1,8 +1,8 @@
 package io.phenixdb.executor.copy;
 
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.command.Command;
@@ -24,13 +24,17 @@ final class BatchInserter {
   private final CompiledModification modification;
   private final List<DataType> types;
   private final CommandContext context;
-private final Triggers triggers;
+  private final Triggers triggers;
   private long inserted;
 
   /** An inserter into some columns of a table. */
   BatchInserter(
-      PlanRunner runner, Command.CopyFrom copy, List<Integer> columns, CommandContext context, Triggers triggers) {
-this.triggers = triggers;
+      PlanRunner runner,
+      Command.CopyFrom copy,
+      List<Integer> columns,
+      CommandContext context,
+      Triggers triggers) {
+    this.triggers = triggers;
     String sql = copy.insertSql(columns);
     if (!(context.plan(sql) instanceof PlannedStatement.Modification insert)) {
       throw new IllegalStateException("COPY FROM was planned as no INSERT: " + sql);
@@ -56,7 +60,9 @@ this.triggers = triggers;
    * @param places tells where a row stands, for messages
    */
   void insert(Batch rows, IntFunction<String> places) {
-    if (rows.size() > 1 && modification.takesParameterRows(context.transaction().catalog()) && insertAll(rows)) {
+    if (rows.size() > 1
+        && modification.takesParameterRows(context.transaction().catalog())
+        && insertAll(rows)) {
       return;
     }
     for (int row = 0; row < rows.size(); row++) {
@@ -83,7 +89,8 @@ this.triggers = triggers;
       values[i] = BoxedValues.get(rows.column(i), row);
     }
     try {
-      inserted += modification.run(context.execution(values, null).withTriggers(triggers)).updateCount();
+      inserted +=
+          modification.run(context.execution(values, null).withTriggers(triggers)).updateCount();
     } catch (DatabaseException failure) {
       if (failure.state() == SqlState.QUERY_CANCELED) {
         throw failure;

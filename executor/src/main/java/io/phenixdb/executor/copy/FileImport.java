@@ -1,9 +1,5 @@
 package io.phenixdb.executor.copy;
 
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.FileNames;
 import io.phenixdb.executor.file.ReadableFile;
@@ -11,6 +7,7 @@ import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.CsvFormat;
 import io.phenixdb.executor.file.text.TabFormat;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Outcome;
@@ -20,12 +17,15 @@ import io.phenixdb.planner.file.FileRequest;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * COPY FROM: inserts the rows of files, all or none. Records of a text go to the columns by their
@@ -41,15 +41,23 @@ public final class FileImport {
 
   /** Runs the statement in the context's transaction; gives the rows inserted. */
   public Outcome run(Command.CopyFrom copy, CommandContext context) {
-try (Triggers triggers = context.execution(new @Nullable Object[0], null).routines().triggers()) {
-triggers.begin(Triggers.Change.of(copy.table(), TriggerDefinition.Event.INSERT));
-Outcome outcome = load(copy, context, columns -> new BatchInserter(runner, copy, columns, context, triggers));
-triggers.finish();
-return outcome;
-}
-}
+    try (Triggers triggers =
+        context.execution(new @Nullable Object[0], null).routines().triggers()) {
+      triggers.begin(Triggers.Change.of(copy.table(), TriggerDefinition.Event.INSERT));
+      Outcome outcome =
+          load(
+              copy,
+              context,
+              columns -> new BatchInserter(runner, copy, columns, context, triggers));
+      triggers.finish();
+      return outcome;
+    }
+  }
 
-private Outcome load(Command.CopyFrom copy, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
+  private Outcome load(
+      Command.CopyFrom copy,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
     String data = copy.data();
     if (data != null) {
       FileFormat format = FileFormats.named(copy.format().isEmpty() ? "text" : copy.format());
@@ -67,7 +75,10 @@ private Outcome load(Command.CopyFrom copy, CommandContext context, Function<Lis
   }
 
   /** Inserts rows that the client sends as the statement runs. */
-  private Outcome sent(Command.CopyFrom copy, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
+  private Outcome sent(
+      Command.CopyFrom copy,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
     CopySource source = context.copySource();
     if (source == null) {
       throw new DatabaseException(
@@ -104,7 +115,11 @@ private Outcome load(Command.CopyFrom copy, CommandContext context, Function<Lis
     return inserter.inserted();
   }
 
-  private TextImport text(Command.CopyFrom copy, FileFormat format, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
+  private TextImport text(
+      Command.CopyFrom copy,
+      FileFormat format,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
     if (!(format instanceof CsvFormat || format instanceof TabFormat)) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED, "rows behind COPY FROM STDIN are csv or text");
@@ -114,7 +129,11 @@ private Outcome load(Command.CopyFrom copy, CommandContext context, Function<Lis
   }
 
   private long table(
-      Command.CopyFrom copy, FileFormat format, List<SourceFile> files, CommandContext context, Function<List<Integer>, BatchInserter> inserters) {
+      Command.CopyFrom copy,
+      FileFormat format,
+      List<SourceFile> files,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
     copy.options().requireOnly(format.options(), "a " + format.name() + " file");
     BatchInserter inserter = inserters.apply(copy.columns());
     List<FileColumn> wanted = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.copy;
 
-import java.util.function.Function;
 import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.CsvBatches;
@@ -37,6 +36,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Inserts the records of texts, CSV or tabbed. Used for one statement. */
@@ -49,7 +49,11 @@ final class TextImport {
   private final @Nullable SkippedRecords skipped;
   private long inserted;
 
-  TextImport(Function<List<Integer>, BatchInserter> inserters, Command.CopyFrom copy, boolean tabbed, CommandContext context) {
+  TextImport(
+      Function<List<Integer>, BatchInserter> inserters,
+      Command.CopyFrom copy,
+      boolean tabbed,
+      CommandContext context) {
     this.inserters = inserters;
     this.copy = copy;
     this.options = copy.options();

@@ -164,7 +164,6 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       case ModifyPlan.Delete delete -> modify("Delete", delete);
       case ModifyPlan.Merge merge -> modify("Merge", merge);
       case ModifyPlan.WithModifications all -> of("With", named(all.parts()));
-      
     };
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import io.phenixdb.executor.lock.SessionLocks;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement may do to sessions, its own among them. Thread-safe. */
@@ -24,6 +25,9 @@ public interface SessionControl {
    * @return the value that is in force now
    */
   String change(String setting, @Nullable String value, boolean local);
+
+  /** The advisory locks of the session. */
+  SessionLocks locks();
 
   /** The channels as the session uses them. */
   SessionChannels channels();

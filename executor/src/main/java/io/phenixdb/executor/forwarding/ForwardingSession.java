@@ -1,12 +1,10 @@
 package io.phenixdb.executor.forwarding;
 
-import java.util.function.Consumer;
-import io.phenixdb.executor.operator.Notice;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.forwarding.Request.Operation;
 import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Preparation;
@@ -29,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -289,9 +288,12 @@ final class ForwardingSession implements Session {
     route.setCopySource(source);
   }
 
-  @Override public void onNotice(Consumer<Notice> listener) { local.onNotice(listener); }
+  @Override
+  public void onNotice(Consumer<Notice> listener) {
+    local.onNotice(listener);
+  }
 
-@Override
+  @Override
   public Inbox inbox() {
     route.takeNotifications();
     return local.inbox();

@@ -72,15 +72,26 @@ record Reply(Answer answer, @Nullable Status status, @Nullable SessionState stat
       int line,
       int column,
       @Nullable String hint,
-      @Nullable ErrorSubject subject, @Nullable String code, @Nullable String detail)
+      @Nullable ErrorSubject subject,
+      @Nullable String code,
+      @Nullable String detail)
       implements Answer {
     static Failed of(DatabaseException e) {
       return new Failed(
-          e.state(), String.valueOf(e.getMessage()), e.line(), e.column(), e.hint(), e.subject(), e.code(), e.detail());
+          e.state(),
+          String.valueOf(e.getMessage()),
+          e.line(),
+          e.column(),
+          e.hint(),
+          e.subject(),
+          e.code(),
+          e.detail());
     }
 
     DatabaseException exception() {
-      DatabaseException e = new DatabaseException(state, message, line, column, hint, null).raised(code == null ? state.code() : code, detail);
+      DatabaseException e =
+          new DatabaseException(state, message, line, column, hint, null)
+              .raised(code == null ? state.code() : code, detail);
       return subject == null ? e : e.about(subject);
     }
   }

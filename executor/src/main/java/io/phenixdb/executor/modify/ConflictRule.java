@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConflictRule(
     int key,
-    @Nullable List<Evaluator> update, List<Integer> assigned,
+    @Nullable List<Evaluator> update,
+    List<Integer> assigned,
     @Nullable Evaluator where,
     @Nullable Evaluator reachable) {}

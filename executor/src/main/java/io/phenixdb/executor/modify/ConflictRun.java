@@ -1,18 +1,18 @@
 package io.phenixdb.executor.modify;
 
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -222,15 +222,28 @@ final class ConflictRun {
     Batch both = Batch.of(count, columns);
     if (rule.where() != null) {
       int[] chosen = new int[count];
-int kept = Selection.positions(rule.where().evaluate(both, context), chosen);
-for (int i = 0; i < kept; i++) { rowIds[i] = rowIds[chosen[i]]; positions[i] = positions[chosen[i]]; }
-both = both.select(chosen, kept);
+      int kept = Selection.positions(rule.where().evaluate(both, context), chosen);
+      for (int i = 0; i < kept; i++) {
+        rowIds[i] = rowIds[chosen[i]];
+        positions[i] = positions[chosen[i]];
+      }
+      both = both.select(chosen, kept);
       rowIds = Arrays.copyOf(rowIds, kept);
     }
-    Triggers.Passed passed = writer.triggers().update(new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()), rowIds, ProjectOperator.project(both, update, context));
-rowIds = passed.of(rowIds);
-if (passed.positions() instanceof int[] left) { for (int i = 0; i < left.length; i++) { positions[i] = positions[left[i]]; } }
-Batch changed = passed.rows();
+    Triggers.Passed passed =
+        writer
+            .triggers()
+            .update(
+                new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()),
+                rowIds,
+                ProjectOperator.project(both, update, context));
+    rowIds = passed.of(rowIds);
+    if (passed.positions() instanceof int[] left) {
+      for (int i = 0; i < left.length; i++) {
+        positions[i] = positions[left[i]];
+      }
+    }
+    Batch changed = passed.rows();
     if (changed.size() > 0) {
       evaluators.check(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);

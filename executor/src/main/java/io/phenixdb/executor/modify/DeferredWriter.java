@@ -1,8 +1,8 @@
 package io.phenixdb.executor.modify;
 
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
@@ -56,9 +56,12 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
     return touched.computeIfAbsent(table.id(), id -> new RowIdTracker());
   }
 
-  @Override public Triggers triggers() { return transaction.triggers(); }
+  @Override
+  public Triggers triggers() {
+    return transaction.triggers();
+  }
 
-/** Makes the changes in the order in which they came. */
+  /** Makes the changes in the order in which they came. */
   void apply() {
     changes.forEach(Runnable::run);
     changes.clear();

@@ -31,8 +31,9 @@ public final class DeleteModification extends Modification {
         if (rows.size() == 0) {
           return;
         }
-        long[] rowIds = writer.triggers().delete(evaluators.table(), rowIds((LongColumn) rows.column(0)));
-rows = withIds(rows, 0, rowIds);
+        long[] rowIds =
+            writer.triggers().delete(evaluators.table(), rowIds((LongColumn) rows.column(0)));
+        rows = withIds(rows, 0, rowIds);
         writer.delete(evaluators.table(), rowIds);
         if (!evaluators.returning().isEmpty()) {
           output.add(columns(rows, 1, rows.width() - 1));

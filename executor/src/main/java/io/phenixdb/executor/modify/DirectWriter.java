@@ -12,8 +12,8 @@ record DirectWriter(Transaction transaction, Triggers triggers) implements RowWr
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
     long[] rowIds = transaction.insert(table, rows);
-triggers.inserted(table, rows);
-return rowIds;
+    triggers.inserted(table, rows);
+    return rowIds;
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.modify;
 
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
 import java.util.Objects;
@@ -40,8 +40,8 @@ public final class InsertModification extends Modification {
 
   @Override
   public boolean takesParameterRows(Catalog catalog) {
-return parameterRows != null && catalog.triggersOf(evaluators.table().id()).isEmpty();
-}
+    return parameterRows != null && catalog.triggersOf(evaluators.table().id()).isEmpty();
+  }
 
   @Override
   public void runAll(ExecutionContext context, Batch parameters) {
@@ -77,15 +77,22 @@ return parameterRows != null && catalog.triggersOf(evaluators.table().id()).isEm
 
       @Override
       public void add(Batch rows) {
-if (!writer.triggers().concern(evaluators.table())) { insert(rows); return; }
-// The trigger for a row sees the rows before it.
-for (int row = 0; row < rows.size(); row++) {
-Batch passed = writer.triggers().beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1));
-if (passed.size() > 0) { insert(passed); }
-}
-}
+        if (!writer.triggers().concern(evaluators.table())) {
+          insert(rows);
+          return;
+        }
+        // The trigger for a row sees the rows before it.
+        for (int row = 0; row < rows.size(); row++) {
+          Batch passed =
+              writer.triggers().beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1));
+          if (passed.size() > 0) {
+            insert(passed);
+          }
+        }
+      }
 
-private void insert(Batch rows) { advanceSequences(rows, context);
+      private void insert(Batch rows) {
+        advanceSequences(rows, context);
         if (resolver != null) {
           count += resolver.add(rows);
           return;

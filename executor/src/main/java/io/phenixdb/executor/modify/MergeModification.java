@@ -1,13 +1,13 @@
 package io.phenixdb.executor.modify;
 
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
@@ -19,12 +19,13 @@ public final class MergeModification extends Modification {
   private static final long REFUSED = 4;
   private static final long REMAINDER = 5;
 
-private final Triggers.Change updates;
+  private final Triggers.Change updates;
 
   /** A merge; input: action, row id, values of all columns. */
   public MergeModification(ModifyPlan.Merge plan, Operator input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
-this.updates = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
+    this.updates =
+        new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
   }
 
   @Override
@@ -89,32 +90,34 @@ this.updates = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE,
     private void delete(Batch rows) {
       if (rows.size() > 0) {
         long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
-writer.delete(evaluators.table(), rowIds);
-output.add(values(withIds(rows, 1, rowIds)));
-count += rowIds.length;
+        writer.delete(evaluators.table(), rowIds);
+        output.add(values(withIds(rows, 1, rowIds)));
+        count += rowIds.length;
       }
     }
 
     private void update(Batch rows) {
       if (rows.size() > 0) {
         long[] rowIds = targets(rows);
-Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
-evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
-writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
-output.add(passed.rows());
-count += passed.rows().size();
+        Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
+        evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
+        writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
+        output.add(passed.rows());
+        count += passed.rows().size();
       }
     }
 
     private long insert(Batch rows, boolean returned) {
       Batch values = writer.triggers().beforeInsert(evaluators.table(), values(rows));
-if (values.size() > 0) { evaluators.check(values, Rule.INSERT_POLICY, context);
+      if (values.size() > 0) {
+        evaluators.check(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
         if (returned) {
           output.add(values);
         }
       }
-      return values.size(); }
+      return values.size();
+    }
 
     @Override
     public long updateCount() {

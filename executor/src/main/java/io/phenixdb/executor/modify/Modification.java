@@ -1,7 +1,5 @@
 package io.phenixdb.executor.modify;
 
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.Cursors;
@@ -9,14 +7,16 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +87,12 @@ public abstract sealed class Modification implements CompiledModification
     long started = profile == null ? 0 : System.nanoTime();
     boolean done = false;
     try (TriggerScope scope = new TriggerScope(context)) {
-Triggers triggers = scope.triggers();
-boolean triggered = begin(triggers);
-RowEvaluators.Output output = evaluators.output(context);
-Run run = start(context, output, new DirectWriter(transaction, triggers));
-feed(run, context, streams && !triggered);
-scope.complete(transaction, position);
+      Triggers triggers = scope.triggers();
+      boolean triggered = begin(triggers);
+      RowEvaluators.Output output = evaluators.output(context);
+      Run run = start(context, output, new DirectWriter(transaction, triggers));
+      feed(run, context, streams && !triggered);
+      scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);
     } finally {
@@ -108,7 +108,7 @@ scope.complete(transaction, position);
     long started = profile == null ? 0 : System.nanoTime();
     RowEvaluators.Output output = evaluators.output(context);
     var unused = begin(writer.triggers());
-Run run = start(context, output, writer);
+    Run run = start(context, output, writer);
     List<Batch> batches = Cursors.drain(input, context, writer.memory());
     if (comparesRows() && batches.size() > 1) {
       List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
@@ -138,27 +138,38 @@ Run run = start(context, output, writer);
   }
 
   /** Fires the triggers that come before the statement; tells whether the table has any for it. */
-private boolean begin(Triggers triggers) {
-if (!triggers.concern(plan.table())) { return false; }
-List<Triggers.Change> changes = changes(plan);
-changes.forEach(triggers::begin);
-return !changes.isEmpty();
-}
+  private boolean begin(Triggers triggers) {
+    if (!triggers.concern(plan.table())) {
+      return false;
+    }
+    List<Triggers.Change> changes = changes(plan);
+    changes.forEach(triggers::begin);
+    return !changes.isEmpty();
+  }
 
-private static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
-TableDefinition table = plan.table();
-return switch (plan) {
-case ModifyPlan.Insert insert when insert.onConflict() instanceof ModifyPlan.OnConflict conflict && conflict.update() != null ->
-List.of(Triggers.Change.of(table, Event.INSERT), new Triggers.Change(table, Event.UPDATE, conflict.assigned()));
-case ModifyPlan.Insert _ -> List.of(Triggers.Change.of(table, Event.INSERT));
-case ModifyPlan.Update update -> List.of(new Triggers.Change(table, Event.UPDATE, update.assigned()));
-case ModifyPlan.Delete _ -> List.of(Triggers.Change.of(table, Event.DELETE));
-case ModifyPlan.Merge merge -> merge.events().stream().map(event -> new Triggers.Change(table, event, merge.assigned())).toList();
-case ModifyPlan.Lock _ -> List.of();
-};
-}
+  private static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
+    TableDefinition table = plan.table();
+    return switch (plan) {
+      case ModifyPlan.Insert insert
+          when insert.onConflict() instanceof ModifyPlan.OnConflict conflict
+              && conflict.update() != null ->
+          List.of(
+              Triggers.Change.of(table, Event.INSERT),
+              new Triggers.Change(table, Event.UPDATE, conflict.assigned()));
+      case ModifyPlan.Insert _ -> List.of(Triggers.Change.of(table, Event.INSERT));
+      case ModifyPlan.Update update ->
+          List.of(new Triggers.Change(table, Event.UPDATE, update.assigned()));
+      case ModifyPlan.Delete _ -> List.of(Triggers.Change.of(table, Event.DELETE));
+      case ModifyPlan.Merge merge ->
+          merge.events().stream()
+              .map(event -> new Triggers.Change(table, event, merge.assigned()))
+              .toList();
+      case ModifyPlan.Lock _ -> List.of();
+    };
+  }
 
-private void feed(Run run, ExecutionContext context, boolean streaming) { if (streaming) {
+  private void feed(Run run, ExecutionContext context, boolean streaming) {
+    if (streaming) {
       try (BatchCursor cursor = input.open(context)) {
         for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
           context.checkCancelled();
@@ -197,12 +208,18 @@ private void feed(Run run, ExecutionContext context, boolean streaming) { if (st
     return java.util.Arrays.copyOf(column.values(), column.size());
   }
 
-/** Those of some rows that have the given ids, which are in the order of the rows. */
-static Batch withIds(Batch rows, int idColumn, long[] rowIds) {
-if (rowIds.length == rows.size()) { return rows; }
-LongColumn ids = (LongColumn) rows.column(idColumn);
-int[] positions = new int[rowIds.length];
-for (int row = 0, found = 0; found < positions.length; row++) { if (ids.get(row) == rowIds[found]) { positions[found++] = row; } }
-return rows.select(positions, positions.length);
-}
+  /** Those of some rows that have the given ids, which are in the order of the rows. */
+  static Batch withIds(Batch rows, int idColumn, long[] rowIds) {
+    if (rowIds.length == rows.size()) {
+      return rows;
+    }
+    LongColumn ids = (LongColumn) rows.column(idColumn);
+    int[] positions = new int[rowIds.length];
+    for (int row = 0, found = 0; found < positions.length; row++) {
+      if (ids.get(row) == rowIds[found]) {
+        positions[found++] = row;
+      }
+    }
+    return rows.select(positions, positions.length);
+  }
 }

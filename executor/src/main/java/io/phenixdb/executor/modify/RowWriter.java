@@ -25,8 +25,8 @@ interface RowWriter {
   void delete(TableDefinition table, long[] rowIds);
 
   /** The triggers of the statement. */
-Triggers triggers();
+  Triggers triggers();
 
-/** The rows of a table that whoever shares this writer has changed. */
+  /** The rows of a table that whoever shares this writer has changed. */
   RowIdTracker touched(TableDefinition table);
 }

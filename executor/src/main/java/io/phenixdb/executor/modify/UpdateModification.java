@@ -1,15 +1,15 @@
 package io.phenixdb.executor.modify;
 
-import java.util.Arrays;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -18,7 +18,7 @@ import java.util.BitSet;
  */
 public final class UpdateModification extends Modification {
   private final BitSet assigned;
-private final Triggers.Change change;
+  private final Triggers.Change change;
 
   /**
    * An update; input: row id, new values of all columns, and what RETURNING reads of other tables.
@@ -29,7 +29,7 @@ private final Triggers.Change change;
       ModifyPlan.Update plan, Operator input, RowEvaluators evaluators, boolean streams) {
     super(plan, input, evaluators, streams);
     change = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
-assigned = new BitSet();
+    assigned = new BitSet();
     plan.assigned().forEach(assigned::set);
   }
 
@@ -46,14 +46,26 @@ assigned = new BitSet();
           return;
         }
         long[] rowIds = rowIds((LongColumn) rows.column(0));
-Triggers.Passed passed = writer.triggers().update(change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
-Batch values = passed.rows();
-if (values.size() == 0) { return; }
-evaluators.check(values, Rule.UPDATE_POLICY, context);
-writer.update(evaluators.table(), passed.of(rowIds), values, passed.positions() == null ? assigned : null);
-Batch returned = columns(rows, 1, rows.width() - 1);
-output.add(passed.positions() instanceof int[] left ? withValues(returned.select(left, left.length), values) : returned);
-count += values.size();
+        Triggers.Passed passed =
+            writer
+                .triggers()
+                .update(change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
+        Batch values = passed.rows();
+        if (values.size() == 0) {
+          return;
+        }
+        evaluators.check(values, Rule.UPDATE_POLICY, context);
+        writer.update(
+            evaluators.table(),
+            passed.of(rowIds),
+            values,
+            passed.positions() == null ? assigned : null);
+        Batch returned = columns(rows, 1, rows.width() - 1);
+        output.add(
+            passed.positions() instanceof int[] left
+                ? withValues(returned.select(left, left.length), values)
+                : returned);
+        count += values.size();
       }
 
       @Override
@@ -63,10 +75,10 @@ count += values.size();
     };
   }
 
-/** Rows with other values in their first columns. */
-private static Batch withValues(Batch rows, Batch values) {
-ColumnVector[] columns = new ColumnVector[rows.width()];
-Arrays.setAll(columns, i -> i < values.width() ? values.column(i) : rows.column(i));
-return Batch.of(rows.size(), columns);
-}
+  /** Rows with other values in their first columns. */
+  private static Batch withValues(Batch rows, Batch values) {
+    ColumnVector[] columns = new ColumnVector[rows.width()];
+    Arrays.setAll(columns, i -> i < values.width() ? values.column(i) : rows.column(i));
+    return Batch.of(rows.size(), columns);
+  }
 }

@@ -107,7 +107,8 @@ public final class WithModifications implements CompiledModification {
     long started = profile == null ? 0 : System.nanoTime();
     List<MaterializedRows> returned = new ArrayList<>();
     boolean done = false;
-    try (TriggerScope triggers = new TriggerScope(context); DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
+    try (TriggerScope triggers = new TriggerScope(context);
+        DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
       for (Part part : parts) {
         MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);

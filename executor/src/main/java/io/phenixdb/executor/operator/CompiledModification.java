@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.Catalog;
 
 /** An INSERT, UPDATE, DELETE or MERGE, compiled once and run many times. Thread-safe. */
 public interface CompiledModification {
@@ -17,7 +17,10 @@ public interface CompiledModification {
    */
   ModifyResult run(ExecutionContext context);
 
-  /** Whether {@link #runAll} may be called: the modification inserts one row an execution, into a table without triggers. */
+  /**
+   * Whether {@link #runAll} may be called: the modification inserts one row an execution, into a
+   * table without triggers.
+   */
   default boolean takesParameterRows(Catalog catalog) {
     return false;
   }

@@ -57,9 +57,9 @@ public final class ExecutionContext implements EvaluationContext {
   private final @Nullable QueryProfile profile;
   private final Map<String, MaterializedRows> workingTables;
   private final boolean forked;
-private boolean alone;
-private Routines routines = Routines.NONE;
-private @Nullable Triggers triggers;
+  private boolean alone;
+  private Routines routines = Routines.NONE;
+  private @Nullable Triggers triggers;
   private @Nullable OnceValues once;
   private @Nullable CatalogCalls catalogCalls;
   private @Nullable Map<List<Long>, LearnedEdges> learnedEdges;
@@ -148,39 +148,60 @@ private @Nullable Triggers triggers;
   }
 
   /** A context that sees the session as it is now. */
-@SuppressWarnings("ReferenceEquality") public ExecutionContext in(SessionView now) { return now == session ? this : with(parameters, now); }
+  @SuppressWarnings("ReferenceEquality")
+  public ExecutionContext in(SessionView now) {
+    return now == session ? this : with(parameters, now);
+  }
 
-/** A context in which CURRENT_USER is another user. */
+  /** A context in which CURRENT_USER is another user. */
   public ExecutionContext asUser(String user) {
     return with(parameters, session.withUser(user));
   }
 
   private ExecutionContext with(@Nullable Object[] values, SessionView session) {
-ExecutionContext other = new ExecutionContext(transaction, values, statementStart, session, systemTables, cancellation, progress, resources, profile);
-other.routines = routines;
-other.alone = alone;
-other.triggers = triggers;
-return other;
-}
+    ExecutionContext other =
+        new ExecutionContext(
+            transaction,
+            values,
+            statementStart,
+            session,
+            systemTables,
+            cancellation,
+            progress,
+            resources,
+            profile);
+    other.routines = routines;
+    other.alone = alone;
+    other.triggers = triggers;
+    return other;
+  }
 
-/** Says who runs interpreted functions and triggers. */
-public void setRoutines(Routines runner) { routines = runner; }
+  /** Says who runs interpreted functions and triggers. */
+  public void setRoutines(Routines runner) {
+    routines = runner;
+  }
 
-/** Who runs interpreted functions and triggers. */
-public Routines routines() { return routines; }
+  /** Who runs interpreted functions and triggers. */
+  public Routines routines() {
+    return routines;
+  }
 
-/** Lets no other thread help: a plan that calls an interpreted function uses the session. */
-public void keepToThread() { alone = true; }
+  /** Lets no other thread help: a plan that calls an interpreted function uses the session. */
+  public void keepToThread() {
+    alone = true;
+  }
 
-/** A context whose modifications use triggers that the caller finishes, not their own. */
-public ExecutionContext withTriggers(Triggers shared) {
-ExecutionContext other = with(parameters);
-other.triggers = shared;
-return other;
-}
+  /** A context whose modifications use triggers that the caller finishes, not their own. */
+  public ExecutionContext withTriggers(Triggers shared) {
+    ExecutionContext other = with(parameters);
+    other.triggers = shared;
+    return other;
+  }
 
-/** The triggers of {@link #withTriggers}, or null. */
-public @Nullable Triggers sharedTriggers() { return triggers; }
+  /** The triggers of {@link #withTriggers}, or null. */
+  public @Nullable Triggers sharedTriggers() {
+    return triggers;
+  }
 
   /** Takes over what a fork has counted; its thread has ended its work. */
   public void joined(ExecutionContext fork) {

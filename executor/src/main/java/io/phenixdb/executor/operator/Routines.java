@@ -1,29 +1,41 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.planner.builtin.InterpretedFunction;
-import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-/** Runs the interpreted functions and the triggers of one statement. Confined to the statement's thread. */
-public interface Routines {
-/** For work that no session runs: it fires no triggers and cannot call a function. */
-Routines NONE = new Routines() {
-@Override public @Nullable Object call(InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
-throw new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, "function " + function.name() + " cannot run in background work");
-}
-
-@Override public Triggers triggers() { return Triggers.NONE; }
-};
+import io.phenixdb.storage.type.DataType;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a function.
- *
- * @param arguments in the layouts of their types
- * @return a value in the layout of {@code type}
+ * Runs the interpreted functions and the triggers of one statement. Confined to the statement's
+ * thread.
  */
-@Nullable Object call(InterpretedFunction function, @Nullable Object[] arguments, DataType type);
+public interface Routines {
+  /** For work that no session runs: it fires no triggers and cannot call a function. */
+  Routines NONE =
+      new Routines() {
+        @Override
+        public @Nullable Object call(
+            InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
+          throw new DatabaseException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "function " + function.name() + " cannot run in background work");
+        }
 
-/** The triggers for one modification; the caller closes them. */
-Triggers triggers();
+        @Override
+        public Triggers triggers() {
+          return Triggers.NONE;
+        }
+      };
+
+  /**
+   * Calls a function.
+   *
+   * @param arguments in the layouts of their types
+   * @return a value in the layout of {@code type}
+   */
+  @Nullable Object call(InterpretedFunction function, @Nullable Object[] arguments, DataType type);
+
+  /** The triggers for one modification; the caller closes them. */
+  Triggers triggers();
 }

@@ -1,62 +1,92 @@
 package io.phenixdb.executor.operator;
 
-import java.util.Arrays;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.Transaction;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.catalog.TriggerDefinition;
-/** Fires the triggers of one modification, and of the referential actions that follow from it. Confined to the statement's thread. */
+
+/**
+ * Fires the triggers of one modification, and of the referential actions that follow from it.
+ * Confined to the statement's thread.
+ */
 public interface Triggers extends AutoCloseable {
-/** Fires nothing. */
-Triggers NONE = new Triggers() {};
+  /** Fires nothing. */
+  Triggers NONE = new Triggers() {};
 
-/**
- * One kind of change of a table.
- *
- * @param assigned ordinals of the columns that an UPDATE sets
- */
-record Change(TableDefinition table, TriggerDefinition.Event event, List<Integer> assigned) {
-/** A change that is no UPDATE. */
-public static Change of(TableDefinition table, TriggerDefinition.Event event) { return new Change(table, event, List.of()); }
-}
+  /**
+   * One kind of change of a table.
+   *
+   * @param assigned ordinals of the columns that an UPDATE sets
+   */
+  record Change(TableDefinition table, TriggerDefinition.Event event, List<Integer> assigned) {
+    /** A change that is no UPDATE. */
+    public static Change of(TableDefinition table, TriggerDefinition.Event event) {
+      return new Change(table, event, List.of());
+    }
+  }
 
-/**
- * The rows that BEFORE triggers let through.
- *
- * @param positions where they stood among all; null when no trigger has run
- * @param rows as they are to be written; the old rows of a DELETE
- */
-@SuppressWarnings("ArrayRecordComponent")
-record Passed(int @Nullable [] positions, Batch rows) {
-/** The ids of the rows that passed, of those of all. */
-public long[] of(long[] rowIds) { return positions == null ? rowIds : Arrays.stream(positions).mapToLong(i -> rowIds[i]).toArray(); }
-}
+  /**
+   * The rows that BEFORE triggers let through.
+   *
+   * @param positions where they stood among all; null when no trigger has run
+   * @param rows as they are to be written; the old rows of a DELETE
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Passed(int @Nullable [] positions, Batch rows) {
+    /** The ids of the rows that passed, of those of all. */
+    public long[] of(long[] rowIds) {
+      return positions == null
+          ? rowIds
+          : Arrays.stream(positions).mapToLong(i -> rowIds[i]).toArray();
+    }
+  }
 
-/** Whether a table has triggers that are enabled. */
-default boolean concern(TableDefinition table) { return false; }
+  /** Whether a table has triggers that are enabled. */
+  default boolean concern(TableDefinition table) {
+    return false;
+  }
 
-/** Fires the BEFORE triggers for the statement, once for each table and event, and queues the AFTER triggers. */
-default void begin(Change change) {}
+  /**
+   * Fires the BEFORE triggers for the statement, once for each table and event, and queues the
+   * AFTER triggers.
+   */
+  default void begin(Change change) {}
 
-/** Fires the BEFORE triggers for rows that are about to be inserted. */
-default Batch beforeInsert(TableDefinition table, Batch rows) { return rows; }
+  /** Fires the BEFORE triggers for rows that are about to be inserted. */
+  default Batch beforeInsert(TableDefinition table, Batch rows) {
+    return rows;
+  }
 
-/** Fires the BEFORE triggers for rows that are about to be replaced, and queues the AFTER triggers for those that pass. */
-default Passed update(Change change, long[] rowIds, Batch rows) { return new Passed(null, rows); }
+  /**
+   * Fires the BEFORE triggers for rows that are about to be replaced, and queues the AFTER triggers
+   * for those that pass.
+   */
+  default Passed update(Change change, long[] rowIds, Batch rows) {
+    return new Passed(null, rows);
+  }
 
-/** The same for rows that are about to be deleted; gives their ids. */
-default long[] delete(TableDefinition table, long[] rowIds) { return rowIds; }
+  /** The same for rows that are about to be deleted; gives their ids. */
+  default long[] delete(TableDefinition table, long[] rowIds) {
+    return rowIds;
+  }
 
-/** Queues the AFTER triggers for rows that are inserted. */
-default void inserted(TableDefinition table, Batch rows) {}
+  /** Queues the AFTER triggers for rows that are inserted. */
+  default void inserted(TableDefinition table, Batch rows) {}
 
-/** Checks the foreign keys of what was written since a position; the rows that they change fire triggers too. */
-default void completeStatement(Transaction transaction, int position) { transaction.completeStatement(position); }
+  /**
+   * Checks the foreign keys of what was written since a position; the rows that they change fire
+   * triggers too.
+   */
+  default void completeStatement(Transaction transaction, int position) {
+    transaction.completeStatement(position);
+  }
 
-/** Fires the triggers that are queued. */
-default void finish() {}
+  /** Fires the triggers that are queued. */
+  default void finish() {}
 
-@Override default void close() {}
+  @Override
+  default void close() {}
 }

@@ -1,50 +1,69 @@
 package io.phenixdb.executor.routine;
 
 import io.phenixdb.planner.DefinitionScope;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.planner.builtin.InterpretedFunction;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** What one call of a routine is, and what it may do. Confined to the statement's thread. */
 final class Frame {
-private final InterpretedFunction function;
-private final long owner;
-private final boolean topLevel;
-private int openHandlers;
+  private final InterpretedFunction function;
+  private final long owner;
+  private final boolean topLevel;
+  private int openHandlers;
 
-/**
- * A call.
- *
- * @param owner the id of the routine, or of the trigger that fires it
- * @param topLevel whether nothing but CALL and DO has led to it
- */
-Frame(InterpretedFunction function, long owner, boolean topLevel) { this.function = function; this.owner = owner; this.topLevel = topLevel; }
+  /**
+   * A call.
+   *
+   * @param owner the id of the routine, or of the trigger that fires it
+   * @param topLevel whether nothing but CALL and DO has led to it
+   */
+  Frame(InterpretedFunction function, long owner, boolean topLevel) {
+    this.function = function;
+    this.owner = owner;
+    this.topLevel = topLevel;
+  }
 
-FunctionDefinition definition() { return function.definition(); }
+  FunctionDefinition definition() {
+    return function.definition();
+  }
 
-long owner() { return owner; }
+  long owner() {
+    return owner;
+  }
 
-boolean writes() { return definition().isVolatile(); }
+  boolean writes() {
+    return definition().isVolatile();
+  }
 
-/** Whether COMMIT and ROLLBACK are allowed now. */
-boolean endsTransactions() {
-FunctionDefinition.Options options = definition().traits();
-return topLevel && openHandlers == 0 && !options.definer() && options.settings().isEmpty();
-}
+  /** Whether COMMIT and ROLLBACK are allowed now. */
+  boolean endsTransactions() {
+    FunctionDefinition.Options options = definition().traits();
+    return topLevel && openHandlers == 0 && !options.definer() && options.settings().isEmpty();
+  }
 
-/** Does something inside a block with exception handlers. */
-<T extends @Nullable Object> T guarded(Supplier<T> work) {
-openHandlers++;
-try { return work.get(); } finally { openHandlers--; }
-}
+  /** Does something inside a block with exception handlers. */
+  <T extends @Nullable Object> T guarded(Supplier<T> work) {
+    openHandlers++;
+    try {
+      return work.get();
+    } finally {
+      openHandlers--;
+    }
+  }
 
-/** What its statements are planned with. */
-PlanningContext planning(RoutineHost host) {
-PlanningContext session = host.planning();
-FunctionDefinition.Options options = definition().traits();
-if (!(function.site() instanceof InterpretedFunction.Site site)) { return session; }
-PlanningContext acting = options.definer() ? session : session.withUser(site.user());
-return options.settings().containsKey("search_path") ? acting : acting.inside(new DefinitionScope(site.schemas(), definition().id()));
-}
+  /** What its statements are planned with. */
+  PlanningContext planning(RoutineHost host) {
+    PlanningContext session = host.planning();
+    FunctionDefinition.Options options = definition().traits();
+    if (!(function.site() instanceof InterpretedFunction.Site site)) {
+      return session;
+    }
+    PlanningContext acting = options.definer() ? session : session.withUser(site.user());
+    return options.settings().containsKey("search_path")
+        ? acting
+        : acting.inside(new DefinitionScope(site.schemas(), definition().id()));
+  }
 }

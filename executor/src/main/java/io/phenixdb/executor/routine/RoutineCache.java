@@ -1,120 +1,191 @@
 package io.phenixdb.executor.routine;
 
-import io.phenixdb.parser.routine.Body;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.DefinitionScope;
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.StatementPlanner;
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.Effects;
+import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.type.DataType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.executor.operator.PlanRunner;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.parser.routine.Sql;
-import io.phenixdb.planner.StatementPlanner;
 import java.util.concurrent.TimeUnit;
-/** The bodies, types and plans that the routines of one session have used last. Confined to the session. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bodies, types and plans that the routines of one session have used last. Confined to the
+ * session.
+ */
 public final class RoutineCache {
-private static final int CAPACITY = 500;
+  private static final int CAPACITY = 500;
 
-/** A table that has grown asks for another plan. */
-private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** A table that has grown asks for another plan. */
+  private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-private final StatementPlanner planner;
-private final PlanRunner runner;
-private final Map<Key, Prepared> plans = recent();
-private final Map<Key, DeclaredType> types = recent();
-private final Map<FunctionDefinition, Body> bodies = recent();
-private long lastAnonymous;
+  private final StatementPlanner planner;
+  private final PlanRunner runner;
+  private final Map<Key, Prepared> plans = recent();
+  private final Map<Key, DeclaredType> types = recent();
+  private final Map<FunctionDefinition, Body> bodies = recent();
+  private long lastAnonymous;
 
-/**
- * What a plan or a type depends on besides the variables.
- *
- * @param owner the id of the routine, or of the trigger, whose variables the text sees
- */
-private record Key(long owner, Sql sql, long catalogVersion, String user, List<String> searchPath, @Nullable DefinitionScope definition, boolean rowSecurity, boolean externalAccess) {
-static Key of(long owner, Sql sql, PlanningContext context) {
-return new Key(owner, sql, context.catalog().version(), context.user(), context.searchPath(), context.definition(), context.rowSecurity(), context.externalAccess());
-}
-}
+  /**
+   * What a plan or a type depends on besides the variables.
+   *
+   * @param owner the id of the routine, or of the trigger, whose variables the text sees
+   */
+  private record Key(
+      long owner,
+      Sql sql,
+      long catalogVersion,
+      String user,
+      List<String> searchPath,
+      @Nullable DefinitionScope definition,
+      boolean rowSecurity,
+      boolean externalAccess) {
+    static Key of(long owner, Sql sql, PlanningContext context) {
+      return new Key(
+          owner,
+          sql,
+          context.catalog().version(),
+          context.user(),
+          context.searchPath(),
+          context.definition(),
+          context.rowSecurity(),
+          context.externalAccess());
+    }
+  }
 
-/**
- * A statement that is ready to run.
- *
- * @param type of its rows; without fields where it has none
- * @param callsRoutine whether it calls an interpreted function
- */
-record Prepared(EmbeddedPlan plan, DeclaredType.Row type, @Nullable CompiledPlan query, @Nullable CompiledModification modification, boolean callsRoutine, long plannedNanos) {
-/** The values of its parameters; null when the variables have other types than it was planned for. */
-@Nullable Object @Nullable [] parameters(Scope scope, RoutineHost host) {
-List<EmbeddedPlan.Binding> bindings = plan.bindings();
-List<DataType> wanted = plan.statement().parameters();
-@Nullable Object[] values = new @Nullable Object[bindings.size()];
-for (int i = 0; i < values.length; i++) {
-EmbeddedPlan.Binding binding = bindings.get(i);
-Variable.Scalar variable = switch (scope.find(binding.names())) {
-case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar;
-case Variable.Fields row when row.type().equals(binding.type()) -> row.field(binding.field());
-case null, default -> null;
-};
-if (variable == null) { return null; }
-Value value = variable.get();
-values[i] = i >= wanted.size() || value.type().equals(wanted.get(i)) ? value.boxed() : value.as(wanted.get(i), host.execution(values));
-}
-return values;
-}
-}
+  /**
+   * A statement that is ready to run.
+   *
+   * @param type of its rows; without fields where it has none
+   * @param callsRoutine whether it calls an interpreted function
+   */
+  record Prepared(
+      EmbeddedPlan plan,
+      DeclaredType.Row type,
+      @Nullable CompiledPlan query,
+      @Nullable CompiledModification modification,
+      boolean callsRoutine,
+      long plannedNanos) {
+    /**
+     * The values of its parameters; null when the variables have other types than it was planned
+     * for.
+     */
+    @Nullable Object @Nullable [] parameters(Scope scope, RoutineHost host) {
+      List<EmbeddedPlan.Binding> bindings = plan.bindings();
+      List<DataType> wanted = plan.statement().parameters();
+      @Nullable Object[] values = new @Nullable Object[bindings.size()];
+      for (int i = 0; i < values.length; i++) {
+        EmbeddedPlan.Binding binding = bindings.get(i);
+        Variable.Scalar variable =
+            switch (scope.find(binding.names())) {
+              case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar;
+              case Variable.Fields row when row.type().equals(binding.type()) ->
+                  row.field(binding.field());
+              case null, default -> null;
+            };
+        if (variable == null) {
+          return null;
+        }
+        Value value = variable.get();
+        values[i] =
+            i >= wanted.size() || value.type().equals(wanted.get(i))
+                ? value.boxed()
+                : value.as(wanted.get(i), host.execution(values));
+      }
+      return values;
+    }
+  }
 
-/** An empty cache. */
-public RoutineCache(StatementPlanner planner, PlanRunner runner) { this.planner = planner; this.runner = runner; }
+  /** An empty cache. */
+  public RoutineCache(StatementPlanner planner, PlanRunner runner) {
+    this.planner = planner;
+    this.runner = runner;
+  }
 
-private static <K, V> Map<K, V> recent() {
-return new LinkedHashMap<>(16, 0.75f, true) {
-private static final long serialVersionUID = 1L;
+  private static <K, V> Map<K, V> recent() {
+    return new LinkedHashMap<>(16, 0.75f, true) {
+      private static final long serialVersionUID = 1L;
 
-@Override protected boolean removeEldestEntry(Map.Entry<K, V> eldest) { return size() > CAPACITY; }
-};
-}
+      @Override
+      protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+        return size() > CAPACITY;
+      }
+    };
+  }
 
-/** An id that keeps the plans of one DO apart from all others. */
-long anonymousOwner() { return --lastAnonymous; }
+  /** An id that keeps the plans of one DO apart from all others. */
+  long anonymousOwner() {
+    return --lastAnonymous;
+  }
 
-Body body(FunctionDefinition function) {
-return bodies.computeIfAbsent(function, key -> switch (function.language()) {
-case PLPGSQL -> Body.ofPlpgsql(function.body());
-case SQL -> Body.ofSql(function.body(), !FunctionDefinition.VOID.equals(function.result()));
-});
-}
+  Body body(FunctionDefinition function) {
+    return bodies.computeIfAbsent(
+        function,
+        key ->
+            switch (function.language()) {
+              case PLPGSQL -> Body.ofPlpgsql(function.body());
+              case SQL ->
+                  Body.ofSql(function.body(), !FunctionDefinition.VOID.equals(function.result()));
+            });
+  }
 
-DeclaredType type(String text, PlanningContext context) {
-return types.computeIfAbsent(Key.of(0, new Sql(text, 0), context), key -> planner.declaredType(text, context));
-}
+  DeclaredType type(String text, PlanningContext context) {
+    return types.computeIfAbsent(
+        Key.of(0, new Sql(text, 0), context), key -> planner.declaredType(text, context));
+  }
 
-/** The plan that was made last for a statement, if it is recent; else null. */
-@Nullable Prepared find(long owner, Sql sql, PlanningContext context) {
-Prepared found = plans.get(Key.of(owner, sql, context));
-return found != null && System.nanoTime() - found.plannedNanos() < VALID_NANOS ? found : null;
-}
+  /** The plan that was made last for a statement, if it is recent; else null. */
+  @Nullable Prepared find(long owner, Sql sql, PlanningContext context) {
+    Prepared found = plans.get(Key.of(owner, sql, context));
+    return found != null && System.nanoTime() - found.plannedNanos() < VALID_NANOS ? found : null;
+  }
 
-/** Plans a statement. A command is not kept: a definition carries the ids of objects that are made once. */
-Prepared prepare(long owner, Sql sql, PlanningContext context, Scope scope) {
-EmbeddedPlan plan = planner.plan(sql.text(), context, scope);
-long now = System.nanoTime();
-Prepared prepared = switch (plan.statement()) {
-case PlannedStatement.Query query -> new Prepared(plan, DeclaredType.Row.of(query.columns()), runner.compile(query.plan()), null, Effects.callsRoutine(query.plan(), function -> true), now);
-case PlannedStatement.Modification change -> new Prepared(plan, DeclaredType.Row.of(change.columns()), null, runner.compile(change.plan()), Effects.callsRoutine(change.plan(), function -> true), now);
-default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, now);
-};
-if (prepared.query() != null || prepared.modification() != null) { plans.put(Key.of(owner, sql, context), prepared); }
-return prepared;
-}
+  /**
+   * Plans a statement. A command is not kept: a definition carries the ids of objects that are made
+   * once.
+   */
+  Prepared prepare(long owner, Sql sql, PlanningContext context, Scope scope) {
+    EmbeddedPlan plan = planner.plan(sql.text(), context, scope);
+    long now = System.nanoTime();
+    Prepared prepared =
+        switch (plan.statement()) {
+          case PlannedStatement.Query query ->
+              new Prepared(
+                  plan,
+                  DeclaredType.Row.of(query.columns()),
+                  runner.compile(query.plan()),
+                  null,
+                  Effects.callsRoutine(query.plan(), function -> true),
+                  now);
+          case PlannedStatement.Modification change ->
+              new Prepared(
+                  plan,
+                  DeclaredType.Row.of(change.columns()),
+                  null,
+                  runner.compile(change.plan()),
+                  Effects.callsRoutine(change.plan(), function -> true),
+                  now);
+          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, now);
+        };
+    if (prepared.query() != null || prepared.modification() != null) {
+      plans.put(Key.of(owner, sql, context), prepared);
+    }
+    return prepared;
+  }
 
-/** Compiles the query for the arguments of a CALL. */
-CompiledPlan compile(PlannedStatement.Query query) { return runner.compile(query.plan()); }
+  /** Compiles the query for the arguments of a CALL. */
+  CompiledPlan compile(PlannedStatement.Query query) {
+    return runner.compile(query.plan());
+  }
 }

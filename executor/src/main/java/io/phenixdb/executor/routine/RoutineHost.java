@@ -1,58 +1,68 @@
 package io.phenixdb.executor.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
 import java.util.Map;
-import io.phenixdb.executor.operator.Notice;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.storage.engine.RowRules;
 import java.util.function.Supplier;
-import io.phenixdb.storage.engine.Transaction;
-/** What routines need of the session and of the statement that runs them. Confined to the statement's thread. */
-public interface RoutineHost {
-/** The transaction that statements run in now. */
-Transaction transaction();
-
-/** What planning depends on now. */
-PlanningContext planning();
-
-/** A context to run a plan in. */
-ExecutionContext execution(@Nullable Object[] parameters);
-
-/** Runs a command or an EXPLAIN. */
-Outcome run(PlannedStatement statement, @Nullable Object[] parameters);
-
-/** The columns of what {@link #run} gives. */
-List<PlannedStatement.ResultColumn> columns(PlannedStatement statement);
-
-/** The rules of tables for rows that no plan has computed. */
-RowRules rowRules();
-
-/** Whether the session fires triggers. */
-boolean firesTriggers();
-
-/** Tells the client something. */
-void notice(Notice notice);
-
-/** Gives what undoes all that happens from now on. */
-Runnable savepoint();
+import org.jspecify.annotations.Nullable;
 
 /**
- * Does something with other privileges and settings.
- *
- * @param user null to keep the current one
+ * What routines need of the session and of the statement that runs them. Confined to the
+ * statement's thread.
  */
-<T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work);
+public interface RoutineHost {
+  /** The transaction that statements run in now. */
+  Transaction transaction();
 
-/** Takes a new snapshot under READ COMMITTED, unless the statement itself reads tables; tells whether it has. */
-boolean takeSnapshot();
+  /** What planning depends on now. */
+  PlanningContext planning();
 
-/** Ends the transaction and begins another; 2D000 unless the statement is a transaction of its own. */
-void endTransaction(boolean commit);
+  /** A context to run a plan in. */
+  ExecutionContext execution(@Nullable Object[] parameters);
 
-/** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
-void defer(TriggerCall call);
+  /** Runs a command or an EXPLAIN. */
+  Outcome run(PlannedStatement statement, @Nullable Object[] parameters);
+
+  /** The columns of what {@link #run} gives. */
+  List<PlannedStatement.ResultColumn> columns(PlannedStatement statement);
+
+  /** The rules of tables for rows that no plan has computed. */
+  RowRules rowRules();
+
+  /** Whether the session fires triggers. */
+  boolean firesTriggers();
+
+  /** Tells the client something. */
+  void notice(Notice notice);
+
+  /** Gives what undoes all that happens from now on. */
+  Runnable savepoint();
+
+  /**
+   * Does something with other privileges and settings.
+   *
+   * @param user null to keep the current one
+   */
+  <T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work);
+
+  /**
+   * Takes a new snapshot under READ COMMITTED, unless the statement itself reads tables; tells
+   * whether it has.
+   */
+  boolean takeSnapshot();
+
+  /**
+   * Ends the transaction and begins another; 2D000 unless the statement is a transaction of its
+   * own.
+   */
+  void endTransaction(boolean commit);
+
+  /** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
+  void defer(TriggerCall call);
 }

@@ -1,190 +1,283 @@
 package io.phenixdb.executor.routine;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Routines;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.physical.Effects;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.planner.routine.DeclaredType;
-import io.phenixdb.planner.physical.Effects;
-import io.phenixdb.executor.operator.ExecutionContext;
-import java.util.function.Function;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.planner.builtin.InterpretedFunction;
-import io.phenixdb.storage.json.JsonText;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.executor.operator.Routines;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.parser.routine.Sql;
-import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.phenixdb.executor.operator.Triggers;
-import static java.util.Objects.requireNonNull;
-/** Runs the functions, procedures and triggers of one statement. Confined to the statement's thread. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the functions, procedures and triggers of one statement. Confined to the statement's thread.
+ */
 public final class RoutineRunner implements Routines {
-/** Calls within calls; the Java stack has room for these. */
-private static final int MAX_DEPTH = 150;
+  /** Calls within calls; the Java stack has room for these. */
+  private static final int MAX_DEPTH = 150;
 
-private final RoutineHost host;
-private final RoutineCache cache;
-private int depth;
+  private final RoutineHost host;
+  private final RoutineCache cache;
+  private int depth;
 
-/** How many of the running statements of routines read tables. */
-private int readers;
+  /** How many of the running statements of routines read tables. */
+  private int readers;
 
-/** A runner for a statement. */
-public RoutineRunner(RoutineHost host, RoutineCache cache) { this.host = host; this.cache = cache; }
+  /** A runner for a statement. */
+  public RoutineRunner(RoutineHost host, RoutineCache cache) {
+    this.host = host;
+    this.cache = cache;
+  }
 
-@Override public Triggers triggers() {
-return host.transaction().catalog().triggers().isEmpty() || !host.firesTriggers() ? Triggers.NONE : new TriggerQueue(this, host);
-}
+  @Override
+  public Triggers triggers() {
+    return host.transaction().catalog().triggers().isEmpty() || !host.firesTriggers()
+        ? Triggers.NONE
+        : new TriggerQueue(this, host);
+  }
 
-@Override public @Nullable Object call(InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
-FunctionDefinition definition = function.definition();
-boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
-List<Row> rows = skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments);
-ExecutionContext context = host.execution(arguments);
-if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
-DeclaredType.Row nothing = new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
-rows = List.of(new Row(nothing, new Object[] {new byte[0]}));
-}
-return switch (function.shape()) {
-case VALUE -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
-case VALUES -> rows.stream().map(row -> value(row, requireNonNull(type.component()), context)).toArray();
-case ROWS -> rows.isEmpty() && !definition.rows() ? new Object[] {packed(List.of(), context)} : rows.stream().map(row -> packed(row.all(), context)).toArray();
-};
-}
+  @Override
+  public @Nullable Object call(
+      InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
+    FunctionDefinition definition = function.definition();
+    boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
+    List<Row> rows =
+        skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments);
+    ExecutionContext context = host.execution(arguments);
+    if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
+      DeclaredType.Row nothing =
+          new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
+      rows = List.of(new Row(nothing, new Object[] {new byte[0]}));
+    }
+    return switch (function.shape()) {
+      case VALUE -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
+      case VALUES ->
+          rows.stream().map(row -> value(row, requireNonNull(type.component()), context)).toArray();
+      case ROWS ->
+          rows.isEmpty() && !definition.rows()
+              ? new Object[] {packed(List.of(), context)}
+              : rows.stream().map(row -> packed(row.all(), context)).toArray();
+    };
+  }
 
-private static @Nullable Object value(Row row, DataType type, ExecutionContext context) {
-if (row.values() == null) { return null; }
-return (row.width() == 1 ? row.get(0) : Value.of(Value.rowText(row.all(), context))).as(type, context);
-}
+  private static @Nullable Object value(Row row, DataType type, ExecutionContext context) {
+    if (row.values() == null) {
+      return null;
+    }
+    return (row.width() == 1 ? row.get(0) : Value.of(Value.rowText(row.all(), context)))
+        .as(type, context);
+  }
 
-private static byte[] packed(List<Value> row, ExecutionContext context) {
-StringBuilder json = new StringBuilder("[");
-for (Value value : row) {
-json.append(json.length() == 1 ? "" : ",");
-if (value.text(context) instanceof String text) { JsonText.quote(json, text); } else { json.append("null"); }
-}
-return json.append(']').toString().getBytes(StandardCharsets.UTF_8);
-}
+  private static byte[] packed(List<Value> row, ExecutionContext context) {
+    StringBuilder json = new StringBuilder("[");
+    for (Value value : row) {
+      json.append(json.length() == 1 ? "" : ",");
+      if (value.text(context) instanceof String text) {
+        JsonText.quote(json, text);
+      } else {
+        json.append("null");
+      }
+    }
+    return json.append(']').toString().getBytes(StandardCharsets.UTF_8);
+  }
 
-/**
- * Runs CALL or DO.
- *
- * @param topLevel whether it may end the transaction
- */
-public Outcome run(Command.RunProcedure call, @Nullable Object[] parameters, boolean topLevel) {
-@Nullable Object[] arguments = new @Nullable Object[0];
-if (call.arguments() instanceof PlannedStatement.Query query) {
-ExecutionContext context = host.execution(parameters);
-context.keepToThread();
-try (BatchCursor cursor = cache.compile(query).open(context)) { arguments = Row.values(requireNonNull(cursor.next()), 0); }
-}
-long id = call.procedure().definition().id();
-List<Row> rows = invoke(new Frame(call.procedure(), id == 0 ? cache.anonymousOwner() : id, topLevel), arguments);
-if (call.columns().isEmpty()) { return Outcome.DONE; }
-ColumnVector[] columns = rows.getFirst().all().stream().map(value -> BoxedValues.repeat(value.type(), value.boxed(), 1)).toArray(ColumnVector[]::new);
-return Outcome.rows(List.of(Batch.of(1, columns)));
-}
+  /**
+   * Runs CALL or DO.
+   *
+   * @param topLevel whether it may end the transaction
+   */
+  public Outcome run(Command.RunProcedure call, @Nullable Object[] parameters, boolean topLevel) {
+    @Nullable Object[] arguments = new @Nullable Object[0];
+    if (call.arguments() instanceof PlannedStatement.Query query) {
+      ExecutionContext context = host.execution(parameters);
+      context.keepToThread();
+      try (BatchCursor cursor = cache.compile(query).open(context)) {
+        arguments = Row.values(requireNonNull(cursor.next()), 0);
+      }
+    }
+    long id = call.procedure().definition().id();
+    List<Row> rows =
+        invoke(
+            new Frame(call.procedure(), id == 0 ? cache.anonymousOwner() : id, topLevel),
+            arguments);
+    if (call.columns().isEmpty()) {
+      return Outcome.DONE;
+    }
+    ColumnVector[] columns =
+        rows.getFirst().all().stream()
+            .map(value -> BoxedValues.repeat(value.type(), value.boxed(), 1))
+            .toArray(ColumnVector[]::new);
+    return Outcome.rows(List.of(Batch.of(1, columns)));
+  }
 
-private List<Row> invoke(Frame frame, @Nullable Object[] arguments) {
-FunctionDefinition function = frame.definition();
-Statements statements = new Statements(this, host, cache, frame);
-Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
-List<Variable.Scalar> outputs = new ArrayList<>();
-List<DeclaredType.Field> fields = new ArrayList<>();
-boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
-int given = 0;
-int number = 0;
-for (FunctionDefinition.Parameter parameter : Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
-boolean column = number >= function.parameters().size();
-boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
-boolean passed = input || function.traits().procedure();
-DataType type = ((DeclaredType.Scalar) statements.type(parameter.type())).type();
-Variable.Scalar variable = new Variable.Scalar(parameter.name(), type, input ? arguments[given] : null);
-given += passed ? 1 : 0;
-number++;
-if (procedural || input) {
-scope.declare("$" + (procedural ? number : given), variable);
-scope.declare(parameter.name(), variable);
-}
-if (column || parameter.isOutput()) { outputs.add(variable); fields.add(new DeclaredType.Field(parameter.name(), type)); }
-}
-DeclaredType result = fields.isEmpty() ? statements.type(requireNonNull(function.result())) : new DeclaredType.Row(fields);
-return interpret(frame, statements, scope, new Results(result, outputs, statements));
-}
+  private List<Row> invoke(Frame frame, @Nullable Object[] arguments) {
+    FunctionDefinition function = frame.definition();
+    Statements statements = new Statements(this, host, cache, frame);
+    Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
+    List<Variable.Scalar> outputs = new ArrayList<>();
+    List<DeclaredType.Field> fields = new ArrayList<>();
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    int given = 0;
+    int number = 0;
+    for (FunctionDefinition.Parameter parameter :
+        Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
+      boolean column = number >= function.parameters().size();
+      boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
+      boolean passed = input || function.traits().procedure();
+      DataType type = ((DeclaredType.Scalar) statements.type(parameter.type())).type();
+      Variable.Scalar variable =
+          new Variable.Scalar(parameter.name(), type, input ? arguments[given] : null);
+      given += passed ? 1 : 0;
+      number++;
+      if (procedural || input) {
+        scope.declare("$" + (procedural ? number : given), variable);
+        scope.declare(parameter.name(), variable);
+      }
+      if (column || parameter.isOutput()) {
+        outputs.add(variable);
+        fields.add(new DeclaredType.Field(parameter.name(), type));
+      }
+    }
+    DeclaredType result =
+        fields.isEmpty()
+            ? statements.type(requireNonNull(function.result()))
+            : new DeclaredType.Row(fields);
+    return interpret(frame, statements, scope, new Results(result, outputs, statements));
+  }
 
-private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
-FunctionDefinition function = frame.definition();
-FunctionDefinition.Options options = function.traits();
-depth++;
-try (results) {
-if (depth > MAX_DEPTH) {
-throw new DatabaseException(SqlState.STATEMENT_TOO_COMPLEX, "functions and triggers call each other deeper than " + MAX_DEPTH + " levels, at " + function.name().name());
-}
-String user = options.definer() ? host.transaction().catalog().access().owner(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())) : null;
-return host.as(user, options.settings(), () -> {
-new Interpreter(host, frame, statements, results).run(cache.body(function), scope);
-return results.rows();
-});
-} finally { depth--; }
-}
+  private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
+    FunctionDefinition function = frame.definition();
+    FunctionDefinition.Options options = function.traits();
+    depth++;
+    try (results) {
+      if (depth > MAX_DEPTH) {
+        throw new DatabaseException(
+            SqlState.STATEMENT_TOO_COMPLEX,
+            "functions and triggers call each other deeper than "
+                + MAX_DEPTH
+                + " levels, at "
+                + function.name().name());
+      }
+      String user =
+          options.definer()
+              ? host.transaction()
+                  .catalog()
+                  .access()
+                  .owner(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id()))
+              : null;
+      return host.as(
+          user,
+          options.settings(),
+          () -> {
+            new Interpreter(host, frame, statements, results).run(cache.body(function), scope);
+            return results.rows();
+          });
+    } finally {
+      depth--;
+    }
+  }
 
-/** Fires a trigger that was deferred, unless it has been dropped since. */
-public void fire(TriggerCall call) {
-if (host.transaction().catalog().triggers().contains(call.trigger())) { var unused = fire(call, Map.of()); }
-}
+  /** Fires a trigger that was deferred, unless it has been dropped since. */
+  public void fire(TriggerCall call) {
+    if (host.transaction().catalog().triggers().contains(call.trigger())) {
+      var unused = fire(call, Map.of());
+    }
+  }
 
-/** Whether the WHEN of a trigger holds. */
-boolean applies(TriggerCall call) {
-if (!(call.trigger().condition() instanceof String condition)) { return true; }
-Statements statements = new Statements(this, host, cache, frame(call));
-readers++;
-try { return statements.holds(Sql.ofExpression(condition, -1), TriggerVariables.of(call, false, Map.of(), statements.context())); } finally { readers--; }
-}
+  /** Whether the WHEN of a trigger holds. */
+  boolean applies(TriggerCall call) {
+    if (!(call.trigger().condition() instanceof String condition)) {
+      return true;
+    }
+    Statements statements = new Statements(this, host, cache, frame(call));
+    readers++;
+    try {
+      return statements.holds(
+          Sql.ofExpression(condition, -1),
+          TriggerVariables.of(call, false, Map.of(), statements.context()));
+    } finally {
+      readers--;
+    }
+  }
 
-/**
- * Fires a trigger.
- *
- * @param tables its transition tables
- * @return the row that its function returns, without hidden columns; null for NULL
- */
-@Nullable Row fire(TriggerCall call, Map<String, Rows> tables) {
-Frame frame = frame(call);
-Statements statements = new Statements(this, host, cache, frame);
-Scope scope = TriggerVariables.of(call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
-boolean counts = call.trigger().before() && call.trigger().eachRow();
-readers++;
-try {
-List<Row> rows = interpret(frame, statements, scope, new Results(counts ? DeclaredType.Row.of(call.table()) : DeclaredType.Row.RECORD, List.of(), statements));
-return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
-} finally { readers--; }
-}
+  /**
+   * Fires a trigger.
+   *
+   * @param tables its transition tables
+   * @return the row that its function returns, without hidden columns; null for NULL
+   */
+  @Nullable Row fire(TriggerCall call, Map<String, Rows> tables) {
+    Frame frame = frame(call);
+    Statements statements = new Statements(this, host, cache, frame);
+    Scope scope =
+        TriggerVariables.of(
+            call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
+    boolean counts = call.trigger().before() && call.trigger().eachRow();
+    readers++;
+    try {
+      List<Row> rows =
+          interpret(
+              frame,
+              statements,
+              scope,
+              new Results(
+                  counts ? DeclaredType.Row.of(call.table()) : DeclaredType.Row.RECORD,
+                  List.of(),
+                  statements));
+      return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
+    } finally {
+      readers--;
+    }
+  }
 
-private Frame frame(TriggerCall call) {
-FunctionDefinition function = requireNonNull(host.transaction().catalog().function(call.trigger().functionId()));
-return new Frame(new InterpretedFunction(function, InterpretedFunction.Shape.VALUE, null), call.trigger().id(), false);
-}
+  private Frame frame(TriggerCall call) {
+    FunctionDefinition function =
+        requireNonNull(host.transaction().catalog().function(call.trigger().functionId()));
+    return new Frame(
+        new InterpretedFunction(function, InterpretedFunction.Shape.VALUE, null),
+        call.trigger().id(),
+        false);
+  }
 
-/** Runs a plan of a routine. While it reads tables, the routines that it calls keep its snapshot. */
-<T> T within(PhysicalPlan plan, ExecutionContext context, Function<ExecutionContext, T> work) {
-int reads = Effects.readsTables(plan) ? 1 : 0;
-readers += reads;
-try { return work.apply(context); } finally { readers -= reads; }
-}
+  /**
+   * Runs a plan of a routine. While it reads tables, the routines that it calls keep its snapshot.
+   */
+  <T> T within(PhysicalPlan plan, ExecutionContext context, Function<ExecutionContext, T> work) {
+    int reads = Effects.readsTables(plan) ? 1 : 0;
+    readers += reads;
+    try {
+      return work.apply(context);
+    } finally {
+      readers -= reads;
+    }
+  }
 
-/** Whether no statement of a routine depends on the current snapshot. */
-boolean isOutermost() { return readers == 0; }
+  /** Whether no statement of a routine depends on the current snapshot. */
+  boolean isOutermost() {
+    return readers == 0;
+  }
 }

@@ -1,9 +1,10 @@
 package io.phenixdb.executor.routine;
 
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.Transaction;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One firing of a trigger.
  *
@@ -11,9 +12,15 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
  * @param newRow the same
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record TriggerCall(TriggerDefinition trigger, TableDefinition table, TriggerDefinition.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
-/** Whether it waits for the commit. */
-public boolean isDeferred(Transaction transaction) {
-return trigger.traits().deferrable() && transaction.constraintModes().defers(table, trigger.name(), trigger.traits().deferred());
-}
+public record TriggerCall(
+    TriggerDefinition trigger,
+    TableDefinition table,
+    TriggerDefinition.Event event,
+    @Nullable Object @Nullable [] oldRow,
+    @Nullable Object @Nullable [] newRow) {
+  /** Whether it waits for the commit. */
+  public boolean isDeferred(Transaction transaction) {
+    return trigger.traits().deferrable()
+        && transaction.constraintModes().defers(table, trigger.name(), trigger.traits().deferred());
+  }
 }

@@ -1,45 +1,59 @@
 package io.phenixdb.executor.routine;
 
-import java.util.Arrays;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.executor.operator.ExecutionContext;
-import java.util.stream.IntStream;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.RowVariables;
+import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.storage.type.DataType;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The variables that a trigger function begins with. Stateless. */
 final class TriggerVariables {
-private TriggerVariables() {}
+  private TriggerVariables() {}
 
-static Scope of(TriggerCall call, boolean columnsFirst, Map<String, Rows> tables, ExecutionContext context) {
-TriggerDefinition trigger = call.trigger();
-QualifiedName table = call.table().name();
-Scope scope = new Scope("", columnsFirst, tables);
-DeclaredType.Row type = DeclaredType.Row.of(call.table());
-scope.declare(RowVariables.NEW, new Variable.Fields(RowVariables.NEW, type)).assign(new Row(type, visible(call.newRow(), call.table())), context);
-scope.declare(RowVariables.OLD, new Variable.Fields(RowVariables.OLD, type)).assign(new Row(type, visible(call.oldRow(), call.table())), context);
-scope.declare("tg_op", Value.of(call.event().name()));
-scope.declare("tg_name", Value.of(trigger.name()));
-scope.declare("tg_when", Value.of(trigger.before() ? "BEFORE" : "AFTER"));
-scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
-scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
-scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
-scope.declare("tg_relid", Value.of(ObjectIds.of(call.table().id())));
-scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
-scope.declare("tg_argv", new Value(DataType.array(DataType.VARCHAR), trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
-return scope;
-}
+  static Scope of(
+      TriggerCall call, boolean columnsFirst, Map<String, Rows> tables, ExecutionContext context) {
+    TriggerDefinition trigger = call.trigger();
+    QualifiedName table = call.table().name();
+    Scope scope = new Scope("", columnsFirst, tables);
+    DeclaredType.Row type = DeclaredType.Row.of(call.table());
+    scope
+        .declare(RowVariables.NEW, new Variable.Fields(RowVariables.NEW, type))
+        .assign(new Row(type, visible(call.newRow(), call.table())), context);
+    scope
+        .declare(RowVariables.OLD, new Variable.Fields(RowVariables.OLD, type))
+        .assign(new Row(type, visible(call.oldRow(), call.table())), context);
+    scope.declare("tg_op", Value.of(call.event().name()));
+    scope.declare("tg_name", Value.of(trigger.name()));
+    scope.declare("tg_when", Value.of(trigger.before() ? "BEFORE" : "AFTER"));
+    scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
+    scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
+    scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
+    scope.declare("tg_relid", Value.of(ObjectIds.of(call.table().id())));
+    scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
+    scope.declare(
+        "tg_argv",
+        new Value(
+            DataType.array(DataType.VARCHAR),
+            trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
+    return scope;
+  }
 
-/** The ordinals of the columns that NEW and OLD have. */
-static int[] ordinals(TableDefinition table) { return IntStream.range(0, table.columns().size()).filter(i -> !table.columns().get(i).isHidden()).toArray(); }
+  /** The ordinals of the columns that NEW and OLD have. */
+  static int[] ordinals(TableDefinition table) {
+    return IntStream.range(0, table.columns().size())
+        .filter(i -> !table.columns().get(i).isHidden())
+        .toArray();
+  }
 
-private static @Nullable Object @Nullable [] visible(@Nullable Object @Nullable [] row, TableDefinition table) {
-return row == null ? null : Arrays.stream(ordinals(table)).mapToObj(i -> row[i]).toArray();
-}
+  private static @Nullable Object @Nullable [] visible(
+      @Nullable Object @Nullable [] row, TableDefinition table) {
+    return row == null ? null : Arrays.stream(ordinals(table)).mapToObj(i -> row[i]).toArray();
+  }
 }

@@ -1,8 +1,10 @@
 /**
- * The interpreter of PL/pgSQL, and of functions in SQL that cannot be inlined; and the firing of triggers.
+ * The interpreter of PL/pgSQL, and of functions in SQL that cannot be inlined; and the firing of
+ * triggers.
  *
- * <p>{@link io.phenixdb.executor.routine.RoutineRunner} is the entry for one statement. The statements within a body are planned
- * when they first run, with a parameter for each variable, and run in the transaction of that statement.
+ * <p>{@link io.phenixdb.executor.routine.RoutineRunner} is the entry for one statement. The
+ * statements within a body are planned when they first run, with a parameter for each variable, and
+ * run in the transaction of that statement.
  */
 @NullMarked
 package io.phenixdb.executor.routine;

@@ -1,10 +1,10 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.command.Command;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -50,6 +50,9 @@ public interface CommandContext {
    */
   PlannedStatement planAsOwner(String sql, TableDefinition view);
 
+  /** Plans a statement as if the user had sent it now. */
+  PlannedStatement planAsWritten(String sql);
+
   /** Notes that the session has created the database's first role, and keeps the rights it had. */
   void createdFirstRole();
 
@@ -77,12 +80,12 @@ public interface CommandContext {
   void afterOwnCommit(Runnable step);
 
   /** Runs CALL or DO. */
-Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters);
+  Outcome runProcedure(Command.RunProcedure call, @Nullable Object[] parameters);
 
-/** Runs SET CONSTRAINTS: checks and fires what is not deferred any more. */
-void setConstraints(Command.SetConstraints set);
+  /** Runs SET CONSTRAINTS: checks and fires what is not deferred any more. */
+  void setConstraints(Command.SetConstraints set);
 
-/** The channels as the session uses them. */
+  /** The channels as the session uses them. */
   SessionChannels channels();
 
   /** Lets a setting outlive the transaction, whatever SET LOCAL has said before. */
@@ -90,6 +93,9 @@ void setConstraints(Command.SetConstraints set);
 
   /** Makes a change of a setting that is undone when the transaction ends. */
   <T> T changeLocally(String setting, Supplier<T> change);
+
+  /** Releases the advisory locks of the session. */
+  void releaseLocks();
 
   /** Resets a setting to its default. */
   void resetOption(String name);

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.session;
 
-import java.util.function.Consumer;
-import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,10 +116,12 @@ public interface Session extends AutoCloseable {
     throw new UnsupportedOperationException("rows follow in the statement's text");
   }
 
-  /** Hands notices to a listener as they are raised; without one they become warnings of the result. */
-default void onNotice(Consumer<Notice> listener) {}
+  /**
+   * Hands notices to a listener as they are raised; without one they become warnings of the result.
+   */
+  default void onNotice(Consumer<Notice> listener) {}
 
-/** Where what arrives on the channels that it listens to waits to be taken. */
+  /** Where what arrives on the channels that it listens to waits to be taken. */
   default Inbox inbox() {
     return new Inbox();
   }

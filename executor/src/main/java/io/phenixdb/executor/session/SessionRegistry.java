@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.executor.lock.AdvisoryLocks;
 import io.phenixdb.executor.notification.Channels;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The sessions of a database. Thread-safe. */
 public final class SessionRegistry {
   private final Channels channels = new Channels();
+  private final AdvisoryLocks locks = new AdvisoryLocks();
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
   private final AtomicLong lastId;
@@ -38,6 +40,11 @@ public final class SessionRegistry {
   public static SessionRegistry ofNode(Runnable onFailure) {
     return new SessionRegistry(
         ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2), onFailure);
+  }
+
+  /** The advisory locks of all sessions. */
+  public AdvisoryLocks locks() {
+    return locks;
   }
 
   /** What sessions tell each other. */

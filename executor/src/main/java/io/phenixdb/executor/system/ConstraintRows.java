@@ -259,7 +259,9 @@ final class ConstraintRows {
           unique == null ? null : unique.name(),
           key.deferred()
               ? DatabaseMetaData.importedKeyInitiallyDeferred
-              : DatabaseMetaData.importedKeyNotDeferrable);
+              : key.deferrable()
+                  ? DatabaseMetaData.importedKeyInitiallyImmediate
+                  : DatabaseMetaData.importedKeyNotDeferrable);
     }
   }
 

@@ -7,8 +7,10 @@ import io.phenixdb.planner.builtin.CatalogFunction;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.EncodingFunction;
 import io.phenixdb.planner.builtin.ExtendedFunction;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.IntervalFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.builtin.LockFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.MathFunction;
 import io.phenixdb.planner.builtin.NumberFunction;
@@ -60,7 +62,7 @@ final class ReferenceRows {
       case ArithmeticOperator _, MathFunction _, NumberFunction _ -> "NUMERIC";
       case TextFunction _, PatternFunction _, EncodingFunction _, SearchFunction _ -> "STRING";
       case DatetimeFunction _, SpanFunction _ -> "TIMEDATE";
-      case SessionFunction _, CatalogFunction _ -> "SYSTEM";
+      case SessionFunction _, LockFunction _, CatalogFunction _ -> "SYSTEM";
       case VectorFunction _ -> "VECTOR";
       case ExtendedFunction extended ->
           extended instanceof NumericFunction
@@ -70,6 +72,7 @@ final class ReferenceRows {
           ValueFunction _,
           ArrayFunction _,
           JsonFunction _,
+          InterpretedFunction _,
           TimeSeriesFunction _ ->
           "OTHER";
     };

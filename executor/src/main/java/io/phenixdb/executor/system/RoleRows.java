@@ -78,7 +78,7 @@ final class RoleRows {
               .orElseThrow()
               .name();
       case FUNCTION -> Objects.requireNonNull(catalog.function(object.id())).name();
-case GRAPH ->
+      case GRAPH ->
           catalog.graphs().values().stream()
               .filter(graph -> graph.id() == object.id())
               .findAny()

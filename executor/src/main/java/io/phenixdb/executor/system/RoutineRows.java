@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.PrivilegeGrant;
@@ -28,7 +29,8 @@ final class RoutineRows {
           function.name().name() + "_" + function.id(),
           reading.database(),
           schema,
-          function.name().name(), function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
+          function.name().name(),
+          function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
           result == null ? "record" : result,
           function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
           function.body(),

@@ -28,6 +28,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,7 +148,7 @@ class ModificationTest {
     for (int key : new int[] {0, -1}) {
       ModifyResult result =
           database.modify(
-              insert(input, new ModifyPlan.OnConflict(key, null, null, null), ID, NAME));
+              insert(input, new ModifyPlan.OnConflict(key, null, List.of(), null, null), ID, NAME));
       assertEquals(key == 0 ? 1 : 0, result.updateCount());
       assertEquals(
           key == 0 ? List.of(List.of(7L, "seven")) : List.of(), TestDatabase.returned(result));
@@ -156,7 +157,7 @@ class ModificationTest {
 
   private static ModifyPlan.OnConflict addAmounts(@Nullable Expression where) {
     Expression sum = call(ArithmeticOperator.ADD, LONG, AMOUNT, column(5, LONG));
-    return new ModifyPlan.OnConflict(0, List.of(ID, NAME, sum), where, null);
+    return new ModifyPlan.OnConflict(0, List.of(ID, NAME, sum), List.of(2), where, null);
   }
 
   @Test
@@ -255,6 +256,8 @@ class ModificationTest {
     return new ModifyPlan.Merge(
         table,
         values(List.of(DataType.INTEGER, LONG, LONG, TEXT, LONG), rows.toArray(Object[][]::new)),
+        Set.of(),
+        List.of(),
         List.of(POSITIVE),
         List.of(ID),
         columns(List.of(LONG)),

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.access;
 
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -109,15 +109,19 @@ public final class AccessCheck {
   }
 
   /** Refuses who may not call a function or procedure. */
-public void requireFunction(FunctionDefinition function) {
-if (function.traits().restricted()) {
-require(Privilege.EXECUTE, SecuredObject.of(Kind.FUNCTION, function.id()), function.name().schema(), function.name());
-} else if (function.traits().definer()) {
-requireUsage(function.name().schema());
-}
-}
+  public void requireFunction(FunctionDefinition function) {
+    if (function.traits().restricted()) {
+      require(
+          Privilege.EXECUTE,
+          SecuredObject.of(Kind.FUNCTION, function.id()),
+          function.name().schema(),
+          function.name());
+    } else if (function.traits().definer()) {
+      requireUsage(function.name().schema());
+    }
+  }
 
-/** Refuses who may not draw from a sequence. */
+  /** Refuses who may not draw from a sequence. */
   public void requireSequence(SequenceDefinition sequence) {
     require(
         Privilege.USAGE,

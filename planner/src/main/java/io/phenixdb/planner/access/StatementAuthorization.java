@@ -1,6 +1,7 @@
 package io.phenixdb.planner.access;
 
 import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -107,7 +108,7 @@ public final class StatementAuthorization {
         check.require(Privilege.UPDATE, merge.table());
         check.require(Privilege.DELETE, merge.table());
       }
-      
+
       case ModifyPlan.WithModifications all -> {
         for (PhysicalPlan part : all.inputs()) {
           if (part instanceof ModifyPlan inner) {
@@ -170,8 +171,9 @@ public final class StatementAuthorization {
                   check.require(
                       lock.strength() == null ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
-case Command.SetConstraints ignored -> {}
-case Command.RunProcedure ignored -> {} // its statements are checked as they run
+      case Command.Script ignored -> {} // each statement is checked when it is planned
+      case Command.SetConstraints ignored -> {}
+      case Command.RunProcedure ignored -> {} // its statements are checked as they run
       case Command.Begin ignored -> {}
       case Command.Commit ignored -> {}
       case Command.Rollback ignored -> {}
@@ -289,9 +291,9 @@ case Command.RunProcedure ignored -> {} // its statements are checked as they ru
       }
       case CatalogChange.DropFunction drop -> function(drop.functionId(), false);
       case CatalogChange.PutTrigger put -> {
-owner(put.trigger().tableId(), created);
-check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
-}
+        owner(put.trigger().tableId(), created);
+        check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
+      }
       case CatalogChange.DropTrigger drop ->
           catalog.triggers().stream()
               .filter(trigger -> trigger.id() == drop.triggerId())
@@ -313,15 +315,20 @@ check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId()
     }
   }
 
-  /** The owner of a schema may change its functions too, but none that runs with the privileges of another user. */
-private void function(long id, boolean becomesDefiner) {
-FunctionDefinition function = catalog.function(id);
-if (function == null) { return; }
-boolean definer = becomesDefiner || function.traits().definer();
-if (definer || !access.owns(user, SecuredObject.schema(function.name().schema()))) {
-owner(Kind.FUNCTION, id, function.name());
-}
-}
+  /**
+   * The owner of a schema may change its functions too, but none that runs with the privileges of
+   * another user.
+   */
+  private void function(long id, boolean becomesDefiner) {
+    FunctionDefinition function = catalog.function(id);
+    if (function == null) {
+      return;
+    }
+    boolean definer = becomesDefiner || function.traits().definer();
+    if (definer || !access.owns(user, SecuredObject.schema(function.name().schema()))) {
+      owner(Kind.FUNCTION, id, function.name());
+    }
+  }
 
   /** A new foreign key tells whether a key exists, so the table that it refers to must allow it. */
   private void references(TableDefinition table, @Nullable TableDefinition before) {
@@ -417,7 +424,10 @@ owner(Kind.FUNCTION, id, function.name());
           replaced(create.view()) != null ? null : SecuredObject.of(Kind.VIEW, create.view().id());
       case CatalogChange.CreateSequence create ->
           SecuredObject.of(Kind.SEQUENCE, create.sequence().id());
-case CatalogChange.PutFunction put -> catalog.function(put.function().id()) != null ? null : SecuredObject.of(Kind.FUNCTION, put.function().id());
+      case CatalogChange.PutFunction put ->
+          catalog.function(put.function().id()) != null
+              ? null
+              : SecuredObject.of(Kind.FUNCTION, put.function().id());
       case CatalogChange.CreateGraph create ->
           catalog.graph(create.graph().name()) != null
               ? null

@@ -1,8 +1,9 @@
 package io.phenixdb.planner.builtin;
 
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.catalog.FunctionDefinition;
+
 /**
  * A user-defined function whose body the executor interprets. Its arguments are those of {@link
  * FunctionDefinition#inputs}, in order and in their types.
@@ -12,22 +13,23 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 public record InterpretedFunction(FunctionDefinition definition, Shape shape, @Nullable Site site)
     implements ScalarFunction {
   /** What the value of a call is. */
-public enum Shape {
-/** The function's only value; a row is its text. */
-VALUE,
-/** An array of all such values. */
-VALUES,
-/** An array of all rows, each a JSON array with the texts of its columns. */
-ROWS
-}
+  public enum Shape {
+    /** The function's only value; a row is its text. */
+    VALUE,
+    /** An array of all such values. */
+    VALUES,
+    /** An array of all rows, each a JSON array with the texts of its columns. */
+    ROWS
+  }
 
-/**
- * A view, policy or constraint that calls a function. Its reader cannot change what the function's names mean.
- *
- * @param user whose privileges the definition is read with
- * @param schemas where the names in the function's body are looked up
- */
-public record Site(String user, List<String> schemas) {}
+  /**
+   * A view, policy or constraint that calls a function. Its reader cannot change what the
+   * function's names mean.
+   *
+   * @param user whose privileges the definition is read with
+   * @param schemas where the names in the function's body are looked up
+   */
+  public record Site(String user, List<String> schemas) {}
 
   @Override
   public String name() {

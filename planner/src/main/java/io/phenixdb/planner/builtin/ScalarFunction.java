@@ -25,8 +25,10 @@ public sealed interface ScalarFunction
         SearchFunction,
         TimeSeriesFunction,
         SessionFunction,
+        LockFunction,
         CatalogFunction,
-        ExtendedFunction {
+        ExtendedFunction,
+        InterpretedFunction {
 
   /** Its name in plans. */
   String name();

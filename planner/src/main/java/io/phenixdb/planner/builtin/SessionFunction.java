@@ -43,6 +43,8 @@ public enum SessionFunction implements ScalarFunction {
   END_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_TERMINATE_BACKEND")),
   /** Arguments: a channel, a text; all who listen get it when the transaction has committed. */
   PG_NOTIFY(takes(VARCHAR, VARCHAR).gives(VARCHAR).seesNulls().varying(Stability.EFFECT)),
+  /** Argument: seconds to wait; an empty text. */
+  PG_SLEEP(takes(DataType.DOUBLE).gives(VARCHAR).varying(Stability.EFFECT)),
   /** The channels that the session listens to. */
   LISTENING_CHANNELS(takes().gives(Parameters.TEXTS).varying(Stability.STATEMENT).hidden()),
   /**

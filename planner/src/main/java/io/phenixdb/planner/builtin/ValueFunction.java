@@ -26,7 +26,7 @@ public enum ValueFunction implements ScalarFunction {
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
   /** Arguments: the fields of a row; (a,"b c",) as PostgreSQL writes it. */
   RECORD_TEXT(takes(ANY).repeating().gives(VARCHAR).neverNull().seesNulls().hidden()),
-  
+
   /**
    * Arguments: a value, the name of its domain, then conditions, each followed by the name of its
    * check or by an empty text for NOT NULL; the value, 23514 or 23502.

@@ -142,11 +142,19 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   }
 
   @Override
-  public List<FunctionDefinition> functions() { return base.functions(); }
+  public List<FunctionDefinition> functions() {
+    return base.functions();
+  }
 
-@Override public List<FunctionDefinition> overloads(QualifiedName name) { return base.overloads(name); }
+  @Override
+  public List<FunctionDefinition> overloads(QualifiedName name) {
+    return base.overloads(name);
+  }
 
-@Override public @Nullable FunctionDefinition function(long id) { return base.function(id); }
+  @Override
+  public @Nullable FunctionDefinition function(long id) {
+    return base.function(id);
+  }
 
   @Override
   public Collection<TriggerDefinition> triggers() {

@@ -1,12 +1,11 @@
 package io.phenixdb.planner.command;
 
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.planner.builtin.InterpretedFunction;
-import org.apache.lucene.search.Query;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -174,9 +173,12 @@ public sealed interface Command extends PlannedStatement {
       implements Command {}
 
   /** SET CONSTRAINTS; without names for ALL. */
-record SetConstraints(List<QualifiedName> names, boolean deferred) implements Command {}
+  record SetConstraints(List<QualifiedName> names, boolean deferred) implements Command {}
 
-record Savepoint(String name) implements Command {}
+  /** Statements that run one after the other; each is planned when the one before has run. */
+  record Script(String tag, List<String> statements) implements Command {}
+
+  record Savepoint(String name) implements Command {}
 
   record ReleaseSavepoint(String name) implements Command {}
 
@@ -293,17 +295,26 @@ record Savepoint(String name) implements Command {}
   record AnalyzeCompression(TableDefinition table) implements Command {}
 
   /**
- * CALL, or DO, whose block is a procedure without a name.
- *
- * @param arguments a query for one row of them, or null without any
- * @param columns the output parameters
- * @param receivers for each of those, the statement's parameter that is its argument, or -1
- */
-record RunProcedure(String tag, InterpretedFunction procedure, PlannedStatement.@Nullable Query arguments, List<PlannedStatement.ResultColumn> columns, List<Integer> receivers) implements Command {
-@Override public List<DataType> parameters() { return arguments == null ? List.of() : arguments.parameters(); }
-}
+   * CALL, or DO, whose block is a procedure without a name.
+   *
+   * @param arguments a query for one row of them, or null without any
+   * @param columns the output parameters
+   * @param receivers for each of those, the statement's parameter that is its argument, or -1
+   */
+  record RunProcedure(
+      String tag,
+      InterpretedFunction procedure,
+      PlannedStatement.@Nullable Query arguments,
+      List<PlannedStatement.ResultColumn> columns,
+      List<Integer> receivers)
+      implements Command {
+    @Override
+    public List<DataType> parameters() {
+      return arguments == null ? List.of() : arguments.parameters();
+    }
+  }
 
-/** VECTOR_INDEX_ACCURACY and other administrative calls that need expressions evaluated once. */
+  /** VECTOR_INDEX_ACCURACY and other administrative calls that need expressions evaluated once. */
   record Call(String name, List<Expression> arguments, List<DataType> parameters)
       implements Command {}
 }

@@ -19,11 +19,15 @@ public final class ShownResults {
   private ShownResults() {}
 
   /** A statement whose result has types that clients know. */
-public static PlannedStatement of(PlannedStatement statement) {
-return switch (statement) { case Query query -> of(query); case Modification modification -> of(modification); default -> statement; };
-}
+  public static PlannedStatement of(PlannedStatement statement) {
+    return switch (statement) {
+      case Query query -> of(query);
+      case Modification modification -> of(modification);
+      default -> statement;
+    };
+  }
 
-/** A query whose columns are of types that clients know. */
+  /** A query whose columns are of types that clients know. */
   public static Query of(Query query) {
     return isShown(query.plan().columns())
         ? query
@@ -36,7 +40,7 @@ return switch (statement) { case Query query -> of(query); case Modification mod
     if (isShown(plan.columns())) {
       return statement;
     }
-    
+
     List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
     PhysicalPlan last = plan;
     if (plan instanceof ModifyPlan.WithModifications all) {

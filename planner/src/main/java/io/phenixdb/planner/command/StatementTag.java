@@ -58,7 +58,7 @@ public final class StatementTag {
       case ModifyPlan.Delete ignored -> "DELETE";
       case ModifyPlan.Merge ignored -> MERGE;
       case ModifyPlan.WithModifications with -> modification(with.last());
-      
+
       default -> SELECT;
     };
   }
@@ -67,6 +67,7 @@ public final class StatementTag {
     return switch (command) {
       case Command.ChangeCatalog change -> change.tag();
       case Command.InSteps all -> all.tag();
+      case Command.Script script -> script.tag();
       case Command.ChangeAndFill change -> changeAndFill(change.changes());
       case Command.CreateTableAs ignored -> SELECT;
       case Command.RefreshView ignored -> "REFRESH MATERIALIZED VIEW";
@@ -108,8 +109,8 @@ public final class StatementTag {
       case Command.Analyze ignored -> "ANALYZE";
       case Command.AnalyzeCompression ignored -> "ANALYZE";
       case Command.Call ignored -> "CALL";
-case Command.SetConstraints ignored -> "SET CONSTRAINTS";
-case Command.RunProcedure run -> run.tag();
+      case Command.SetConstraints ignored -> "SET CONSTRAINTS";
+      case Command.RunProcedure run -> run.tag();
     };
   }
 

@@ -133,8 +133,6 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
 
   private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  
-
   private final ActingUser user;
   private final GraphSupport graphs;
   private final PhenixTypeFactory types = new PhenixTypeFactory();
@@ -310,7 +308,8 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
         Objects.requireNonNull(withoutGraphs.accept(new PastRows(this, user.context())));
     UnaryOperator<SqlNode> patterns = pattern -> graphs.rewrite(pattern, user.context(), this);
     SyntaxRewriter rewriter =
-        new SyntaxRewriter(validator(user.context()), user.context(), this::rowType, patterns, this);
+        new SyntaxRewriter(
+            validator(user.context()), user.context(), this::rowType, patterns, this);
     SqlNode rewritten = Objects.requireNonNull(present.accept(rewriter));
     PhenixValidator validator = validator(user.context());
     SqlNode valid = validator.validate(rewritten);
@@ -561,8 +560,6 @@ public final class StatementScope implements QueryPlanning, RelOptTable.ViewExpa
     int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
     return scalars(items, from, conversion -> user.with(table, scans, conversion));
   }
-
-  
 
   /** A table under an alias, as a FROM clause. */
   public static SqlNode source(TableDefinition table, String alias) {

@@ -1,11 +1,5 @@
 package io.phenixdb.planner.ddl;
 
-import io.phenixdb.parser.statement.SetConstraints;
-import io.phenixdb.planner.ddl.routine.CallPlanner;
-import io.phenixdb.parser.routine.CallProcedure;
-import io.phenixdb.planner.ddl.routine.FunctionPlanner;
-import io.phenixdb.parser.routine.RoutineStatement;
-import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -30,14 +24,17 @@ import io.phenixdb.parser.ddl.CreateVectorIndex;
 import io.phenixdb.parser.ddl.CreateView;
 import io.phenixdb.parser.ddl.DropStatement;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
+import io.phenixdb.parser.ddl.Reindex;
 import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.TruncateTable;
 import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.dml.CopyStatement;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
+import io.phenixdb.parser.routine.CallProcedure;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.CreateTrigger;
+import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.parser.statement.AlterNodes;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.AnalyzeCompression;
@@ -63,6 +60,7 @@ import io.phenixdb.parser.statement.ResetAll;
 import io.phenixdb.parser.statement.RestoreDatabase;
 import io.phenixdb.parser.statement.RollbackTransaction;
 import io.phenixdb.parser.statement.RotateEncryptionKey;
+import io.phenixdb.parser.statement.SetConstraints;
 import io.phenixdb.parser.statement.SetParameter;
 import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.ShowCreate;
@@ -85,19 +83,21 @@ import io.phenixdb.planner.ddl.access.OwnerPlanner;
 import io.phenixdb.planner.ddl.access.PolicyPlanner;
 import io.phenixdb.planner.ddl.access.RolePlanner;
 import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
+import io.phenixdb.planner.ddl.alter.IndexRenewal;
 import io.phenixdb.planner.ddl.alter.TierPolicyPlanner;
 import io.phenixdb.planner.ddl.graph.AlterGraphPlanner;
 import io.phenixdb.planner.ddl.graph.GraphPlanner;
+import io.phenixdb.planner.ddl.routine.CallPlanner;
+import io.phenixdb.planner.ddl.routine.FunctionPlanner;
+import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
-
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.ddl.schema.PartitionPlanner;
 import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.SchemaPlanner;
 import io.phenixdb.planner.ddl.schema.TierPlanner;
-
 import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.schema.ViewPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -147,6 +147,7 @@ public final class CommandPlanner {
       case AlterTable alter -> new AlterTablePlanner(scope).plan(alter);
       case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
       case AdvanceConsumer advance -> firstConsumer(advance, scope);
+      case Reindex reindex -> new IndexRenewal(scope).plan(reindex);
       case CreateIndex create -> new IndexPlanner(scope).plan(create);
       case CreateVectorIndex create -> new VectorIndexPlanner(scope).plan(create);
       case CreateTextIndex create -> new TextIndexPlanner(scope).plan(create);
@@ -165,7 +166,7 @@ public final class CommandPlanner {
       case AlterType alter -> new TypePlanner(scope).alter(alter);
       case CreateFunction create -> new FunctionPlanner(scope).create(create);
       case RoutineStatement routine -> new FunctionPlanner(scope).plan(routine);
-case CallProcedure call -> CallPlanner.plan(call, scope);
+      case CallProcedure call -> CallPlanner.plan(call, scope);
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
       case DropStatement drop
           when drop.object() == SchemaObject.TYPE || drop.object() == SchemaObject.DOMAIN ->
@@ -190,7 +191,7 @@ case CallProcedure call -> CallPlanner.plan(call, scope);
       case ReleaseSavepoint release ->
           new Command.ReleaseSavepoint(CatalogNames.last(release.name()));
       case SetConstraints set -> new SessionPlanner(scope).constraints(set);
-case SetTransaction set -> SessionPlanner.transaction(set);
+      case SetTransaction set -> SessionPlanner.transaction(set);
       case SetParameter set -> new SessionPlanner(scope).set(set);
       case ResetAll reset -> new Command.SetOption("all", null);
       case AlterSystem alter -> SessionPlanner.system(alter);

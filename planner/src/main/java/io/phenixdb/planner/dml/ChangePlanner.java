@@ -81,7 +81,7 @@ final class ChangePlanner {
               ? target.column(ordinal)
               : assigned(target, ordinal, value));
     }
-    
+
     SqlNode from = from(target, Command.UPDATE, statement.from());
     JoinedReturning joined =
         JoinedReturning.of(statement.returning(), from, statement.from(), target, false, scope);
@@ -94,9 +94,9 @@ final class ChangePlanner {
     if (!defaults.isEmpty()) {
       input = withDefaults(input, defaults);
     }
-    
+
     Set<Integer> assigned = new HashSet<>(values.keySet());
-    
+
     GeneratedColumns generated = target.generated(scope);
     Set<Integer> affected = generated.affectedBy(assigned);
     input = generated.computed(input, 1, affected);
@@ -107,14 +107,15 @@ final class ChangePlanner {
             : joined.clause(rows, own);
     List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
-    
+
     ModifyPlan.Update plan =
         new ModifyPlan.Update(
             target.definition(),
             input,
             List.copyOf(affected),
             checks,
-            returning.expressions(), returning.planColumns(),
+            returning.expressions(),
+            returning.planColumns(),
             input.notes());
     return returning.modification(plan, target, scope);
   }
@@ -133,8 +134,8 @@ final class ChangePlanner {
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.DELETE);
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
-    
-    if (statement.returning() != null ) {
+
+    if (statement.returning() != null) {
       for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
         items.add(target.column(ordinal));
       }
@@ -154,13 +155,14 @@ final class ChangePlanner {
             : joined == null
                 ? ReturningClause.of(statement.returning(), target, scope)
                 : joined.clause(rows, own);
-    
+
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             target.definition(),
             input,
             List.of(),
-            returning.expressions(), returning.planColumns(),
+            returning.expressions(),
+            returning.planColumns(),
             input.notes());
     return returning.modification(plan, target, scope);
   }

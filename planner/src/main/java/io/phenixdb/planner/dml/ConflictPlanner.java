@@ -88,12 +88,14 @@ final class ConflictPlanner {
               ? planned.get(assigned)
               : new Expression.Column(i, target.definition().columns().get(i).type()));
     }
-    
+
     GeneratedColumns generated = target.generated(scope);
     RowConditions policies = target.policies(scope);
     return new ModifyPlan.OnConflict(
         key,
-        generated.computed(row, generated.affectedBy(ordinals)), ordinals, where == null ? null : planned.getLast(),
+        generated.computed(row, generated.affectedBy(ordinals)),
+        ordinals,
+        where == null ? null : planned.getLast(),
         policies == null
             ? null
             : target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));

@@ -65,14 +65,14 @@ final class InsertPlanner {
   }
 
   PlannedStatement.Modification plan() {
-    
+
     PhysicalPlan input = target.generated(scope).computed(input(), 0);
     ReturningClause returning = ReturningClause.of(statement.returning(), target, scope);
     ModifyPlan.OnConflict conflict =
         statement.conflict() == null
             ? null
             : new ConflictPlanner(scope, target).plan(statement.conflict());
-    
+
     List<Integer> identities = new ArrayList<>();
     for (int ordinal : columns) {
       if (isIdentity(ordinal) && !isOverridden(ordinal)) {
@@ -85,7 +85,7 @@ final class InsertPlanner {
     if (conflict != null && conflict.update() != null) {
       checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
     }
-    
+
     ModifyPlan.Insert plan =
         new ModifyPlan.Insert(
             target.definition(),
@@ -93,7 +93,8 @@ final class InsertPlanner {
             conflict,
             identities,
             checks,
-            returning.expressions(), returning.planColumns(),
+            returning.expressions(),
+            returning.planColumns(),
             input.notes());
     return returning.modification(plan, target, scope);
   }

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.dml;
 
-import java.util.EnumSet;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.MergeStatement;
@@ -17,9 +15,11 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ final class MergePlanner {
     this.scope = scope;
     this.clauses = statement.clauses();
     this.target = TargetTable.of(clauses.table(), clauses.alias(), scope);
-    
+
     this.policies = target.policies(scope);
   }
 
@@ -93,7 +93,11 @@ final class MergePlanner {
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
     ModifyPlan plan =
         new ModifyPlan.Merge(
-            target.definition(), input, changes(actions), assigned(actions), checks,
+            target.definition(),
+            input,
+            changes(actions),
+            assigned(actions),
+            checks,
             returning.expressions(),
             returning.planColumns(),
             input.notes());
@@ -101,22 +105,28 @@ final class MergePlanner {
   }
 
   private static Set<TriggerDefinition.Event> changes(List<MergeAction> actions) {
-Set<TriggerDefinition.Event> events = EnumSet.noneOf(TriggerDefinition.Event.class);
-for (MergeAction action : actions) {
-switch (action.kind()) {
-case INSERT -> events.add(TriggerDefinition.Event.INSERT);
-case UPDATE -> events.add(TriggerDefinition.Event.UPDATE);
-case DELETE -> events.add(TriggerDefinition.Event.DELETE);
-case REMAINDER, NOTHING -> {}
-}}
-return events;
-}
+    Set<TriggerDefinition.Event> events = EnumSet.noneOf(TriggerDefinition.Event.class);
+    for (MergeAction action : actions) {
+      switch (action.kind()) {
+        case INSERT -> events.add(TriggerDefinition.Event.INSERT);
+        case UPDATE -> events.add(TriggerDefinition.Event.UPDATE);
+        case DELETE -> events.add(TriggerDefinition.Event.DELETE);
+        case REMAINDER, NOTHING -> {}
+      }
+    }
+    return events;
+  }
 
-private List<Integer> assigned(List<MergeAction> actions) {
-return actions.stream().filter(action -> action.kind() == MergeAction.Kind.UPDATE).flatMap(action -> action.assignments().stream()).map(node -> target.ordinal(((Assignment) node).column())).distinct().toList();
-}
+  private List<Integer> assigned(List<MergeAction> actions) {
+    return actions.stream()
+        .filter(action -> action.kind() == MergeAction.Kind.UPDATE)
+        .flatMap(action -> action.assignments().stream())
+        .map(node -> target.ordinal(((Assignment) node).column()))
+        .distinct()
+        .toList();
+  }
 
-/** Columns that an INSERT action leaves out get their defaults. */
+  /** Columns that an INSERT action leaves out get their defaults. */
   private PhysicalPlan withDefaults(
       PhysicalPlan input, List<MergeAction> actions, Map<Integer, Expression> defaults) {
     for (MergeAction action : actions) {

@@ -101,7 +101,7 @@ record ReturningClause(
     if (later == null) {
       return new Modification(plan, columns, scope.parameters());
     }
-    
+
     SqlParserPos position = later.items().getParserPosition();
     SqlIdentifier alias = new SqlIdentifier(later.alias(), position);
     SqlWithItem unread =

@@ -85,7 +85,7 @@ final class WithPlanner {
 
   /** Takes over the parts of a statement that has some by itself; returns its last one. */
   private PhysicalPlan unnested(PhysicalPlan plan) {
-    
+
     if (!(plan instanceof ModifyPlan.WithModifications all)) {
       return plan;
     }

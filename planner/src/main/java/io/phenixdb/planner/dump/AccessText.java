@@ -48,7 +48,12 @@ final class AccessText {
         .graphs()
         .values()
         .forEach(graph -> add(SecuredObject.Kind.GRAPH, graph.id(), graph.name()));
-catalog.functions().stream().filter(each -> DumpScript.isPermanent(each.name().schema())).forEach(each -> names.put(SecuredObject.of(SecuredObject.Kind.FUNCTION, each.id()), RoutineText.signature(each)));
+    catalog.functions().stream()
+        .filter(each -> DumpScript.isPermanent(each.name().schema()))
+        .forEach(each ->
+            names.put(
+                SecuredObject.of(SecuredObject.Kind.FUNCTION, each.id()),
+                RoutineText.signature(each)));
   }
 
   private void add(SecuredObject.Kind kind, long id, QualifiedName name) {
@@ -142,7 +147,11 @@ catalog.functions().stream().filter(each -> DumpScript.isPermanent(each.name().s
     open.sort(Comparator.comparing(this::grant));
     List<PrivilegeGrant> given = new ArrayList<>();
     List<String> statements = new ArrayList<>();
-catalog.functions().stream().filter(each -> each.traits().restricted()).forEach(each -> statements.add("REVOKE EXECUTE ON FUNCTION " + RoutineText.signature(each) + " FROM PUBLIC"));
+    catalog.functions().stream()
+        .filter(each -> each.traits().restricted())
+        .forEach(each ->
+            statements.add(
+                "REVOKE EXECUTE ON FUNCTION " + RoutineText.signature(each) + " FROM PUBLIC"));
     while (!open.isEmpty()) {
       AccessControl soFar = new AccessControl(access.roles(), given, access.owners());
       Map<Boolean, List<PrivilegeGrant>> possible =

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.dump;
 
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -93,11 +93,11 @@ public final class DumpScript {
    * A statement with expressions, which may name other objects of its schema without the schema.
    */
   private void add(QualifiedName object, String statement) {
-    boolean local = Stream.concat(Stream.of(
-                catalog.tables(),
-                catalog.views(),
-                catalog.sequences(),
-                catalog.types()).flatMap(objects -> objects.keySet().stream()), catalog.functions().stream().map(FunctionDefinition::name))
+    boolean local =
+        Stream.concat(
+                Stream.of(catalog.tables(), catalog.views(), catalog.sequences(), catalog.types())
+                    .flatMap(objects -> objects.keySet().stream()),
+                catalog.functions().stream().map(FunctionDefinition::name))
             .filter(name -> name.schema().equals(object.schema()) && !name.equals(object))
             .anyMatch(name ->
                 DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
@@ -114,7 +114,8 @@ public final class DumpScript {
 
   private boolean callsFunction(@Nullable String sql) {
     return sql != null
-        && catalog.functions().stream().map(FunctionDefinition::name)
+        && catalog.functions().stream()
+            .map(FunctionDefinition::name)
             .anyMatch(name -> DependentTexts.mentions(sql, name.name()));
   }
 
@@ -152,13 +153,14 @@ public final class DumpScript {
                   checks(domain.checks(), false),
                   null)));
     }
-    catalog.functions().stream().filter(function -> isPermanent(function.name().schema()))
+    catalog.functions().stream()
+        .filter(function -> isPermanent(function.name().schema()))
         .forEach(function -> add(function.name(), RoutineText.of(function)));
   }
 
-  private List<CheckDefinition> checks(List<CheckDefinition> all, boolean callingFunctions) {
+  private List<CheckDefinition> checks(List<CheckDefinition> all, boolean late) {
     return all.stream()
-        .filter(check -> callsFunction(check.sql()) == callingFunctions)
+        .filter(check -> (check.notValid() || callsFunction(check.sql())) == late)
         .sorted(Comparator.comparing(CheckDefinition::name))
         .toList();
   }
@@ -231,8 +233,11 @@ public final class DumpScript {
           .triggersOf(table.id())
           .forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
       TableStatements statements = new TableStatements(table, catalog);
-      catalog.triggersOf(table.id()).stream().filter(trigger -> trigger.traits().disabled()).forEach(trigger -> add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
-statements.tiering().forEach(statement -> add(table.name(), statement));
+      catalog.triggersOf(table.id()).stream()
+          .filter(trigger -> trigger.traits().disabled())
+          .forEach(trigger ->
+              add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
+      statements.tiering().forEach(statement -> add(table.name(), statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(
             DumpStep.warning(
@@ -242,7 +247,12 @@ statements.tiering().forEach(statement -> add(table.name(), statement));
   }
 
   private static String added(CheckDefinition check) {
-    return "ADD CONSTRAINT " + Identifiers.text(check.name()) + " CHECK (" + check.sql() + ")";
+    return "ADD CONSTRAINT "
+        + Identifiers.text(check.name())
+        + " CHECK ("
+        + check.sql()
+        + ")"
+        + (check.notValid() ? " NOT VALID" : "");
   }
 
   private void constraints(TableDefinition table) {

@@ -21,30 +21,62 @@ public final class RoutineText {
       quote = "$body" + i + "$";
     }
     boolean procedure = function.traits().procedure();
-return "CREATE %s %s%s%s LANGUAGE %s%s AS %s".formatted(procedure ? "PROCEDURE" : "FUNCTION", ObjectText.name(function.name()), parameters(function.parameters()),
-procedure ? "" : " RETURNS " + result(function), function.language().name().toLowerCase(Locale.ROOT), traits(function), quote + function.body() + quote);
-}
+    return "CREATE %s %s%s%s LANGUAGE %s%s AS %s"
+        .formatted(
+            procedure ? "PROCEDURE" : "FUNCTION",
+            ObjectText.name(function.name()),
+            parameters(function.parameters()),
+            procedure ? "" : " RETURNS " + result(function),
+            function.language().name().toLowerCase(Locale.ROOT),
+            traits(function),
+            quote + function.body() + quote);
+  }
 
-/** The name of a function with the types that tell it from its overloads. */
-static String signature(FunctionDefinition function) {
-return ObjectText.name(function.name()) + function.parameters().stream().filter(each -> each.mode() != FunctionDefinition.Mode.OUT).map(FunctionDefinition.Parameter::type).collect(Collectors.joining(", ", "(", ")"));
-}
+  /** The name of a function with the types that tell it from its overloads. */
+  static String signature(FunctionDefinition function) {
+    return ObjectText.name(function.name())
+        + function.parameters().stream()
+            .filter(each -> each.mode() != FunctionDefinition.Mode.OUT)
+            .map(FunctionDefinition.Parameter::type)
+            .collect(Collectors.joining(", ", "(", ")"));
+  }
 
-/** The clauses that say how a function runs, each with a blank before it. */
-public static String traits(FunctionDefinition function) {
-FunctionDefinition.Options options = function.traits();
-StringBuilder text = new StringBuilder(options.volatility() == null ? "" : " " + options.volatility());
-text.append(function.strict() ? " STRICT" : "").append(options.definer() ? " SECURITY DEFINER" : "");
-options.settings().forEach((name, value) -> text.append(" SET ").append(name).append(" TO ").append(name.equals("search_path") && !value.isEmpty() ? value : ObjectText.literal(value)));
-return text.toString();
-}
+  /** The clauses that say how a function runs, each with a blank before it. */
+  public static String traits(FunctionDefinition function) {
+    FunctionDefinition.Options options = function.traits();
+    StringBuilder text =
+        new StringBuilder(options.volatility() == null ? "" : " " + options.volatility());
+    text.append(function.strict() ? " STRICT" : "")
+        .append(options.definer() ? " SECURITY DEFINER" : "");
+    options
+        .settings()
+        .forEach((name, value) ->
+            text.append(" SET ")
+                .append(name)
+                .append(" TO ")
+                .append(
+                    name.equals("search_path") && !value.isEmpty()
+                        ? value
+                        : ObjectText.literal(value)));
+    return text.toString();
+  }
 
-/** The clauses of a trigger that stand between its table and FOR EACH, each with a blank before it. */
-public static String traits(TriggerDefinition trigger) {
-TriggerDefinition.Options options = trigger.traits();
-String tables = (options.oldTable() == null ? "" : " OLD TABLE AS " + Identifiers.text(options.oldTable())) + (options.newTable() == null ? "" : " NEW TABLE AS " + Identifiers.text(options.newTable()));
-return (options.deferrable() ? " DEFERRABLE INITIALLY " + (options.deferred() ? "DEFERRED" : "IMMEDIATE") : "") + (tables.isEmpty() ? "" : " REFERENCING" + tables);
-}
+  /**
+   * The clauses of a trigger that stand between its table and FOR EACH, each with a blank before
+   * it.
+   */
+  public static String traits(TriggerDefinition trigger) {
+    TriggerDefinition.Options options = trigger.traits();
+    String tables =
+        (options.oldTable() == null ? "" : " OLD TABLE AS " + Identifiers.text(options.oldTable()))
+            + (options.newTable() == null
+                ? ""
+                : " NEW TABLE AS " + Identifiers.text(options.newTable()));
+    return (options.deferrable()
+            ? " DEFERRABLE INITIALLY " + (options.deferred() ? "DEFERRED" : "IMMEDIATE")
+            : "")
+        + (tables.isEmpty() ? "" : " REFERENCING" + tables);
+  }
 
   private static String result(FunctionDefinition function) {
     if (function.isOfTriggers()) {
@@ -58,7 +90,8 @@ return (options.deferrable() ? " DEFERRABLE INITIALLY " + (options.deferred() ? 
   private static String parameters(List<FunctionDefinition.Parameter> parameters) {
     return parameters.stream()
         .map(each ->
-            (each.mode() == null ? "" : each.mode() + " ") + (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
+            (each.mode() == null ? "" : each.mode() + " ")
+                + (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
                 + each.type()
                 + (each.defaultSql() == null ? "" : " DEFAULT " + each.defaultSql()))
         .collect(Collectors.joining(", ", "(", ")"));
@@ -71,16 +104,18 @@ return (options.deferrable() ? " DEFERRABLE INITIALLY " + (options.deferred() ? 
             : trigger.columns().stream()
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " OF ", ""));
-    FunctionDefinition function =
-        requireNonNull(catalog.function(trigger.functionId()));
-    return "CREATE %sTRIGGER %s %s %s ON %s%s FOR EACH %s%s EXECUTE FUNCTION %s(%s)".formatted(trigger.traits().deferrable() ? "CONSTRAINT " : "",
+    FunctionDefinition function = requireNonNull(catalog.function(trigger.functionId()));
+    return "CREATE %sTRIGGER %s %s %s ON %s%s FOR EACH %s%s EXECUTE FUNCTION %s(%s)"
+        .formatted(
+            trigger.traits().deferrable() ? "CONSTRAINT " : "",
             Identifiers.text(trigger.name()),
             trigger.before() ? "BEFORE" : "AFTER",
             trigger.events().stream()
                 .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
                 .collect(Collectors.joining(" OR ")),
             ObjectText.name(requireNonNull(catalog.table(trigger.tableId())).name()),
-            traits(trigger), trigger.eachRow() ? "ROW" : "STATEMENT",
+            traits(trigger),
+            trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")",
             ObjectText.name(function.name()),
             trigger.arguments().stream()

@@ -1,13 +1,13 @@
 package io.phenixdb.planner.expression;
 
-import io.phenixdb.parser.routine.Body;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.parser.datetime.DatetimeParser;
+import io.phenixdb.parser.routine.Body;
 import io.phenixdb.planner.builtin.DatetimeFunction;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +97,7 @@ public final class Immutability {
     return switch (call.function()) {
       // These compare moments, or choose among them.
       case LogicOperator operator -> true;
-case InterpretedFunction routine -> isImmutable(routine.definition());
+      case InterpretedFunction routine -> isImmutable(routine.definition());
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
       // Its zone is an argument, or UTC.
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
@@ -111,9 +111,15 @@ case InterpretedFunction routine -> isImmutable(routine.definition());
     };
   }
 
-/** A function that does not say so is taken to be immutable if it computes with its arguments alone. */
-private static boolean isImmutable(FunctionDefinition function) {
-FunctionDefinition.Volatility declared = function.traits().volatility();
-return declared == null ? function.language() == FunctionDefinition.Language.PLPGSQL && Body.ofPlpgsql(function.body()).computesOnly() : declared == FunctionDefinition.Volatility.IMMUTABLE;
-}
+  /**
+   * A function that does not say so is taken to be immutable if it computes with its arguments
+   * alone.
+   */
+  private static boolean isImmutable(FunctionDefinition function) {
+    FunctionDefinition.Volatility declared = function.traits().volatility();
+    return declared == null
+        ? function.language() == FunctionDefinition.Language.PLPGSQL
+            && Body.ofPlpgsql(function.body()).computesOnly()
+        : declared == FunctionDefinition.Volatility.IMMUTABLE;
+  }
 }

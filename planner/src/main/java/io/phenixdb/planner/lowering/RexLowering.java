@@ -1,6 +1,5 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.routine.InterpretedCall;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -24,6 +23,7 @@ import io.phenixdb.planner.function.OverloadedFunction;
 import io.phenixdb.planner.function.PhenixOperators;
 import io.phenixdb.planner.function.ProbabilityCall;
 import io.phenixdb.planner.function.TierCall;
+import io.phenixdb.planner.routine.InterpretedCall;
 import io.phenixdb.planner.type.JsonSqlType;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.planner.type.ZeroBasedSqlType;
@@ -123,8 +123,10 @@ final class RexLowering {
               operator.unit(), call.getOperands().get(0), call.getOperands().get(1), type);
       case NextValueCall operator ->
           new Expression.NextValue(operator.sequence().id(), DataType.BIGINT);
-      case InterpretedCall operator -> new Expression.Call(operator.function(), call.getOperands().stream().map(this::lower).toList(), type);
-case ProbabilityCall operator ->
+      case InterpretedCall operator ->
+          new Expression.Call(
+              operator.function(), call.getOperands().stream().map(this::lower).toList(), type);
+      case ProbabilityCall operator ->
           new Expression.Call(
               SessionFunction.EDGE_PROBABILITY,
               List.of(

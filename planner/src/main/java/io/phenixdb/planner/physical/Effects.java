@@ -1,9 +1,9 @@
 package io.phenixdb.planner.physical;
 
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,29 +22,46 @@ public final class Effects {
   }
 
   /** Whether a plan takes a value from a sequence or calls one of some functions. */
-  public static boolean of(PhysicalPlan plan, Predicate<ScalarFunction> counts) { return of(plan, counts, true); }
+  public static boolean of(PhysicalPlan plan, Predicate<ScalarFunction> counts) {
+    return of(plan, counts, true);
+  }
 
-/** Whether a plan reads or changes anything but constants and the results of functions. */
-public static boolean readsTables(PhysicalPlan plan) {
-boolean itself = switch (plan) {
-case PhysicalPlan.Values _, PhysicalPlan.Project _, PhysicalPlan.Filter _, PhysicalPlan.TableFunction _, PhysicalPlan.Limit _, PhysicalPlan.Sort _ -> false;
-default -> true;
-};
-return itself || Stream.concat(SubqueryPlans.of(plan).stream(), plan.inputs().stream()).anyMatch(Effects::readsTables);
-}
+  /** Whether a plan reads or changes anything but constants and the results of functions. */
+  public static boolean readsTables(PhysicalPlan plan) {
+    boolean itself =
+        switch (plan) {
+          case PhysicalPlan.Values _,
+              PhysicalPlan.Project _,
+              PhysicalPlan.Filter _,
+              PhysicalPlan.TableFunction _,
+              PhysicalPlan.Limit _,
+              PhysicalPlan.Sort _ ->
+              false;
+          default -> true;
+        };
+    return itself
+        || Stream.concat(SubqueryPlans.of(plan).stream(), plan.inputs().stream())
+            .anyMatch(Effects::readsTables);
+  }
 
-/** Whether a plan calls a function that is interpreted, of those that pass a test. */
-public static boolean callsRoutine(PhysicalPlan plan, Predicate<FunctionDefinition> test) {
-return of(plan, function -> function instanceof InterpretedFunction routine && test.test(routine.definition()), false);
-}
+  /** Whether a plan calls a function that is interpreted, of those that pass a test. */
+  public static boolean callsRoutine(PhysicalPlan plan, Predicate<FunctionDefinition> test) {
+    return of(
+        plan,
+        function ->
+            function instanceof InterpretedFunction routine && test.test(routine.definition()),
+        false);
+  }
 
-private static boolean of(PhysicalPlan plan, Predicate<ScalarFunction> counts, boolean sequences) {
+  private static boolean of(
+      PhysicalPlan plan, Predicate<ScalarFunction> counts, boolean sequences) {
     return SubqueryPlans.expressions(plan).anyMatch(part -> of(part, counts, sequences))
         || SubqueryPlans.of(plan).stream().anyMatch(part -> of(part, counts, sequences))
         || plan.inputs().stream().anyMatch(part -> of(part, counts, sequences));
   }
 
-  private static boolean of(@Nullable Expression expression, Predicate<ScalarFunction> counts, boolean sequences) {
+  private static boolean of(
+      @Nullable Expression expression, Predicate<ScalarFunction> counts, boolean sequences) {
     return switch (expression) {
       case null -> false;
       case Expression.NextValue next -> sequences;

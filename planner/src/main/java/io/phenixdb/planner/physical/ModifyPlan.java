@@ -1,11 +1,11 @@
 package io.phenixdb.planner.physical;
 
-import java.util.Set;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.LockStrength;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +61,6 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     }
   }
 
-  
-
   /**
    * A condition over the table's columns.
    *
@@ -117,7 +115,8 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    */
   record OnConflict(
       int key,
-      @Nullable List<Expression> update, List<Integer> assigned,
+      @Nullable List<Expression> update,
+      List<Integer> assigned,
       @Nullable Expression where,
       @Nullable Expression reachable) {}
 
@@ -195,7 +194,9 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    */
   record Merge(
       TableDefinition table,
-      PhysicalPlan input, Set<TriggerDefinition.Event> events, List<Integer> assigned,
+      PhysicalPlan input,
+      Set<TriggerDefinition.Event> events,
+      List<Integer> assigned,
       List<Check> checks,
       List<Expression> returning,
       List<PlanColumn> columns,

@@ -86,7 +86,6 @@ public final class SubqueryPlans {
           Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));
       case ModifyPlan.OfTable modify -> modify.returning().stream();
       case ModifyPlan.WithModifications all -> Stream.empty();
-      
     };
   }
 

@@ -21,35 +21,50 @@ public final class UserFunctionNames {
   private UserFunctionNames() {}
 
   /** The first of the {@link #candidates} of a node, or null. */
-public static @Nullable FunctionDefinition find(SqlNode node, PlanningContext context) {
-List<FunctionDefinition> candidates = candidates(node, context);
-return candidates.isEmpty() ? null : candidates.getFirst();
-}
+  public static @Nullable FunctionDefinition find(SqlNode node, PlanningContext context) {
+    List<FunctionDefinition> candidates = candidates(node, context);
+    return candidates.isEmpty() ? null : candidates.getFirst();
+  }
 
-/**
- * The user-defined functions that a node may call, all of one schema and name. In a statement they hide the built-in
- * function of their name. In a stored definition they do so only if they are older than the definition.
- */
-public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
-if (context.catalog().functions().isEmpty() || !(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
-return List.of();
-}
-SqlIdentifier name = function.getSqlIdentifier();
-List<String> names = name == null ? List.of(function.getName()) : name.names;
-List<FunctionDefinition> found = named(names, context);
-DefinitionScope definition = context.definition();
-if (names.size() > 1 || definition == null || found.isEmpty()) { return found; }
-boolean hidesBuiltIn = definition.isNewerThan(found.getFirst()) && definition.schemas().contains(found.getFirst().name().schema());
-return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
-}
+  /**
+   * The user-defined functions that a node may call, all of one schema and name. In a statement
+   * they hide the built-in function of their name. In a stored definition they do so only if they
+   * are older than the definition.
+   */
+  public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
+    if (context.catalog().functions().isEmpty()
+        || !(node instanceof SqlCall call)
+        || !(call.getOperator() instanceof SqlFunction function)) {
+      return List.of();
+    }
+    SqlIdentifier name = function.getSqlIdentifier();
+    List<String> names = name == null ? List.of(function.getName()) : name.names;
+    List<FunctionDefinition> found = named(names, context);
+    DefinitionScope definition = context.definition();
+    if (names.size() > 1 || definition == null || found.isEmpty()) {
+      return found;
+    }
+    boolean hidesBuiltIn =
+        definition.isNewerThan(found.getFirst())
+            && definition.schemas().contains(found.getFirst().name().schema());
+    return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
 
-/** The functions and procedures of a name; a statement always finds those of the default schema. */
-public static List<FunctionDefinition> named(List<String> names, PlanningContext context) {
-Catalog catalog = context.catalog();
-FunctionDefinition oldest = context.find(names, name -> catalog.hasFunction(name) ? catalog.overloads(name).getFirst() : null);
-if (oldest != null) { return catalog.overloads(oldest.name()); }
-return names.size() == 1 && context.definition() == null ? catalog.overloads(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst())) : List.of();
-}
+  /**
+   * The functions and procedures of a name; a statement always finds those of the default schema.
+   */
+  public static List<FunctionDefinition> named(List<String> names, PlanningContext context) {
+    Catalog catalog = context.catalog();
+    FunctionDefinition oldest =
+        context.find(
+            names, name -> catalog.hasFunction(name) ? catalog.overloads(name).getFirst() : null);
+    if (oldest != null) {
+      return catalog.overloads(oldest.name());
+    }
+    return names.size() == 1 && context.definition() == null
+        ? catalog.overloads(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()))
+        : List.of();
+  }
 
   /** A call with the same arguments under another name. */
   static SqlCall renamed(SqlCall call, List<String> names) {

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.rewrite;
 
-import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
@@ -25,6 +24,7 @@ import io.phenixdb.planner.function.OpenVectors;
 import io.phenixdb.planner.function.Subscript;
 import io.phenixdb.planner.function.TierCall;
 import io.phenixdb.planner.function.VectorArithmetic;
+import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.rewrite.call.ArrayLiterals;
 import io.phenixdb.planner.rewrite.call.FilteredWindow;
 import io.phenixdb.planner.rewrite.call.FunctionSpellings;
@@ -110,7 +110,8 @@ public final class SyntaxRewriter extends SqlShuttle {
       SqlValidator types,
       PlanningContext context,
       Function<SqlNode, RelDataType> rowTypes,
-      UnaryOperator<SqlNode> patterns, QueryPlanning queries) {
+      UnaryOperator<SqlNode> patterns,
+      QueryPlanning queries) {
     this.patterns = patterns;
     this.types = types;
     this.context = context;

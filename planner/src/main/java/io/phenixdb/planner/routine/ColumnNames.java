@@ -1,11 +1,12 @@
 package io.phenixdb.planner.routine;
 
 import io.phenixdb.parser.dml.DeleteStatement;
-import java.util.HashSet;
 import io.phenixdb.parser.dml.InsertStatement;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -14,11 +15,11 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.parser.dml.UpdateStatement;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The names in a statement that mean columns even if a variable has the same name: result columns
  * in ORDER BY and GROUP BY and, where columns come first, those of the tables around the name.
@@ -41,11 +42,13 @@ final class ColumnNames {
 
   private void visit(@Nullable SqlNode node, Set<String> visible) {
     switch (node) {
-      case SqlIdentifier name when name.isSimple() && visible.contains(name.getSimple()) -> found.add(name.getParserPosition());
+      case SqlIdentifier name when name.isSimple() && visible.contains(name.getSimple()) ->
+          found.add(name.getParserPosition());
       case SqlNodeList list -> list.forEach(each -> visit(each, visible));
       case SqlOrderBy ordered -> {
         visit(ordered.query, visible);
-        if ((ordered.query instanceof SqlWith with ? with.body : ordered.query) instanceof SqlSelect select) {
+        if ((ordered.query instanceof SqlWith with ? with.body : ordered.query)
+            instanceof SqlSelect select) {
           visit(ordered.orderList, with(visible, select.getFrom()));
           resultColumns(ordered.orderList, select);
         }
@@ -114,9 +117,12 @@ final class ColumnNames {
     Set<String> names = new HashSet<>(outer);
     switch (from) {
       case SqlJoin join -> names.addAll(with(with(outer, join.getLeft()), join.getRight()));
-      case SqlCall alias when alias.getKind() == SqlKind.AS -> names.addAll(with(outer, alias.operand(0)));
+      case SqlCall alias when alias.getKind() == SqlKind.AS ->
+          names.addAll(with(outer, alias.operand(0)));
       case SqlSelect select -> names.addAll(labels(select));
-      case SqlIdentifier name when context.find(name.names, context.catalog()::table) instanceof TableDefinition table ->
+      case SqlIdentifier name
+          when context.find(name.names, context.catalog()::table)
+              instanceof TableDefinition table ->
           table.columns().forEach(column -> names.add(column.name()));
       case null, default -> {}
     }

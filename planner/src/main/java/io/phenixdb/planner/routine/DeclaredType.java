@@ -1,10 +1,11 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.storage.type.DataType;
-import java.util.List;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
+import java.util.List;
+
 /** The type of a variable, a parameter or a result of a routine. Immutable. */
 public sealed interface DeclaredType {
   /** The type of one value. */
@@ -22,21 +23,29 @@ public sealed interface DeclaredType {
     /** The rows of a table, without its hidden columns. */
     public static Row of(TableDefinition table) {
       return new Row(
-          table.columns().stream().filter(column -> !column.isHidden()).map(column -> new Field(column.name(), column.type())).toList());
+          table.columns().stream()
+              .filter(column -> !column.isHidden())
+              .map(column -> new Field(column.name(), column.type()))
+              .toList());
     }
 
     /** The rows of a result. An untyped NULL becomes a text. */
     public static Row of(List<PlannedStatement.ResultColumn> columns) {
       return new Row(
           columns.stream()
-              .map(column -> new Field(column.label(), column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type()))
+              .map(column ->
+                  new Field(
+                      column.label(),
+                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type()))
               .toList());
     }
 
     /** The same as the columns of a result. */
     public List<PlannedStatement.ResultColumn> columns() {
       return fields.stream()
-          .map(field -> new PlannedStatement.ResultColumn(field.name(), field.type(), true, "", "", "", false))
+          .map(field ->
+              new PlannedStatement.ResultColumn(
+                  field.name(), field.type(), true, "", "", "", false))
           .toList();
     }
   }

@@ -1,12 +1,14 @@
 package io.phenixdb.planner.routine;
 
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
-import io.phenixdb.planner.command.PlannedStatement;
+
 /**
  * A planned statement of a routine.
  *
- * @param bindings where the value of each parameter comes from; the plan holds as long as these variables have the same types
+ * @param bindings where the value of each parameter comes from; the plan holds as long as these
+ *     variables have the same types
  */
 public record EmbeddedPlan(PlannedStatement statement, List<Binding> bindings) {
   public EmbeddedPlan {

@@ -1,15 +1,15 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,35 +57,39 @@ public final class FunctionCalls {
   private final PlanningContext context;
   private final Function<SqlNode, List<String>> columns;
   private final QueryPlanning queries;
-private final InterpretedCalls interpreted;
-private int depth;
+  private final InterpretedCalls interpreted;
+  private int depth;
 
   /**
    * Calls in a statement.
    *
    * @param columns tells the columns of a query
    */
-  public FunctionCalls(PlanningContext context, Function<SqlNode, List<String>> columns, QueryPlanning queries) {
-this.queries = queries;
-this.interpreted = new InterpretedCalls(context, queries);
-this.context = context;
+  public FunctionCalls(
+      PlanningContext context, Function<SqlNode, List<String>> columns, QueryPlanning queries) {
+    this.queries = queries;
+    this.interpreted = new InterpretedCalls(context, queries);
+    this.context = context;
     this.columns = columns;
   }
 
   /** The function that users have defined under the name of a call, or null. */
   public @Nullable FunctionDefinition find(SqlNode node) {
     List<FunctionDefinition> candidates = UserFunctionNames.candidates(node, context);
-return candidates.isEmpty() ? null : interpreted.choose(candidates, (SqlCall) node, this::evidentType);
-}
+    return candidates.isEmpty()
+        ? null
+        : interpreted.choose(candidates, (SqlCall) node, this::evidentType);
+  }
 
-/** The type of a literal or a cast; null for anything else. */
-private @Nullable DataType evidentType(SqlNode value) {
-return switch (value) {
-case SqlNumericLiteral number -> number.isInteger() ? DataType.INTEGER : DataType.decimal(38, 16);
-case SqlLiteral literal when literal.getValue() instanceof Boolean -> DataType.BOOLEAN;
-case SqlCall cast when cast.getKind() == SqlKind.CAST -> queries.type(cast.operand(1));
-default -> null;
-};
+  /** The type of a literal or a cast; null for anything else. */
+  private @Nullable DataType evidentType(SqlNode value) {
+    return switch (value) {
+      case SqlNumericLiteral number ->
+          number.isInteger() ? DataType.INTEGER : DataType.decimal(38, 16);
+      case SqlLiteral literal when literal.getValue() instanceof Boolean -> DataType.BOOLEAN;
+      case SqlCall cast when cast.getKind() == SqlKind.CAST -> queries.type(cast.operand(1));
+      default -> null;
+    };
   }
 
   /**
@@ -109,7 +113,9 @@ default -> null;
 
   /** The value of a call in an expression. */
   public SqlNode value(FunctionDefinition function, SqlCall call) {
-if (!InterpretedCalls.isInlined(function)) { return interpreted.value(function, call); }
+    if (!InterpretedCalls.isInlined(function)) {
+      return interpreted.value(function, call);
+    }
     if (function.rows() || function.isOfTriggers() || function.result() == null) {
       throw StatementErrors.unsupported(
           call,
@@ -134,7 +140,9 @@ if (!InterpretedCalls.isInlined(function)) { return interpreted.value(function, 
 
   /** The rows of a call in FROM, with an alias and names for their columns. */
   public SqlNode rows(FunctionDefinition function, SqlCall call) {
-if (!InterpretedCalls.isInlined(function)) { return interpreted.rows(function, call); }
+    if (!InterpretedCalls.isInlined(function)) {
+      return interpreted.rows(function, call);
+    }
     SqlParserPos position = call.getParserPosition();
     List<SqlNode> arguments = arguments(function, call);
     SqlNode body = body(function);
@@ -177,7 +185,7 @@ if (!InterpretedCalls.isInlined(function)) { return interpreted.rows(function, c
 
   private SqlNode body(FunctionDefinition function) {
     List<String> parameters = function.parameters().stream().map(Parameter::name).toList();
-return qualified(function, FunctionBody.parse(function.body(), parameters));
+    return qualified(function, FunctionBody.parse(function.body(), parameters));
   }
 
   /** A part of a function's definition with full names, which no WITH of the caller can capture. */

@@ -1,16 +1,16 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.type.PhenixTypeFactory;
+import io.phenixdb.storage.type.DataType;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
-import org.apache.calcite.sql.type.OperandTypes;
 
 /** The operator of a call of a function that the executor interprets. */
 public final class InterpretedCall extends SqlFunction {

@@ -1,33 +1,34 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.planner.access.AccessCheck;
-import java.util.ArrayList;
-import io.phenixdb.parser.routine.Body;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.DefinitionScope;
-import java.util.function.Function;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.parser.expression.FunctionOperator;
-import java.util.stream.IntStream;
-import io.phenixdb.planner.builtin.InterpretedFunction;
-import java.util.List;
-import io.phenixdb.planner.resolve.NameQualifier;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.access.AccessCheck;
+import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import io.phenixdb.storage.error.SqlState;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import io.phenixdb.planner.error.StatementErrors;
-import java.util.stream.Stream;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Calls of the user-defined functions that the executor interprets. A function that returns rows
  * gives them as one array, which the statement takes apart:
@@ -52,7 +53,10 @@ public final class InterpretedCalls {
     this.types = new RoutineTypes(context, queries);
   }
 
-  /** Whether the body of a function takes the place of its call: it is one query, and runs as its caller does. */
+  /**
+   * Whether the body of a function takes the place of its call: it is one query, and runs as its
+   * caller does.
+   */
   public static boolean isInlined(FunctionDefinition function) {
     FunctionDefinition.Options options = function.traits();
     if (function.language() != FunctionDefinition.Language.SQL
@@ -65,12 +69,18 @@ public final class InterpretedCalls {
         || Body.split(function.body()).size() != 1) {
       return false;
     }
-    SqlNode body = FunctionBody.parse(function.body(), function.parameters().stream().map(FunctionDefinition.Parameter::name).toList());
+    SqlNode body =
+        FunctionBody.parse(
+            function.body(),
+            function.parameters().stream().map(FunctionDefinition.Parameter::name).toList());
     return body.isA(SqlKind.QUERY);
   }
 
   /** The function that a call means among those of its name; see {@link Overloads#choose}. */
-  public FunctionDefinition choose(List<FunctionDefinition> candidates, SqlCall call, Function<SqlNode, @Nullable DataType> typeOf) {
+  public FunctionDefinition choose(
+      List<FunctionDefinition> candidates,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf) {
     return Overloads.choose(candidates, call, typeOf, types);
   }
 
@@ -80,7 +90,8 @@ public final class InterpretedCalls {
     DataType only =
         switch (result) {
           case DeclaredType.Scalar scalar -> scalar.type();
-          case DeclaredType.Row row -> row.fields().size() == 1 ? row.fields().getFirst().type() : null;
+          case DeclaredType.Row row ->
+              row.fields().size() == 1 ? row.fields().getFirst().type() : null;
         };
     // Several columns come as the text of their row.
     DataType type = only == null ? DataType.VARCHAR : only;
@@ -101,23 +112,34 @@ public final class InterpretedCalls {
           case DeclaredType.Row row -> row.fields();
         };
     if (fields.isEmpty()) {
-      throw StatementErrors.unsupported(call, name + " returns records whose columns it does not declare", "write RETURNS TABLE (name type, ...)");
+      throw StatementErrors.unsupported(
+          call,
+          name + " returns records whose columns it does not declare",
+          "write RETURNS TABLE (name type, ...)");
     }
     List<SqlNode> items = new ArrayList<>();
     for (DeclaredType.Field field : fields) {
       SqlNode position = SqlLiteral.createExactNumeric(Integer.toString(items.size()), NOWHERE);
-      SqlNode text = FunctionOperator.FIELD_TEXT.createCall(NOWHERE, new SqlIdentifier(List.of(ROW, ROW), NOWHERE), position);
+      SqlNode text =
+          FunctionOperator.FIELD_TEXT.createCall(
+              NOWHERE, new SqlIdentifier(List.of(ROW, ROW), NOWHERE), position);
       items.add(named(cast(text, field.type().toString()), field.name()));
     }
-    SqlNode packed = call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
+    SqlNode packed =
+        call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
     SqlNode from = named(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, ROW);
-    SqlNode rows = SqlStdOperatorTable.LATERAL.createCall(NOWHERE, Selects.of(NOWHERE, new SqlNodeList(items, NOWHERE), from, null));
+    SqlNode rows =
+        SqlStdOperatorTable.LATERAL.createCall(
+            NOWHERE, Selects.of(NOWHERE, new SqlNodeList(items, NOWHERE), from, null));
     return result instanceof DeclaredType.Scalar ? named(rows, name, name) : named(rows, name);
   }
 
   private static SqlNode named(SqlNode node, String... names) {
     return SqlStdOperatorTable.AS.createCall(
-        NOWHERE, Stream.concat(Stream.of(node), Stream.of(names).map(name -> new SqlIdentifier(name, NOWHERE))).toList());
+        NOWHERE,
+        Stream.concat(
+                Stream.of(node), Stream.of(names).map(name -> new SqlIdentifier(name, NOWHERE)))
+            .toList());
   }
 
   private DeclaredType result(FunctionDefinition function, SqlCall call) {
@@ -125,27 +147,38 @@ public final class InterpretedCalls {
       throw StatementErrors.unsupported(call, function.name().name() + " is for triggers", null);
     }
     if (function.traits().procedure()) {
-      throw StatementErrors.at(call, SqlState.WRONG_OBJECT_TYPE, function.name().name() + " is a procedure", "run it with CALL");
+      throw StatementErrors.at(
+          call,
+          SqlState.WRONG_OBJECT_TYPE,
+          function.name().name() + " is a procedure",
+          "run it with CALL");
     }
     return types.result(function);
   }
 
-  private SqlNode call(FunctionDefinition function, InterpretedFunction.Shape shape, DataType type, SqlCall call) {
-    return new InterpretedCall(function(function, shape), type).createCall(call.getParserPosition(), arguments(function, call));
+  private SqlNode call(
+      FunctionDefinition function, InterpretedFunction.Shape shape, DataType type, SqlCall call) {
+    return new InterpretedCall(function(function, shape), type)
+        .createCall(call.getParserPosition(), arguments(function, call));
   }
 
   /** A function as this statement calls it; 42501 when the user may not. */
-  public InterpretedFunction function(FunctionDefinition function, InterpretedFunction.Shape shape) {
+  public InterpretedFunction function(
+      FunctionDefinition function, InterpretedFunction.Shape shape) {
     new AccessCheck(context).requireFunction(function);
     DefinitionScope scope = context.inside(function).definition();
     return new InterpretedFunction(
-        function, shape, scope == null ? null : new InterpretedFunction.Site(context.user(), scope.schemas()));
+        function,
+        shape,
+        scope == null ? null : new InterpretedFunction.Site(context.user(), scope.schemas()));
   }
 
   /** The arguments of a call, in the order and the types of the function's inputs. */
   public List<SqlNode> arguments(FunctionDefinition function, SqlCall call) {
     NameQualifier names = new NameQualifier(context.inside(function));
-    List<SqlNode> given = Overloads.arguments(function, call, sql -> names.qualify(PhenixParser.parseExpression(sql)));
+    List<SqlNode> given =
+        Overloads.arguments(
+            function, call, sql -> names.qualify(PhenixParser.parseExpression(sql)));
     return IntStream.range(0, given.size())
         .mapToObj(i -> cast(given.get(i), types.scalar(function.inputs().get(i).type()).toString()))
         .toList();

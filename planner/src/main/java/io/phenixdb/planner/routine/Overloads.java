@@ -1,25 +1,26 @@
 package io.phenixdb.planner.routine;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.stream.Collectors;
-import io.phenixdb.storage.type.DataType;
-import java.util.function.Function;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import java.util.stream.IntStream;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import io.phenixdb.storage.error.SqlState;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import io.phenixdb.planner.error.StatementErrors;
-import java.util.TreeMap;
-import io.phenixdb.storage.type.TypeKind;
-import static java.util.Objects.requireNonNull;
-import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import org.jspecify.annotations.Nullable;
 
 /** Matches the arguments of a call with the parameters of user-defined functions. Stateless. */
 public final class Overloads {
@@ -35,26 +36,42 @@ public final class Overloads {
    * @throws DatabaseException 42883 when none fits, 42725 when several fit equally well
    */
   public static FunctionDefinition choose(
-      List<FunctionDefinition> candidates, SqlCall call, Function<SqlNode, @Nullable DataType> typeOf, RoutineTypes types) {
-    List<FunctionDefinition> fitting = candidates.stream().filter(each -> positions(each, call) != null).toList();
+      List<FunctionDefinition> candidates,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf,
+      RoutineTypes types) {
+    List<FunctionDefinition> fitting =
+        candidates.stream().filter(each -> positions(each, call) != null).toList();
     if (fitting.size() == 1) {
       return fitting.getFirst();
     }
     TreeMap<Integer, List<FunctionDefinition>> byCost =
-        fitting.stream().collect(Collectors.groupingBy(each -> cost(each, call, typeOf, types), TreeMap::new, Collectors.toList()));
+        fitting.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> cost(each, call, typeOf, types), TreeMap::new, Collectors.toList()));
     if (byCost.isEmpty() || byCost.firstKey() >= NO_MATCH) {
-      throw StatementErrors.at(call, SqlState.UNDEFINED_FUNCTION, "the arguments do not fit " + signatures(candidates));
+      throw StatementErrors.at(
+          call, SqlState.UNDEFINED_FUNCTION, "the arguments do not fit " + signatures(candidates));
     }
     List<FunctionDefinition> best = byCost.firstEntry().getValue();
     if (best.size() > 1) {
-      throw StatementErrors.at(call, SqlState.AMBIGUOUS_FUNCTION, "the arguments fit each of " + signatures(best), "cast them to the types of one");
+      throw StatementErrors.at(
+          call,
+          SqlState.AMBIGUOUS_FUNCTION,
+          "the arguments fit each of " + signatures(best),
+          "cast them to the types of one");
     }
     return best.getFirst();
   }
 
   private static String signatures(List<FunctionDefinition> functions) {
     return functions.stream()
-        .map(function -> function.name().name() + function.inputs().stream().map(each -> (each.name() + " " + each.type()).strip()).collect(Collectors.joining(", ", "(", ")")))
+        .map(function ->
+            function.name().name()
+                + function.inputs().stream()
+                    .map(each -> (each.name() + " " + each.type()).strip())
+                    .collect(Collectors.joining(", ", "(", ")")))
         .collect(Collectors.joining(", "));
   }
 
@@ -64,16 +81,22 @@ public final class Overloads {
    *
    * @param defaults gives the tree of a default
    */
-  public static List<SqlNode> arguments(FunctionDefinition function, SqlCall call, Function<String, SqlNode> defaults) {
+  public static List<SqlNode> arguments(
+      FunctionDefinition function, SqlCall call, Function<String, SqlNode> defaults) {
     int[] positions = requireNonNull(positions(function, call));
     List<SqlNode> arguments = new ArrayList<>();
     for (Parameter parameter : function.inputs()) {
       List<SqlNode> given =
-          IntStream.range(0, positions.length).filter(i -> positions[i] == arguments.size()).mapToObj(i -> value(call.operand(i))).toList();
+          IntStream.range(0, positions.length)
+              .filter(i -> positions[i] == arguments.size())
+              .mapToObj(i -> value(call.operand(i)))
+              .toList();
       if (given.isEmpty()) {
         arguments.add(defaults.apply(requireNonNull(parameter.defaultSql())));
       } else if (parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
-        arguments.add(SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(call.getParserPosition(), given));
+        arguments.add(
+            SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
+                call.getParserPosition(), given));
       } else {
         arguments.add(given.getFirst());
       }
@@ -82,13 +105,16 @@ public final class Overloads {
   }
 
   private static SqlNode value(SqlNode operand) {
-    return operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT ? ((SqlCall) operand).operand(0) : operand;
+    return operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT
+        ? ((SqlCall) operand).operand(0)
+        : operand;
   }
 
   /** The input that each argument goes to; null when their number or names do not fit. */
   private static int @Nullable [] positions(FunctionDefinition function, SqlCall call) {
     List<Parameter> inputs = function.inputs();
-    boolean variadic = !inputs.isEmpty() && inputs.getLast().mode() == FunctionDefinition.Mode.VARIADIC;
+    boolean variadic =
+        !inputs.isEmpty() && inputs.getLast().mode() == FunctionDefinition.Mode.VARIADIC;
     int[] positions = new int[call.operandCount()];
     BitSet given = new BitSet();
     for (int i = 0; i < positions.length; i++) {
@@ -104,10 +130,17 @@ public final class Overloads {
       given.set(position);
       positions[i] = position;
     }
-    return IntStream.range(0, inputs.size()).allMatch(i -> given.get(i) || inputs.get(i).defaultSql() != null) ? positions : null;
+    return IntStream.range(0, inputs.size())
+            .allMatch(i -> given.get(i) || inputs.get(i).defaultSql() != null)
+        ? positions
+        : null;
   }
 
-  private static int cost(FunctionDefinition function, SqlCall call, Function<SqlNode, @Nullable DataType> typeOf, RoutineTypes types) {
+  private static int cost(
+      FunctionDefinition function,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf,
+      RoutineTypes types) {
     int[] positions = requireNonNull(positions(function, call));
     int cost = 0;
     for (int i = 0; i < positions.length; i++) {
@@ -136,7 +169,14 @@ public final class Overloads {
     }
     for (List<TypeKind> widening :
         List.of(
-            List.of(TypeKind.TINYINT, TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT, TypeKind.DECIMAL, TypeKind.REAL, TypeKind.DOUBLE),
+            List.of(
+                TypeKind.TINYINT,
+                TypeKind.SMALLINT,
+                TypeKind.INTEGER,
+                TypeKind.BIGINT,
+                TypeKind.DECIMAL,
+                TypeKind.REAL,
+                TypeKind.DOUBLE),
             List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_TZ),
             List.of(TypeKind.CHAR, TypeKind.VARCHAR))) {
       int from = widening.indexOf(given.kind());

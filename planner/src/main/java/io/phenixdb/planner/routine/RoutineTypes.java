@@ -1,23 +1,25 @@
 package io.phenixdb.planner.routine;
 
-import java.util.ArrayList;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.parser.routine.TypeReference;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+
 /** Resolves the types that routines declare. Confined to one statement. */
 public final class RoutineTypes {
   private final PlanningContext context;
@@ -39,7 +41,8 @@ public final class RoutineTypes {
     TypeReference reference = TypeReference.of(text);
     List<String> names = reference.names();
     if (reference.kind() == TypeReference.Kind.TYPE_OF && names.size() > 1) {
-      return new DeclaredType.Scalar(column(requiredRow(names.subList(0, names.size() - 1)), names.getLast()));
+      return new DeclaredType.Scalar(
+          column(requiredRow(names.subList(0, names.size() - 1)), names.getLast()));
     } else if (reference.kind() == TypeReference.Kind.ROW_OF) {
       return requiredRow(names);
     } else if (names.equals(List.of(FunctionDefinition.RECORD))) {
@@ -65,7 +68,8 @@ public final class RoutineTypes {
       return scalar.type();
     }
     throw new DatabaseException(
-        SqlState.FEATURE_NOT_SUPPORTED, "parameters of the row type " + text + " are not supported; pass its fields");
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "parameters of the row type " + text + " are not supported; pass its fields");
   }
 
   /** What a function returns: one value, or a row of its output parameters or its result type. */
@@ -86,14 +90,17 @@ public final class RoutineTypes {
     return row.fields().stream()
         .filter(field -> field.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new DatabaseException(SqlState.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist"))
+        .orElseThrow(() ->
+            new DatabaseException(
+                SqlState.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist"))
         .type();
   }
 
   private DeclaredType.Row requiredRow(List<String> names) {
     DeclaredType.Row row = row(names);
     if (row == null) {
-      throw new DatabaseException(SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", names) + "\" does not exist");
+      throw new DatabaseException(
+          SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", names) + "\" does not exist");
     }
     return row;
   }
@@ -107,6 +114,11 @@ public final class RoutineTypes {
     }
     SqlParserPos nowhere = SqlParserPos.ZERO;
     return DeclaredType.Row.of(
-        queries.columns(Selects.of(nowhere, SqlNodeList.of(SqlIdentifier.star(nowhere)), new SqlIdentifier(names, nowhere), null)));
+        queries.columns(
+            Selects.of(
+                nowhere,
+                SqlNodeList.of(SqlIdentifier.star(nowhere)),
+                new SqlIdentifier(names, nowhere),
+                null)));
   }
 }

@@ -1,13 +1,15 @@
 package io.phenixdb.planner.routine;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.expression.FunctionOperator;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -15,16 +17,16 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlSpecialOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import io.phenixdb.storage.catalog.TableDefinition;
-import static java.util.Objects.requireNonNull;
-import org.apache.calcite.sql.SqlSpecialOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads variables that are rows into their fields: {@code NEW.*}, {@code to_jsonb(OLD)}, {@code
- * NEW IS DISTINCT FROM OLD}, {@code r IS NULL}. Anywhere else such a variable is a ROW of its fields.
+ * NEW IS DISTINCT FROM OLD}, {@code r IS NULL}. Anywhere else such a variable is a ROW of its
+ * fields.
  */
 public final class RowVariables extends SqlShuttle {
   /** The name of a trigger's row as it will be. */
@@ -68,7 +70,10 @@ public final class RowVariables extends SqlShuttle {
             return row(
                 type,
                 name.isStar(),
-                type.fields().stream().<SqlNode>map(field -> new SqlIdentifier(List.of(first, field.name()), name.getParserPosition())).toList());
+                type.fields().stream()
+                    .<SqlNode>map(field ->
+                        new SqlIdentifier(List.of(first, field.name()), name.getParserPosition()))
+                    .toList());
           }
         };
     return new RowVariables().in(requireNonNull(condition.accept(rows)));
@@ -80,7 +85,9 @@ public final class RowVariables extends SqlShuttle {
   }
 
   private static @Nullable Fields fieldsOf(@Nullable SqlNode node) {
-    return node instanceof SqlCall call && call.getOperator() instanceof Fields fields ? fields : null;
+    return node instanceof SqlCall call && call.getOperator() instanceof Fields fields
+        ? fields
+        : null;
   }
 
   @Override
@@ -112,16 +119,31 @@ public final class RowVariables extends SqlShuttle {
     }
     List<SqlNode> values = call.<SqlCall>operand(0).getOperandList();
     if (call.isA(Set.of(SqlKind.IS_NULL, SqlKind.IS_NOT_NULL))) {
-      return joined(SqlStdOperatorTable.AND, values.size(), i -> call.getOperator().createCall(position, values.get(i)));
+      return joined(
+          SqlStdOperatorTable.AND,
+          values.size(),
+          i -> call.getOperator().createCall(position, values.get(i)));
     }
-    if (call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.IS_NOT_DISTINCT_FROM, SqlKind.EQUALS, SqlKind.NOT_EQUALS))
+    if (call.isA(
+            Set.of(
+                SqlKind.IS_DISTINCT_FROM,
+                SqlKind.IS_NOT_DISTINCT_FROM,
+                SqlKind.EQUALS,
+                SqlKind.NOT_EQUALS))
         && fieldsOf(call.operand(1)) instanceof Fields other
         && other.type.fields().size() == values.size()) {
       // Rows in variables compare as composite values do: NULL equals NULL.
       SqlCall others = call.operand(1);
       SqlNode differs =
-          joined(SqlStdOperatorTable.OR, values.size(), i -> SqlStdOperatorTable.IS_DISTINCT_FROM.createCall(position, values.get(i), others.operand(i)));
-      return call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.NOT_EQUALS)) ? differs : SqlStdOperatorTable.NOT.createCall(position, differs);
+          joined(
+              SqlStdOperatorTable.OR,
+              values.size(),
+              i ->
+                  SqlStdOperatorTable.IS_DISTINCT_FROM.createCall(
+                      position, values.get(i), others.operand(i)));
+      return call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.NOT_EQUALS))
+          ? differs
+          : SqlStdOperatorTable.NOT.createCall(position, differs);
     }
     return switch (call.getOperator().getName().toLowerCase(Locale.ROOT)) {
       case "to_json", "row_to_json" -> object("json_build_object", fields.type, values);
@@ -131,7 +153,10 @@ public final class RowVariables extends SqlShuttle {
   }
 
   private static SqlNode joined(SqlOperator operator, int count, IntFunction<SqlNode> part) {
-    return IntStream.range(0, count).mapToObj(part).reduce((a, b) -> operator.createCall(SqlParserPos.ZERO, a, b)).orElseThrow();
+    return IntStream.range(0, count)
+        .mapToObj(part)
+        .reduce((a, b) -> operator.createCall(SqlParserPos.ZERO, a, b))
+        .orElseThrow();
   }
 
   private static SqlNode object(String function, DeclaredType.Row type, List<SqlNode> values) {

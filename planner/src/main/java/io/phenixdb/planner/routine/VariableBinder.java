@@ -1,22 +1,25 @@
 package io.phenixdb.planner.routine;
 
-import java.util.ArrayList;
-import io.phenixdb.parser.routine.CallProcedure;
-import io.phenixdb.parser.ddl.CreateTable;
-import io.phenixdb.parser.statement.ExplainStatement;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.phenixdb.parser.dml.MergeStatement;
 import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.dml.MergeStatement;
 import io.phenixdb.parser.dml.RowLock;
+import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.parser.routine.CallProcedure;
+import io.phenixdb.parser.statement.ExplainStatement;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.PlanningContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.dml.WithStatement;
-/** Parses a statement of a routine, with a typed parameter in the place of each variable. Used once. */
+
+/**
+ * Parses a statement of a routine, with a typed parameter in the place of each variable. Used once.
+ */
 public final class VariableBinder {
   private final Variables variables;
   private final PlanningContext context;
@@ -46,7 +49,9 @@ public final class VariableBinder {
     ColumnNames columns = new ColumnNames(plain, context, variables.columnsFirst());
     SqlNode bound =
         PhenixParser.parseReplacing(
-            sql, leaf -> leaf instanceof SqlIdentifier name && !columns.contains(name) ? value(name) : leaf);
+            sql,
+            leaf ->
+                leaf instanceof SqlIdentifier name && !columns.contains(name) ? value(name) : leaf);
     return wholeRows ? new RowVariables().in(bound) : bound;
   }
 
@@ -60,18 +65,25 @@ public final class VariableBinder {
     SqlParserPos position = name.getParserPosition();
     return switch (names.isEmpty() ? null : variables.typeOf(names)) {
       case null -> name;
-      case DeclaredType.Scalar scalar -> name.isStar() ? name : parameter(names, scalar, 0, position);
+      case DeclaredType.Scalar scalar ->
+          name.isStar() ? name : parameter(names, scalar, 0, position);
       case DeclaredType.Row row -> {
         wholeRows = true;
         yield RowVariables.row(
-            row, name.isStar(), IntStream.range(0, row.fields().size()).mapToObj(i -> parameter(names, row, i, position)).toList());
+            row,
+            name.isStar(),
+            IntStream.range(0, row.fields().size())
+                .mapToObj(i -> parameter(names, row, i, position))
+                .toList());
       }
     };
   }
 
-  private SqlNode parameter(List<String> names, DeclaredType type, int field, SqlParserPos position) {
+  private SqlNode parameter(
+      List<String> names, DeclaredType type, int field, SqlParserPos position) {
     EmbeddedPlan.Binding binding = new EmbeddedPlan.Binding(List.copyOf(names), type, field);
     bindings.add(binding);
-    return InterpretedCalls.cast(new SqlDynamicParam(bindings.size() - 1, position), binding.valueType().toString());
+    return InterpretedCalls.cast(
+        new SqlDynamicParam(bindings.size() - 1, position), binding.valueType().toString());
   }
 }

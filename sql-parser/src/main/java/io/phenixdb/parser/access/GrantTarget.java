@@ -12,12 +12,12 @@ public enum GrantTarget {
   GRAPH,
   /** All tables and views of schemas. */
   ALL_TABLES,
-/** All sequences of schemas. */
-ALL_SEQUENCES,
-/** Functions and procedures. */
-FUNCTION,
-/** All functions and procedures of schemas. */
-ALL_FUNCTIONS;
+  /** All sequences of schemas. */
+  ALL_SEQUENCES,
+  /** Functions and procedures. */
+  FUNCTION,
+  /** All functions and procedures of schemas. */
+  ALL_FUNCTIONS;
 
   /** The words that announce it. */
   String words() {
@@ -27,9 +27,9 @@ ALL_FUNCTIONS;
       case SEQUENCE -> "SEQUENCE";
       case GRAPH -> "PROPERTY GRAPH";
       case ALL_TABLES -> "ALL TABLES IN SCHEMA";
-case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
-case FUNCTION -> "FUNCTION";
-case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
+      case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
+      case FUNCTION -> "FUNCTION";
+      case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }
 }

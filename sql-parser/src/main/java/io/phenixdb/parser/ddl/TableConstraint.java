@@ -74,18 +74,18 @@ public final class TableConstraint extends SyntaxNode {
       ReferentialAction onUpdate) {}
 
   /**
- * When a constraint is checked.
- *
- * @param deferrable whether SET CONSTRAINTS may put it off until the commit
- * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
- * @param notValid whether the rows that exist are not checked
- */
-public record Timing(boolean deferrable, boolean deferred, boolean notValid) {
-/** At the end of each statement, and for all rows. */
-public static final Timing USUAL = new Timing(false, false, false);
-}
+   * When a constraint is checked.
+   *
+   * @param deferrable whether SET CONSTRAINTS may put it off until the commit
+   * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
+   * @param notValid whether the rows that exist are not checked
+   */
+  public record Timing(boolean deferrable, boolean deferred, boolean notValid) {
+    /** At the end of each statement, and for all rows. */
+    public static final Timing USUAL = new Timing(false, false, false);
+  }
 
-private final Kind kind;
+  private final Kind kind;
   private final @Nullable SqlIdentifier name;
   private final SqlNodeList columns;
   private final @Nullable SqlNode condition;
@@ -100,7 +100,8 @@ private final Kind kind;
       SqlNodeList columns,
       @Nullable SqlNode condition,
       @Nullable Reference reference,
-      Timing timing, @Nullable SqlIdentifier period) {
+      Timing timing,
+      @Nullable SqlIdentifier period) {
     super(position);
     this.kind = kind;
     this.name = name;
@@ -149,10 +150,15 @@ private final Kind kind;
   }
 
   /** Returns the constraint with another timing. */
-public TableConstraint with(Timing other) { return new TableConstraint(getParserPosition(), kind, name, columns, condition, reference, other, period); }
+  public TableConstraint with(Timing other) {
+    return new TableConstraint(
+        getParserPosition(), kind, name, columns, condition, reference, other, period);
+  }
 
-/** Returns when it is checked. */
-public Timing timing() { return timing; }
+  /** Returns when it is checked. */
+  public Timing timing() {
+    return timing;
+  }
 
   /** Returns the kind of constraint. */
   public Kind constraintKind() {
@@ -213,7 +219,8 @@ public Timing timing() { return timing; }
         children.findName(0),
         children.list(1),
         children.findNode(2),
-        target, timing,
+        target,
+        timing,
         children.findName(5));
   }
 
@@ -247,8 +254,11 @@ public Timing timing() { return timing; }
   }
 
   private void writeTiming(SqlWriter writer) {
-    Texts.wordsIf(timing.deferrable(), writer, timing.deferred() ? "DEFERRABLE INITIALLY DEFERRED" : "DEFERRABLE");
-Texts.wordsIf(timing.notValid(), writer, "NOT VALID");
+    Texts.wordsIf(
+        timing.deferrable(),
+        writer,
+        timing.deferred() ? "DEFERRABLE INITIALLY DEFERRED" : "DEFERRABLE");
+    Texts.wordsIf(timing.notValid(), writer, "NOT VALID");
   }
 
   /** Writes the form that stands behind a column's type. */

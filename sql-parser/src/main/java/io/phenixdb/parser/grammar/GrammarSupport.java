@@ -1,7 +1,5 @@
 package io.phenixdb.parser.grammar;
 
-import org.flywaydb.core.internal.parser.Token;
-import java.util.function.UnaryOperator;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.expression.ArraySlice;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
@@ -59,7 +58,9 @@ abstract class GrammarSupport extends Lookahead {
   private @Nullable Token missedToken;
   private boolean recording;
 
-  SqlNode leaf(SqlNode written) { return leaves.apply(written); }
+  SqlNode leaf(SqlNode written) {
+    return leaves.apply(written);
+  }
 
   /** Makes the parser note what it tries in vain; for the second run over a text with an error. */
   void recordMisses() {

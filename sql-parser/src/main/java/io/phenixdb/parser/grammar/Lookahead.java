@@ -117,7 +117,20 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return kind(next) == NORMALIZED || kind(next + 1) == NORMALIZED;
   }
 
-  /** Returns whether a clause about how a table is kept comes next. */
+  /** Whether an action of ALTER TABLE comes next that takes one name. */
+  boolean namedActionAhead() {
+    return switch ((getToken(1).image + " " + getToken(2).image).toUpperCase(Locale.ROOT)) {
+      case "SET SCHEMA",
+          "VALIDATE CONSTRAINT",
+          "ALTER CONSTRAINT",
+          "ENABLE TRIGGER",
+          "DISABLE TRIGGER" ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Whether a clause about how PostgreSQL stores the rows comes next. */
   boolean storageClauseAhead() {
     return switch (kind(1)) {
       case WITH -> kind(2) == LPAREN;

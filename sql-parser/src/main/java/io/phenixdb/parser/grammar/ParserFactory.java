@@ -1,8 +1,8 @@
 package io.phenixdb.parser.grammar;
 
-import java.util.function.UnaryOperator;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixConformance;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.avatica.util.Casing;
 import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.sql.SqlNode;
@@ -34,8 +34,7 @@ public final class ParserFactory {
    *
    * @param leaves gives the node that stands for a parameter or a name in an expression
    */
-  public static SqlNode parse(
-      String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
+  public static SqlNode parse(String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
     try {
       GeneratedParser parser = create(sql);
       parser.leaves = leaves;

@@ -2,6 +2,7 @@ package io.phenixdb.parser.routine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A block of PL/pgSQL: declarations, statements and exception handlers.
  *

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.ParseError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,9 +8,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.phenixdb.parser.ParseError;
 import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
+
 /** Reads the blocks, conditions and loops of PL/pgSQL. Confined to one body. */
 final class BlockParser {
   private static final int MAX_DEPTH = 100;
@@ -31,7 +32,7 @@ final class BlockParser {
   BlockParser(String body) {
     this.reader = new RoutineReader(body);
     reader.shiftArguments();
-this.simple = new StepParser(reader);
+    this.simple = new StepParser(reader);
   }
 
   Body body() {
@@ -94,7 +95,9 @@ this.simple = new StepParser(reader);
     if (reader.take("ALIAS", "FOR")) {
       return new Block.Alias(name, reader.take("$") ? "$" + reader.until(";") : reader.name());
     }
-    if (reader.take("CURSOR") || reader.take("SCROLL", "CURSOR") || reader.take("NO", "SCROLL", "CURSOR")) {
+    if (reader.take("CURSOR")
+        || reader.take("SCROLL", "CURSOR")
+        || reader.take("NO", "SCROLL", "CURSOR")) {
       return cursor(name);
     }
     boolean constant = reader.take("CONSTANT");
@@ -111,7 +114,8 @@ this.simple = new StepParser(reader);
     List<Block.Variable> parameters = new ArrayList<>();
     if (reader.take("(")) {
       do {
-        parameters.add(new Block.Variable(reader.name(), reader.until(",", ")"), false, false, null));
+        parameters.add(
+            new Block.Variable(reader.name(), reader.until(",", ")"), false, false, null));
       } while (reader.take(","));
       reader.expect(")");
     }
@@ -135,7 +139,10 @@ this.simple = new StepParser(reader);
   private List<Step> steps(String... ends) {
     if (++depth > MAX_DEPTH) {
       throw ParseError.of(
-          ParseError.TOO_COMPLEX, ParseError.Place.of(reader.place()), "the body is nested deeper than " + MAX_DEPTH + " levels", null);
+          ParseError.TOO_COMPLEX,
+          ParseError.Place.of(reader.place()),
+          "the body is nested deeper than " + MAX_DEPTH + " levels",
+          null);
     }
     List<Step> steps = new ArrayList<>();
     while (Arrays.stream(ends).noneMatch(reader::sees)) {
@@ -229,7 +236,11 @@ this.simple = new StepParser(reader);
     List<Step> steps = new ArrayList<>();
     steps.add(new Step.Assign(new Step.Target(List.of(CASE_SUBJECT)), null, subject));
     steps.addAll(branches(true));
-    return new Block("", List.of(new Block.Variable(CASE_SUBJECT, "record", false, false, null)), steps, List.of());
+    return new Block(
+        "",
+        List.of(new Block.Variable(CASE_SUBJECT, "record", false, false, null)),
+        steps,
+        List.of());
   }
 
   private List<Step> branches(boolean compares) {
@@ -237,13 +248,22 @@ this.simple = new StepParser(reader);
     if (reader.take("WHEN")) {
       String test = reader.until("then");
       reader.expect("THEN");
-      Sql condition = simple.noted(Sql.ofExpression(compares ? '"' + CASE_SUBJECT + "\".v IN (" + test + ")" : test, line));
+      Sql condition =
+          simple.noted(
+              Sql.ofExpression(
+                  compares ? '"' + CASE_SUBJECT + "\".v IN (" + test + ")" : test, line));
       return List.of(new Step.If(condition, steps("WHEN", "ELSE", "END"), branches(compares)));
     }
     List<Step> otherwise =
         reader.take("ELSE")
             ? steps("END")
-            : List.of(new Step.Raise("EXCEPTION", "case_not_found", Sql.ofExpression("'case not found'", line), List.of(), Map.of()));
+            : List.of(
+                new Step.Raise(
+                    "EXCEPTION",
+                    "case_not_found",
+                    Sql.ofExpression("'case not found'", line),
+                    List.of(),
+                    Map.of()));
     reader.expect("END", "CASE");
     return otherwise;
   }
@@ -254,12 +274,21 @@ this.simple = new StepParser(reader);
     String label = reader.sees(";") || reader.sees("WHEN") ? "" : reader.name();
     boolean enclosed =
         enclosing.stream()
-            .anyMatch(each -> label.isEmpty() ? each.loop() : each.label().equals(label) && (each.loop() || !again));
+            .anyMatch(each ->
+                label.isEmpty()
+                    ? each.loop()
+                    : each.label().equals(label) && (each.loop() || !again));
     if (!enclosed) {
       throw ParseError.syntax(
-          place, (again ? "CONTINUE" : "EXIT") + " is not inside a loop" + (label.isEmpty() ? "" : " with the label " + label), null);
+          place,
+          (again ? "CONTINUE" : "EXIT")
+              + " is not inside a loop"
+              + (label.isEmpty() ? "" : " with the label " + label),
+          null);
     }
     Step jump = new Step.Jump(label, again);
-    return reader.take("WHEN") ? new Step.If(simple.expression(";"), List.of(jump), List.of()) : jump;
+    return reader.take("WHEN")
+        ? new Step.If(simple.expression(";"), List.of(jump), List.of())
+        : jump;
   }
 }

@@ -1,8 +1,9 @@
 package io.phenixdb.parser.routine;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+
 /**
  * The body of a routine.
  *
@@ -10,9 +11,26 @@ import java.util.List;
  * @param statements all that it holds of SQL, expressions included
  */
 public record Body(Block block, boolean columnsFirst, List<Sql> statements) {
-  private static final Set<String> BEYOND_ARGUMENTS = Set.of("select", "from", "now", "current_date", "current_time", "current_timestamp", "localtime", "localtimestamp", "clock_timestamp", "random", "gen_random_uuid", "nextval", "currval", "current_user", "session_user", "current_setting");
+  private static final Set<String> BEYOND_ARGUMENTS =
+      Set.of(
+          "select",
+          "from",
+          "now",
+          "current_date",
+          "current_time",
+          "current_timestamp",
+          "localtime",
+          "localtimestamp",
+          "clock_timestamp",
+          "random",
+          "gen_random_uuid",
+          "nextval",
+          "currval",
+          "current_user",
+          "session_user",
+          "current_setting");
 
-public Body {
+  public Body {
     statements = List.copyOf(statements);
   }
 
@@ -36,22 +54,30 @@ public Body {
     for (Sql statement : statements) {
       Step.Source source = Step.Source.of(statement);
       boolean last = steps.size() == statements.size() - 1;
-      steps.add(returns && last ? new Step.ReturnQuery(source) : new Step.Run(source, List.of(), false, true));
+      steps.add(
+          returns && last
+              ? new Step.ReturnQuery(source)
+              : new Step.Run(source, List.of(), false, true));
     }
     steps.add(new Step.Return(null));
     return new Body(Block.of(steps), true, statements);
   }
 
-  /** Whether it holds nothing but expressions, and these name no table, sequence, clock or random number. */
-public boolean computesOnly() {
-for (Sql statement : statements) {
-RoutineReader reader = new RoutineReader(statement.text());
-if (!reader.take("SELECT") || reader.holdsAny(BEYOND_ARGUMENTS)) { return false; }
-}
-return true;
-}
+  /**
+   * Whether it holds nothing but expressions, and these name no table, sequence, clock or random
+   * number.
+   */
+  public boolean computesOnly() {
+    for (Sql statement : statements) {
+      RoutineReader reader = new RoutineReader(statement.text());
+      if (!reader.take("SELECT") || reader.holdsAny(BEYOND_ARGUMENTS)) {
+        return false;
+      }
+    }
+    return true;
+  }
 
-/** The statements of a text that has semicolons between them. */
+  /** The statements of a text that has semicolons between them. */
   public static List<Sql> split(String text) {
     RoutineReader reader = new RoutineReader(text);
     List<Sql> statements = new ArrayList<>();

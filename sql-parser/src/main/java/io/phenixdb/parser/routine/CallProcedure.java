@@ -1,14 +1,15 @@
 package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.tree.Children;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.SqlWriter;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
+import java.util.List;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 /** {@code CALL procedure(arguments)}. */
 public final class CallProcedure extends Statement {
   private final SqlCall call;

@@ -1,9 +1,9 @@
 package io.phenixdb.parser.routine;
 
-import java.util.Map;
-import java.util.Optional;
 import io.phenixdb.parser.tree.Statement;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +20,20 @@ public final class CreateFunction extends Statement {
    * @param type in SQL
    * @param mode OUT, INOUT or VARIADIC; null for IN
    */
-public record Parameter(String name, String type, @Nullable String defaultSql, @Nullable String mode) {}
+  public record Parameter(
+      String name, String type, @Nullable String defaultSql, @Nullable String mode) {}
 
-/**
- * The clauses that ALTER FUNCTION can change; null for what a statement does not say.
- *
- * @param volatility IMMUTABLE, STABLE or VOLATILE
- * @param settings the values of settings; empty for a setting that is reset, or is {@code all}
- */
-public record Traits(@Nullable String volatility, @Nullable Boolean strict, @Nullable Boolean definer, Map<String, Optional<String>> settings) {}
+  /**
+   * The clauses that ALTER FUNCTION can change; null for what a statement does not say.
+   *
+   * @param volatility IMMUTABLE, STABLE or VOLATILE
+   * @param settings the values of settings; empty for a setting that is reset, or is {@code all}
+   */
+  public record Traits(
+      @Nullable String volatility,
+      @Nullable Boolean strict,
+      @Nullable Boolean definer,
+      Map<String, Optional<String>> settings) {}
 
   /**
    * What the statement says.
@@ -47,7 +52,8 @@ public record Traits(@Nullable String volatility, @Nullable Boolean strict, @Nul
       boolean rows,
       boolean procedure,
       boolean procedural,
-      String body, Traits traits) {
+      String body,
+      Traits traits) {
     public Clauses {
       name = List.copyOf(name);
       parameters = List.copyOf(parameters);

@@ -28,7 +28,8 @@ public final class CreateTrigger extends Statement {
       boolean eachRow,
       @Nullable String condition,
       List<String> function,
-      List<String> arguments, Options options) {
+      List<String> arguments,
+      Options options) {
     public Clauses {
       events = List.copyOf(events);
       columns = List.copyOf(columns);
@@ -38,10 +39,13 @@ public final class CreateTrigger extends Statement {
     }
   }
 
-  /** The names of the transition tables, or null; and whether the trigger may wait for the commit. */
-public record Options(@Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred) {}
+  /**
+   * The names of the transition tables, or null; and whether the trigger may wait for the commit.
+   */
+  public record Options(
+      @Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred) {}
 
-/** Creates the node for a statement's text. */
+  /** Creates the node for a statement's text. */
   CreateTrigger(SqlParserPos position, Clauses clauses, String text) {
     super(position);
     this.clauses = clauses;

@@ -1,28 +1,48 @@
 package io.phenixdb.parser.routine;
 
-import java.util.ArrayList;
+import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.routine.CreateFunction.Parameter;
 import io.phenixdb.parser.tree.Identifiers;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.phenixdb.parser.ParseError;
 import java.util.Set;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import java.util.stream.Stream;
-import io.phenixdb.parser.routine.CreateFunction.Parameter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the parameters and clauses of functions and procedures. Confined to one statement. */
 final class FunctionParser {
   /** Second words of types, so that the first one is no name of a parameter. */
-  private static final Set<String> OF_TYPES = Set.of("precision", "varying", "with", "without", "array", "day", "year", "%");
+  private static final Set<String> OF_TYPES =
+      Set.of("precision", "varying", "with", "without", "array", "day", "year", "%");
 
   /** What the clauses begin with, and so ends the one before. */
   private static final String[] CLAUSES = {
-    "as", "language", "immutable", "stable", "volatile", "strict", "called", "returns", "return", "begin", "security",
-    "external", "parallel", "cost", "rows", "set", "reset", "not", "leakproof", "support", ";"
+    "as",
+    "language",
+    "immutable",
+    "stable",
+    "volatile",
+    "strict",
+    "called",
+    "returns",
+    "return",
+    "begin",
+    "security",
+    "external",
+    "parallel",
+    "cost",
+    "rows",
+    "set",
+    "reset",
+    "not",
+    "leakproof",
+    "support",
+    ";"
   };
 
   private final RoutineReader reader;
@@ -50,7 +70,9 @@ final class FunctionParser {
       clause();
     }
     List<Parameter> outputs =
-        parameters.stream().filter(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode())).toList();
+        parameters.stream()
+            .filter(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode()))
+            .toList();
     if (!outputs.isEmpty()) {
       result = outputs.size() == 1 ? outputs.getFirst().type() : "record";
     } else if (procedure) {
@@ -63,13 +85,23 @@ final class FunctionParser {
       throw ParseError.syntax(place, "the function does not say what it returns", null);
     }
     return new CreateFunction.Clauses(
-        name, replace, parameters, result, columns, rows, procedure, isProcedural(language, place), body, traits());
+        name,
+        replace,
+        parameters,
+        result,
+        columns,
+        rows,
+        procedure,
+        isProcedural(language, place),
+        body,
+        traits());
   }
 
   /** Whether a language is PL/pgSQL; 0A000 unless it is that or SQL. */
   static boolean isProcedural(String language, SqlParserPos place) {
     if (!language.equals("sql") && !language.equals("plpgsql")) {
-      throw ParseError.unsupported(place, "functions in " + language + " are not supported", "write it in SQL or PL/pgSQL");
+      throw ParseError.unsupported(
+          place, "functions in " + language + " are not supported", "write it in SQL or PL/pgSQL");
     }
     return language.equals("plpgsql");
   }
@@ -110,7 +142,8 @@ final class FunctionParser {
     int mark = reader.mark();
     String name = reader.name();
     boolean isType =
-        Stream.concat(Stream.of(".", "(", "[", ",", ")", "default", "="), OF_TYPES.stream()).anyMatch(reader::sees);
+        Stream.concat(Stream.of(".", "(", "[", ",", ")", "default", "="), OF_TYPES.stream())
+            .anyMatch(reader::sees);
     if (isType) {
       reader.reset(mark);
     }
@@ -176,9 +209,11 @@ final class FunctionParser {
   }
 
   private void setting() {
-    String name = reader.take("TIME", "ZONE") ? "timezone" : String.join(".", reader.qualifiedName());
+    String name =
+        reader.take("TIME", "ZONE") ? "timezone" : String.join(".", reader.qualifiedName());
     if (reader.sees("FROM", "CURRENT")) {
-      throw ParseError.unsupported(reader.place(), "SET FROM CURRENT is not supported", "write the value");
+      throw ParseError.unsupported(
+          reader.place(), "SET FROM CURRENT is not supported", "write the value");
     }
     reader.skip("=");
     reader.skip("TO");
@@ -206,7 +241,8 @@ final class FunctionParser {
     rows = reader.take("SETOF");
     ofTriggers = reader.take("TRIGGER");
     if (!ofTriggers) {
-      result = reader.take("VOID") ? "void" : reader.take("RECORD") ? "record" : reader.until(CLAUSES);
+      result =
+          reader.take("VOID") ? "void" : reader.take("RECORD") ? "record" : reader.until(CLAUSES);
     }
   }
 }

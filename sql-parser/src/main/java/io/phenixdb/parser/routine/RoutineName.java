@@ -1,16 +1,20 @@
 package io.phenixdb.parser.routine;
 
-import java.util.stream.Collectors;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 /** The name of a function or procedure, with the parameters that tell it from its overloads. */
 public final class RoutineName extends SqlIdentifier {
   private final @Nullable List<CreateFunction.Parameter> parameters;
 
-  RoutineName(List<String> names, @Nullable List<CreateFunction.Parameter> parameters, SqlParserPos position) {
+  RoutineName(
+      List<String> names,
+      @Nullable List<CreateFunction.Parameter> parameters,
+      SqlParserPos position) {
     super(names, position);
     this.parameters = parameters;
   }
@@ -19,7 +23,9 @@ public final class RoutineName extends SqlIdentifier {
   public static RoutineName of(SqlIdentifier name, String parentheses) {
     return new RoutineName(
         name.names,
-        parentheses.isEmpty() ? null : new FunctionParser(new RoutineReader(parentheses)).parameters(),
+        parentheses.isEmpty()
+            ? null
+            : new FunctionParser(new RoutineReader(parentheses)).parameters(),
         name.getParserPosition());
   }
 

@@ -1,17 +1,20 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.GrantTarget;
-import org.apache.calcite.sql.SqlIdentifier;
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the statements that define functions, procedures and triggers, and DO. Confined to one statement. */
+/**
+ * Reads the statements that define functions, procedures and triggers, and DO. Confined to one
+ * statement.
+ */
 public final class RoutineParser {
   private final String text;
   private final RoutineReader reader;
@@ -26,7 +29,7 @@ public final class RoutineParser {
     RoutineParser parser = new RoutineParser(text);
     SqlParserPos start = parser.reader.place();
     Statement statement = parser.statement(start);
-parser.reader.skip(";");
+    parser.reader.skip(";");
     if (!parser.reader.atEnd()) {
       throw parser.reader.unexpected("the end of the statement");
     }
@@ -34,93 +37,126 @@ parser.reader.skip(";");
   }
 
   private Statement statement(SqlParserPos start) {
-if (reader.take("CREATE")) { return create(start); }
-if (reader.take("DO")) { return new RoutineStatement(start, "DO", anonymous(), text); }
-if (reader.take("COMMENT", "ON")) {
-String unused = reader.word();
-RoutineName name = new FunctionParser(reader).signature();
-reader.expect("IS");
-return new RoutineStatement(start, "COMMENT", new RoutineStatement.Comment(name, reader.take("NULL") ? null : literal()), text);
-}
-boolean drop = reader.word().equals("drop");
-String kind = reader.word().toUpperCase(Locale.ROOT);
-String title = (drop ? "DROP " : "ALTER ") + kind;
-if (kind.equals("TRIGGER")) { return new RoutineStatement(start, title, ofTrigger(drop), text); }
-if (drop) { return new RoutineStatement(start, title, drop(), text); }
-RoutineName name = new FunctionParser(reader).signature();
-if (reader.take("OWNER", "TO")) {
-return new AlterOwner(start, GrantTarget.FUNCTION, kind, name, new SqlIdentifier(reader.name(), start));
-}
-return new RoutineStatement(start, title, alter(name), text);
-}
+    if (reader.take("CREATE")) {
+      return create(start);
+    }
+    if (reader.take("DO")) {
+      return new RoutineStatement(start, "DO", anonymous(), text);
+    }
+    if (reader.take("COMMENT", "ON")) {
+      String unused = reader.word();
+      RoutineName name = new FunctionParser(reader).signature();
+      reader.expect("IS");
+      return new RoutineStatement(
+          start,
+          "COMMENT",
+          new RoutineStatement.Comment(name, reader.take("NULL") ? null : literal()),
+          text);
+    }
+    boolean drop = reader.word().equals("drop");
+    String kind = reader.word().toUpperCase(Locale.ROOT);
+    String title = (drop ? "DROP " : "ALTER ") + kind;
+    if (kind.equals("TRIGGER")) {
+      return new RoutineStatement(start, title, ofTrigger(drop), text);
+    }
+    if (drop) {
+      return new RoutineStatement(start, title, drop(), text);
+    }
+    RoutineName name = new FunctionParser(reader).signature();
+    if (reader.take("OWNER", "TO")) {
+      return new AlterOwner(
+          start, GrantTarget.FUNCTION, kind, name, new SqlIdentifier(reader.name(), start));
+    }
+    return new RoutineStatement(start, title, alter(name), text);
+  }
 
-private String literal() {
-String literal = reader.text();
-if (literal == null) { throw reader.unexpected("a text"); }
-return literal;
-}
+  private String literal() {
+    String literal = reader.text();
+    if (literal == null) {
+      throw reader.unexpected("a text");
+    }
+    return literal;
+  }
 
-private RoutineStatement.Action anonymous() {
-SqlParserPos place = reader.place();
-String language = reader.take("LANGUAGE") ? FunctionParser.language(reader) : "plpgsql";
-String body = literal();
-if (!FunctionParser.isProcedural(reader.take("LANGUAGE") ? FunctionParser.language(reader) : language, place)) {
-throw ParseError.unsupported(place, "DO runs PL/pgSQL only", null);
-}
-return new RoutineStatement.Do(body);
-}
+  private RoutineStatement.Action anonymous() {
+    SqlParserPos place = reader.place();
+    String language = reader.take("LANGUAGE") ? FunctionParser.language(reader) : "plpgsql";
+    String body = literal();
+    if (!FunctionParser.isProcedural(
+        reader.take("LANGUAGE") ? FunctionParser.language(reader) : language, place)) {
+      throw ParseError.unsupported(place, "DO runs PL/pgSQL only", null);
+    }
+    return new RoutineStatement.Do(body);
+  }
 
-private Statement create(SqlParserPos start) {
-boolean replace = reader.take("OR", "REPLACE");
-reader.skip("CONSTRAINT");
-if (reader.take("TRIGGER")) { return trigger(start, replace); }
-boolean procedure = reader.take("PROCEDURE");
-if (!procedure) { reader.expect("FUNCTION"); }
-return new CreateFunction(start, new FunctionParser(reader).create(replace, procedure), text);
-}
+  private Statement create(SqlParserPos start) {
+    boolean replace = reader.take("OR", "REPLACE");
+    reader.skip("CONSTRAINT");
+    if (reader.take("TRIGGER")) {
+      return trigger(start, replace);
+    }
+    boolean procedure = reader.take("PROCEDURE");
+    if (!procedure) {
+      reader.expect("FUNCTION");
+    }
+    return new CreateFunction(start, new FunctionParser(reader).create(replace, procedure), text);
+  }
 
-private RoutineStatement.Action drop() {
-boolean ifExists = reader.take("IF", "EXISTS");
-List<RoutineName> names = new ArrayList<>();
-do { names.add(new FunctionParser(reader).signature()); } while (reader.take(","));
-reader.skip("RESTRICT");
-return new RoutineStatement.Drop(names, ifExists, reader.take("CASCADE"));
-}
+  private RoutineStatement.Action drop() {
+    boolean ifExists = reader.take("IF", "EXISTS");
+    List<RoutineName> names = new ArrayList<>();
+    do {
+      names.add(new FunctionParser(reader).signature());
+    } while (reader.take(","));
+    reader.skip("RESTRICT");
+    return new RoutineStatement.Drop(names, ifExists, reader.take("CASCADE"));
+  }
 
-private RoutineStatement.Action alter(RoutineName name) {
-if (reader.take("RENAME", "TO")) { return new RoutineStatement.Rename(name, null, reader.name()); }
-return reader.take("SET", "SCHEMA") ? new RoutineStatement.Rename(name, reader.name(), null) : new RoutineStatement.Alter(name, new FunctionParser(reader).changes());
-}
+  private RoutineStatement.Action alter(RoutineName name) {
+    if (reader.take("RENAME", "TO")) {
+      return new RoutineStatement.Rename(name, null, reader.name());
+    }
+    return reader.take("SET", "SCHEMA")
+        ? new RoutineStatement.Rename(name, reader.name(), null)
+        : new RoutineStatement.Alter(name, new FunctionParser(reader).changes());
+  }
 
-private RoutineStatement.Action ofTrigger(boolean drop) {
-boolean ifExists = drop && reader.take("IF", "EXISTS");
-String name = reader.name();
-reader.expect("ON");
-List<String> table = reader.qualifiedName();
-if (!drop) { reader.expect("RENAME", "TO"); return new RoutineStatement.RenameTrigger(name, table, reader.name()); }
-reader.skip("CASCADE");
-reader.skip("RESTRICT");
-return new RoutineStatement.DropTrigger(name, table, ifExists);
-}
+  private RoutineStatement.Action ofTrigger(boolean drop) {
+    boolean ifExists = drop && reader.take("IF", "EXISTS");
+    String name = reader.name();
+    reader.expect("ON");
+    List<String> table = reader.qualifiedName();
+    if (!drop) {
+      reader.expect("RENAME", "TO");
+      return new RoutineStatement.RenameTrigger(name, table, reader.name());
+    }
+    reader.skip("CASCADE");
+    reader.skip("RESTRICT");
+    return new RoutineStatement.DropTrigger(name, table, ifExists);
+  }
 
-private CreateTrigger.Options options() {
-reader.skip("NOT", "DEFERRABLE");
-boolean deferrable = reader.take("DEFERRABLE");
-boolean deferred = reader.take("INITIALLY", "DEFERRED");
-reader.skip("INITIALLY", "IMMEDIATE");
-String oldTable = null;
-String newTable = null;
-reader.skip("REFERENCING");
-while (reader.sees("OLD", "TABLE") || reader.sees("NEW", "TABLE")) {
-boolean old = reader.word().equals("old");
-reader.expect("TABLE");
-reader.skip("AS");
-if (old) { oldTable = reader.name(); } else { newTable = reader.name(); }
-}
-return new CreateTrigger.Options(oldTable, newTable, deferrable || deferred, deferred);
-}
+  private CreateTrigger.Options options() {
+    reader.skip("NOT", "DEFERRABLE");
+    boolean deferrable = reader.take("DEFERRABLE");
+    boolean deferred = reader.take("INITIALLY", "DEFERRED");
+    reader.skip("INITIALLY", "IMMEDIATE");
+    String oldTable = null;
+    String newTable = null;
+    reader.skip("REFERENCING");
+    while (reader.sees("OLD", "TABLE") || reader.sees("NEW", "TABLE")) {
+      boolean old = reader.word().equals("old");
+      reader.expect("TABLE");
+      reader.skip("AS");
+      if (old) {
+        oldTable = reader.name();
+      } else {
+        newTable = reader.name();
+      }
+    }
+    return new CreateTrigger.Options(oldTable, newTable, deferrable || deferred, deferred);
+  }
 
-private Statement trigger(SqlParserPos start, boolean replace) {
+  private Statement trigger(SqlParserPos start, boolean replace) {
     String name = reader.name();
     boolean before = reader.take("BEFORE");
     if (!before && !reader.take("AFTER")) {
@@ -167,7 +203,9 @@ private Statement trigger(SqlParserPos start, boolean replace) {
             table,
             eachRow,
             condition,
-            function, arguments(), options),
+            function,
+            arguments(),
+            options),
         text);
   }
 

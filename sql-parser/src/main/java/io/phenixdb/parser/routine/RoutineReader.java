@@ -1,14 +1,14 @@
 package io.phenixdb.parser.routine;
 
-import java.util.Arrays;
-import java.util.stream.IntStream;
 import io.phenixdb.parser.ParseError;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +40,15 @@ final class RoutineReader {
   }
 
   private final String source;
-private final int[] lineBreaks;
+  private final int[] lineBreaks;
   private final List<Token> tokens = new ArrayList<>();
   private int at;
-private boolean shiftsArguments;
+  private boolean shiftsArguments;
 
   RoutineReader(String source) {
     this.source = source;
-this.lineBreaks = IntStream.range(0, source.length()).filter(i -> source.charAt(i) == '\n').toArray();
+    this.lineBreaks =
+        IntStream.range(0, source.length()).filter(i -> source.charAt(i) == '\n').toArray();
     Matcher matcher = TOKEN.matcher(source);
     int from = 0;
     while (matcher.find(from) && matcher.start() == from) {
@@ -108,33 +109,54 @@ this.lineBreaks = IntStream.range(0, source.length()).filter(i -> source.charAt(
   }
 
   /** Passes words or signs that may be left out. */
-void skip(String... words) { at += sees(words) ? words.length : 0; }
+  void skip(String... words) {
+    at += sees(words) ? words.length : 0;
+  }
 
-/** Passes words or signs, or refuses the statement. */
-void expect(String... words) { for (String word : words) { if (!take(word)) { throw unexpected(word); } } }
+  /** Passes words or signs, or refuses the statement. */
+  void expect(String... words) {
+    for (String word : words) {
+      if (!take(word)) {
+        throw unexpected(word);
+      }
+    }
+  }
 
-/** Whether a word is the last that was passed. */
-boolean follows(String word) { return at > 0 && tokens.get(at - 1).is(word); }
+  /** Whether a word is the last that was passed. */
+  boolean follows(String word) {
+    return at > 0 && tokens.get(at - 1).is(word);
+  }
 
-/** Whether a word or a name in quotes comes next. */
-boolean seesAnyName() { return !atEnd() && (tokens.get(at).kind() == Kind.WORD || tokens.get(at).kind() == Kind.NAME); }
+  /** Whether a word or a name in quotes comes next. */
+  boolean seesAnyName() {
+    return !atEnd() && (tokens.get(at).kind() == Kind.WORD || tokens.get(at).kind() == Kind.NAME);
+  }
 
-/** Whether a certain name comes next, in quotes or not. */
-boolean seesName(String name) { return sees(name) || (seesAnyName() && tokens.get(at).value().equals(name)); }
+  /** Whether a certain name comes next, in quotes or not. */
+  boolean seesName(String name) {
+    return sees(name) || (seesAnyName() && tokens.get(at).value().equals(name));
+  }
 
-/** The next token as a number of up to four digits. */
-int smallNumber() {
-if (atEnd() || !tokens.get(at).value().matches("[0-9]{1,4}")) { throw unexpected("a number"); }
-return Integer.parseInt(tokens.get(at++).value());
-}
+  /** The next token as a number of up to four digits. */
+  int smallNumber() {
+    if (atEnd() || !tokens.get(at).value().matches("[0-9]{1,4}")) {
+      throw unexpected("a number");
+    }
+    return Integer.parseInt(tokens.get(at++).value());
+  }
 
-/** Whether one of some words in lower case is still to come. */
-boolean holdsAny(Set<String> words) {
-return tokens.stream().skip(at).anyMatch(token -> token.kind() == Kind.WORD && words.contains(token.value().toLowerCase(Locale.ROOT)));
-}
+  /** Whether one of some words in lower case is still to come. */
+  boolean holdsAny(Set<String> words) {
+    return tokens.stream()
+        .skip(at)
+        .anyMatch(token ->
+            token.kind() == Kind.WORD && words.contains(token.value().toLowerCase(Locale.ROOT)));
+  }
 
-/** The line of the next token, from 1. */
-int line() { return place().getLineNum(); }
+  /** The line of the next token, from 1. */
+  int line() {
+    return place().getLineNum();
+  }
 
   ParseError unexpected(String wanted) {
     return ParseError.syntax(
@@ -189,7 +211,8 @@ int line() { return place().getLineNum(); }
         break;
       }
       boolean field = follows(".") || follows("AS");
-depth += switch (field && token.kind() == Kind.WORD && !value.equals("case") ? "" : value) {
+      depth +=
+          switch (field && token.kind() == Kind.WORD && !value.equals("case") ? "" : value) {
             case "(", "[", "case" -> 1;
             case ")", "]", "end" -> -1;
             default -> 0;
@@ -197,29 +220,30 @@ depth += switch (field && token.kind() == Kind.WORD && !value.equals("case") ? "
       at++;
     }
     return first == at ? "" : source(first, at);
-}
+  }
 
-/** The source of some tokens. The subscripts of TG_ARGV count from 0, so each gets 1 added. */
-private String source(int from, int to) {
-StringBuilder text = new StringBuilder();
-int copied = tokens.get(from).start();
-for (int i = from + 1; shiftsArguments && i < to; i++) {
-if (tokens.get(i).is("[") && tokens.get(i - 1).is("tg_argv")) {
-text.append(source, copied, tokens.get(i).end()).append("1 + ");
-copied = tokens.get(i).end();
-}}
-return text.append(source, copied, tokens.get(to - 1).end()).toString();
-}
+  /** The source of some tokens. The subscripts of TG_ARGV count from 0, so each gets 1 added. */
+  private String source(int from, int to) {
+    StringBuilder text = new StringBuilder();
+    int copied = tokens.get(from).start();
+    for (int i = from + 1; shiftsArguments && i < to; i++) {
+      if (tokens.get(i).is("[") && tokens.get(i - 1).is("tg_argv")) {
+        text.append(source, copied, tokens.get(i).end()).append("1 + ");
+        copied = tokens.get(i).end();
+      }
+    }
+    return text.append(source, copied, tokens.get(to - 1).end()).toString();
+  }
 
-/** Says that the text is a body in PL/pgSQL, where TG_ARGV has its meaning. */
-void shiftArguments() { shiftsArguments = true; }
+  /** Says that the text is a body in PL/pgSQL, where TG_ARGV has its meaning. */
+  void shiftArguments() {
+    shiftsArguments = true;
+  }
 
   /** The position where the cursor stands, for {@link #reset}. */
   int mark() {
     return at;
   }
-
-  
 
   /** Goes back to a mark. */
   void reset(int mark) {
@@ -233,7 +257,7 @@ void shiftArguments() { shiftsArguments = true; }
 
   private SqlParserPos place(int offset) {
     int found = Arrays.binarySearch(lineBreaks, offset);
-int line = 1 + (found < 0 ? -found - 1 : found);
+    int line = 1 + (found < 0 ? -found - 1 : found);
     return new SqlParserPos(line, offset - source.lastIndexOf('\n', offset - 1));
   }
 }

@@ -1,10 +1,11 @@
 package io.phenixdb.parser.routine;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.SqlWriter;
 import io.phenixdb.parser.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 /** A statement about functions, procedures or triggers other than CREATE, or DO. */
 public final class RoutineStatement extends Statement {
   private final String title;
@@ -15,13 +16,15 @@ public final class RoutineStatement extends Statement {
   public sealed interface Action {}
 
   /** DROP FUNCTION, PROCEDURE or ROUTINE. */
-  public record Drop(List<RoutineName> names, boolean ifExists, boolean cascade) implements Action {}
+  public record Drop(List<RoutineName> names, boolean ifExists, boolean cascade)
+      implements Action {}
 
   /** ALTER FUNCTION with clauses of CREATE FUNCTION. */
   public record Alter(RoutineName name, CreateFunction.Traits traits) implements Action {}
 
   /** ALTER FUNCTION with RENAME TO or SET SCHEMA; null for the part of the name that stays. */
-  public record Rename(RoutineName name, @Nullable String schema, @Nullable String newName) implements Action {}
+  public record Rename(RoutineName name, @Nullable String schema, @Nullable String newName)
+      implements Action {}
 
   /** COMMENT ON FUNCTION. */
   public record Comment(RoutineName name, @Nullable String comment) implements Action {}

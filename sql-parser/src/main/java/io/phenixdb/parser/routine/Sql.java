@@ -2,6 +2,7 @@ package io.phenixdb.parser.routine;
 
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * A statement within the body of a routine, as text: it is planned when it first runs. An
  * expression is the query {@code SELECT expression}.
@@ -14,27 +15,44 @@ public record Sql(String text, int line) {
     return new Sql("SELECT " + expression, line);
   }
 
-/** The parts of the name that an expression consists of; empty for any other expression. */
-public List<String> name() {
-RoutineReader reader = new RoutineReader(text);
-if (!reader.take("SELECT") || !reader.seesAnyName()) { return List.of(); }
-List<String> names = new ArrayList<>(List.of(reader.name()));
-while (reader.take(".") && reader.seesAnyName()) { names.add(reader.name()); }
-return reader.atEnd() ? names : List.of();
-}
+  /** The parts of the name that an expression consists of; empty for any other expression. */
+  public List<String> name() {
+    RoutineReader reader = new RoutineReader(text);
+    if (!reader.take("SELECT") || !reader.seesAnyName()) {
+      return List.of();
+    }
+    List<String> names = new ArrayList<>(List.of(reader.name()));
+    while (reader.take(".") && reader.seesAnyName()) {
+      names.add(reader.name());
+    }
+    return reader.atEnd() ? names : List.of();
+  }
 
-/** The query for the fields of an expression that is a row: {@code ROW(a, b)}, {@code (a, b)}, a subquery or a call. Any other stays as it is. */
-public Sql spread() {
-RoutineReader reader = new RoutineReader(text);
-reader.skip("SELECT");
-reader.skip("ROW");
-boolean call = reader.seesAnyName();
-if (call) { var unused = reader.qualifiedName(); }
-if (!reader.take("(")) { return this; }
-boolean query = reader.sees("SELECT");
-String inside = reader.until(")");
-reader.skip(")");
-if (!reader.atEnd()) { return this; }
-return new Sql(call ? "SELECT * FROM " + text.substring("SELECT ".length()) : query ? inside : "SELECT " + inside, line);
-}
+  /**
+   * The query for the fields of an expression that is a row: {@code ROW(a, b)}, {@code (a, b)}, a
+   * subquery or a call. Any other stays as it is.
+   */
+  public Sql spread() {
+    RoutineReader reader = new RoutineReader(text);
+    reader.skip("SELECT");
+    reader.skip("ROW");
+    boolean call = reader.seesAnyName();
+    if (call) {
+      var unused = reader.qualifiedName();
+    }
+    if (!reader.take("(")) {
+      return this;
+    }
+    boolean query = reader.sees("SELECT");
+    String inside = reader.until(")");
+    reader.skip(")");
+    if (!reader.atEnd()) {
+      return this;
+    }
+    return new Sql(
+        call
+            ? "SELECT * FROM " + text.substring("SELECT ".length())
+            : query ? inside : "SELECT " + inside,
+        line);
+  }
 }

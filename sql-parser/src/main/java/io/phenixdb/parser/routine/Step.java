@@ -3,11 +3,29 @@ package io.phenixdb.parser.routine;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /** A statement of PL/pgSQL. A label is empty where there is none. Immutable. */
 public sealed interface Step
-    permits Block, Step.Assign, Step.If, Step.While, Step.ForRange, Step.ForRows, Step.ForCursor, Step.ForEach,
-        Step.Jump, Step.Return, Step.ReturnNext, Step.ReturnQuery, Step.Raise, Step.Run, Step.Call, Step.Open,
-        Step.Fetch, Step.Close, Step.Diagnostics, Step.EndTransaction {
+    permits Block,
+        Step.Assign,
+        Step.If,
+        Step.While,
+        Step.ForRange,
+        Step.ForRows,
+        Step.ForCursor,
+        Step.ForEach,
+        Step.Jump,
+        Step.Return,
+        Step.ReturnNext,
+        Step.ReturnQuery,
+        Step.Raise,
+        Step.Run,
+        Step.Call,
+        Step.Open,
+        Step.Fetch,
+        Step.Close,
+        Step.Diagnostics,
+        Step.EndTransaction {
   /** A variable or a field of one, with the label of its block if that is written. */
   record Target(List<String> names) {
     @Override
@@ -40,17 +58,25 @@ public sealed interface Step
 
   /** {@code FOR variable IN [REVERSE] from .. to [BY step]}. */
   record ForRange(
-      String label, String variable, boolean reverse, Sql from, Sql to, @Nullable Sql step, List<Step> body)
+      String label,
+      String variable,
+      boolean reverse,
+      Sql from,
+      Sql to,
+      @Nullable Sql step,
+      List<Step> body)
       implements Step {}
 
   /** {@code FOR targets IN query}. */
-  record ForRows(String label, List<Target> targets, Source rows, List<Step> body) implements Step {}
+  record ForRows(String label, List<Target> targets, Source rows, List<Step> body)
+      implements Step {}
 
   /** {@code FOR variable IN cursor (arguments)}. */
   record ForCursor(String label, String variable, Open open, List<Step> body) implements Step {}
 
   /** {@code FOREACH target [SLICE dimensions] IN ARRAY array}. */
-  record ForEach(String label, Target target, int slice, Sql array, List<Step> body) implements Step {}
+  record ForEach(String label, Target target, int slice, Sql array, List<Step> body)
+      implements Step {}
 
   /** EXIT, or CONTINUE where {@code again} is set. */
   record Jump(String label, boolean again) implements Step {}
@@ -73,7 +99,11 @@ public sealed interface Step
    * @param options of USING, by their names in lower case
    */
   record Raise(
-      String level, @Nullable String condition, @Nullable Sql format, List<Sql> values, Map<String, Sql> options)
+      String level,
+      @Nullable String condition,
+      @Nullable Sql format,
+      List<Sql> values,
+      Map<String, Sql> options)
       implements Step {}
 
   /**
@@ -94,7 +124,8 @@ public sealed interface Step
   /**
    * FETCH, or MOVE where nothing takes the row.
    *
-   * @param absolute whether {@code count} is a position, from the end where negative; else a distance
+   * @param absolute whether {@code count} is a position, from the end where negative; else a
+   *     distance
    */
   record Fetch(String cursor, boolean absolute, Sql count, List<Target> into) implements Step {}
 

@@ -1,18 +1,29 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.ParseError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.phenixdb.parser.ParseError;
 import java.util.Set;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
 /** Reads the statements of PL/pgSQL that hold no other statements. Confined to one body. */
 final class StepParser {
-  private static final List<String> LEVELS = List.of("EXCEPTION", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG");
+  private static final List<String> LEVELS =
+      List.of("EXCEPTION", "WARNING", "NOTICE", "INFO", "LOG", "DEBUG");
   private static final Set<String> RAISE_OPTIONS =
-      Set.of("message", "detail", "hint", "errcode", "column", "constraint", "datatype", "table", "schema");
+      Set.of(
+          "message",
+          "detail",
+          "hint",
+          "errcode",
+          "column",
+          "constraint",
+          "datatype",
+          "table",
+          "schema");
 
   private final RoutineReader reader;
   private final List<Sql> statements = new ArrayList<>();
@@ -71,7 +82,8 @@ final class StepParser {
   }
 
   Step.Target target() {
-    return new Step.Target(reader.take("$") ? List.of("$" + reader.smallNumber()) : reader.qualifiedName());
+    return new Step.Target(
+        reader.take("$") ? List.of("$" + reader.smallNumber()) : reader.qualifiedName());
   }
 
   List<Step.Target> targets() {
@@ -89,7 +101,8 @@ final class StepParser {
     }
     String code = reader.text();
     if (code == null || !code.matches("[0-9A-Z]{5}")) {
-      throw ParseError.syntax(reader.place(), "a SQLSTATE has five digits or capital letters", null);
+      throw ParseError.syntax(
+          reader.place(), "a SQLSTATE has five digits or capital letters", null);
     }
     return code;
   }
@@ -224,15 +237,23 @@ final class StepParser {
     long wanted = all.getFirst().text().replace("%%", "").chars().filter(c -> c == '%').count();
     if (wanted != all.size() - 1) {
       throw ParseError.syntax(
-          place, "RAISE has " + (wanted < all.size() ? "more" : "fewer") + " values than its message has %", null);
+          place,
+          "RAISE has "
+              + (wanted < all.size() ? "more" : "fewer")
+              + " values than its message has %",
+          null);
     }
     return all;
   }
 
   private Step assertion() {
     Sql condition = expression(",", ";");
-    Sql message = reader.take(",") ? expression(";") : Sql.ofExpression("'assertion failed'", condition.line());
-    Step failure = new Step.Raise("EXCEPTION", "assert_failure", null, List.of(), Map.of("message", message));
+    Sql message =
+        reader.take(",")
+            ? expression(";")
+            : Sql.ofExpression("'assertion failed'", condition.line());
+    Step failure =
+        new Step.Raise("EXCEPTION", "assert_failure", null, List.of(), Map.of("message", message));
     return new Step.If(condition, List.of(), List.of(failure));
   }
 
@@ -273,7 +294,8 @@ final class StepParser {
       count = reader.until("from", "in");
     } else if (reader.sees("FORWARD") || reader.sees("BACKWARD")) {
       String sign = reader.word().equals("forward") ? "(" : "-(";
-      String rows = reader.take("ALL") ? Integer.toString(Integer.MAX_VALUE) : reader.until("from", "in");
+      String rows =
+          reader.take("ALL") ? Integer.toString(Integer.MAX_VALUE) : reader.until("from", "in");
       count = sign + (rows.isEmpty() ? "1" : rows) + ")";
     } else if (!reader.take("NEXT")) {
       reader.skip("FIRST");
@@ -285,6 +307,7 @@ final class StepParser {
     if (returns) {
       reader.expect("INTO");
     }
-    return new Step.Fetch(cursor, absolute, noted(Sql.ofExpression(count, line)), returns ? targets() : List.of());
+    return new Step.Fetch(
+        cursor, absolute, noted(Sql.ofExpression(count, line)), returns ? targets() : List.of());
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.parser.routine;
 
 import java.util.List;
+
 /**
  * A type that a routine declares by a name.
  *
@@ -21,7 +22,12 @@ public record TypeReference(Kind kind, List<String> names) {
   public static TypeReference of(String text) {
     RoutineReader reader = new RoutineReader(text);
     List<String> names = reader.qualifiedName();
-    Kind kind = reader.take("%", "TYPE") ? Kind.TYPE_OF : reader.take("%", "ROWTYPE") ? Kind.ROW_OF : Kind.PLAIN;
-    return reader.atEnd() ? new TypeReference(kind, names) : new TypeReference(Kind.PLAIN, List.of());
+    Kind kind =
+        reader.take("%", "TYPE")
+            ? Kind.TYPE_OF
+            : reader.take("%", "ROWTYPE") ? Kind.ROW_OF : Kind.PLAIN;
+    return reader.atEnd()
+        ? new TypeReference(kind, names)
+        : new TypeReference(Kind.PLAIN, List.of());
   }
 }

@@ -1,34 +1,50 @@
 package io.phenixdb.parser.statement;
 
-import java.util.List;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.SqlWriter;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
 /** {@code SET CONSTRAINTS {ALL | name, ...} {DEFERRED | IMMEDIATE}}. */
 public final class SetConstraints extends Statement {
-private final SqlNodeList names;
-private final boolean deferred;
+  private final SqlNodeList names;
+  private final boolean deferred;
 
-/** Creates the node. */
-public SetConstraints(SqlParserPos position, SqlNodeList names, boolean deferred) { super(position); this.names = names; this.deferred = deferred; }
+  /** Creates the node. */
+  public SetConstraints(SqlParserPos position, SqlNodeList names, boolean deferred) {
+    super(position);
+    this.names = names;
+    this.deferred = deferred;
+  }
 
-/** Returns the names; none for ALL. */
-public SqlNodeList names() { return names; }
+  /** Returns the names; none for ALL. */
+  public SqlNodeList names() {
+    return names;
+  }
 
-/** Returns whether they wait for the commit. */
-public boolean deferred() { return deferred; }
+  /** Returns whether they wait for the commit. */
+  public boolean deferred() {
+    return deferred;
+  }
 
-@Override public String title() { return "SET CONSTRAINTS"; }
+  @Override
+  public String title() {
+    return "SET CONSTRAINTS";
+  }
 
-@Override protected List<Object> attributes() { return List.of(names.toString(), deferred); }
+  @Override
+  protected List<Object> attributes() {
+    return List.of(names.toString(), deferred);
+  }
 
-@Override protected void write(SqlWriter writer) {
-writer.keyword(names.isEmpty() ? title() + " ALL" : title());
-SqlWriter.Frame frame = writer.startList("", "");
-Texts.separated(writer, names);
-writer.endList(frame);
-writer.keyword(deferred ? "DEFERRED" : "IMMEDIATE");
-}
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(names.isEmpty() ? title() + " ALL" : title());
+    SqlWriter.Frame frame = writer.startList("", "");
+    Texts.separated(writer, names);
+    writer.endList(frame);
+    writer.keyword(deferred ? "DEFERRED" : "IMMEDIATE");
+  }
 }

@@ -35,15 +35,17 @@ public final class SqlTokens {
   }
 
   /** Whether the first token of a text, but for blanks and comments, is a word. */
-public static boolean beginsWith(String sql, String word) {
-SqlTokens tokens = new SqlTokens(sql);
-while (tokens.next()) {
-if (tokens.kind != Kind.SPACE && tokens.kind != Kind.COMMENT) { return tokens.text().equalsIgnoreCase(word); }
-}
-return false;
-}
+  public static boolean beginsWith(String sql, String word) {
+    SqlTokens tokens = new SqlTokens(sql);
+    while (tokens.next()) {
+      if (tokens.kind != Kind.SPACE && tokens.kind != Kind.COMMENT) {
+        return tokens.text().equalsIgnoreCase(word);
+      }
+    }
+    return false;
+  }
 
-Kind kind() {
+  Kind kind() {
     return kind;
   }
 

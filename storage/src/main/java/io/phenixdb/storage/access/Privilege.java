@@ -18,6 +18,6 @@ public enum Privilege {
   USAGE,
   /** Creating objects in a schema. */
   CREATE,
-/** Calling a function or procedure. */
-EXECUTE
+  /** Calling a function or procedure. */
+  EXECUTE
 }

@@ -22,9 +22,9 @@ public record SecuredObject(Kind kind, long id, String schema) {
     /** A sequence. */
     SEQUENCE,
     /** A property graph. */
-GRAPH,
-/** A function or a procedure. */
-FUNCTION;
+    GRAPH,
+    /** A function or a procedure. */
+    FUNCTION;
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -35,7 +35,7 @@ FUNCTION;
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
         case SEQUENCE -> EnumSet.of(Privilege.USAGE);
-case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
+        case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
       };
     }
 
@@ -47,7 +47,7 @@ case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
         case VIEW -> "view";
         case SEQUENCE -> "sequence";
         case GRAPH -> "property graph";
-case FUNCTION -> "function";
+        case FUNCTION -> "function";
       };
     }
   }

@@ -103,16 +103,18 @@ public interface Catalog {
   SortedMap<QualifiedName, PropertyGraphDefinition> graphs();
 
   /** The functions and procedures that users have defined, in the order of their names. */
-List<FunctionDefinition> functions();
+  List<FunctionDefinition> functions();
 
-/** The functions and procedures of one name, oldest first; they differ in their parameters. */
-List<FunctionDefinition> overloads(QualifiedName name);
+  /** The functions and procedures of one name, oldest first; they differ in their parameters. */
+  List<FunctionDefinition> overloads(QualifiedName name);
 
-/** The function or procedure with an id, or null. */
-@Nullable FunctionDefinition function(long id);
+  /** The function or procedure with an id, or null. */
+  @Nullable FunctionDefinition function(long id);
 
-/** Whether a function or procedure has a name. */
-default boolean hasFunction(QualifiedName name) { return !overloads(name).isEmpty(); }
+  /** Whether a function or procedure has a name. */
+  default boolean hasFunction(QualifiedName name) {
+    return !overloads(name).isEmpty();
+  }
 
   /** The triggers of all tables. */
   Collection<TriggerDefinition> triggers();

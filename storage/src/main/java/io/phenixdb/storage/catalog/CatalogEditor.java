@@ -112,6 +112,7 @@ final class CatalogEditor {
       }
       case CatalogChange.AlterSequence alter -> {
         remove(sequences, SequenceDefinition::id, alter.sequence().id(), "sequence");
+        requireFreeRelation(alter.sequence().name());
         sequences.put(alter.sequence().name(), alter.sequence());
       }
       case CatalogChange.DropSequence drop -> {
@@ -131,7 +132,7 @@ final class CatalogEditor {
           }
         }
         remove(functions, FunctionDefinition::id, drop.functionId(), "function");
-forget(SecuredObject.Kind.FUNCTION, drop.functionId());
+        forget(SecuredObject.Kind.FUNCTION, drop.functionId());
       }
       case CatalogChange.PutTrigger put -> {
         TriggerDefinition trigger = put.trigger();
@@ -199,19 +200,22 @@ forget(SecuredObject.Kind.FUNCTION, drop.functionId());
   }
 
   private void putFunction(FunctionDefinition function) {
-requireSchema(function.name());
-for (FunctionDefinition other : functions.values()) {
-if (other.id() != function.id() && other.name().equals(function.name()) && inputTypes(other).equals(inputTypes(function))) {
-throw taken(SqlState.DUPLICATE_FUNCTION, "function", function.name());
-}}
-functions.put(function.id(), function);
-}
+    requireSchema(function.name());
+    for (FunctionDefinition other : functions.values()) {
+      if (other.id() != function.id()
+          && other.name().equals(function.name())
+          && inputTypes(other).equals(inputTypes(function))) {
+        throw taken(SqlState.DUPLICATE_FUNCTION, "function", function.name());
+      }
+    }
+    functions.put(function.id(), function);
+  }
 
-private static List<String> inputTypes(FunctionDefinition function) {
-return function.inputs().stream().map(FunctionDefinition.Parameter::type).toList();
-}
+  private static List<String> inputTypes(FunctionDefinition function) {
+    return function.inputs().stream().map(FunctionDefinition.Parameter::type).toList();
+  }
 
-private void dropTier(String name) {
+  private void dropTier(String name) {
     for (TierPolicy policy : tierPolicies) {
       if (policy.target().name().equalsIgnoreCase(name)) {
         throw needed("tier " + name, "tier policy " + policy.name());
@@ -335,13 +339,7 @@ private void dropTier(String name) {
     if (!before.name().equals(table.name())) {
       requireFreeRelation(table.name());
     }
-    if (!before.name().schema().equals(table.name().schema())) {
-      throw new DatabaseException( // Its rows are encrypted with the key of that schema.
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "table "
-              + before.name()
-              + " cannot go to another schema; make it there with CREATE TABLE AS");
-    }
+
     checkTable(table);
     for (ColumnDefinition column : table.columns()) {
       for (ColumnDefinition old : before.columns()) {
@@ -504,14 +502,7 @@ private void dropTier(String name) {
       throw needed("schema " + name, "every database");
     }
     for (SortedMap<QualifiedName, ?> objects :
-        List.of(
-            tables,
-            views,
-            sequences,
-            types,
-            graphs, indexes,
-            vectorIndexes,
-            textIndexes)) {
+        List.of(tables, views, sequences, types, graphs, indexes, vectorIndexes, textIndexes)) {
       for (QualifiedName object : objects.keySet()) {
         if (object.schema().equals(name)) {
           throw needed("schema " + name, object.toString());
@@ -519,9 +510,11 @@ private void dropTier(String name) {
       }
     }
     for (FunctionDefinition function : functions.values()) {
-if (function.name().schema().equals(name)) { throw needed("schema " + name, function.name().toString()); }
-}
-schemas.remove(name);
+      if (function.name().schema().equals(name)) {
+        throw needed("schema " + name, function.name().toString());
+      }
+    }
+    schemas.remove(name);
     access = access.without(SecuredObject.schema(name));
   }
 

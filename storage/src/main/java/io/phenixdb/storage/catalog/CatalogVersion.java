@@ -1,12 +1,11 @@
 package io.phenixdb.storage.catalog;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +34,8 @@ public final class CatalogVersion implements Catalog {
   final SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes;
   final SortedMap<QualifiedName, TextIndexDefinition> textIndexes;
   final SortedMap<Long, FunctionDefinition> functions;
-private final List<FunctionDefinition> functionsByName;
-private final Map<QualifiedName, List<FunctionDefinition>> overloads;
+  private final List<FunctionDefinition> functionsByName;
+  private final Map<QualifiedName, List<FunctionDefinition>> overloads;
   final SortedMap<Long, TriggerDefinition> triggers;
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
@@ -68,8 +68,12 @@ private final Map<QualifiedName, List<FunctionDefinition>> overloads;
     this.vectorIndexes = Collections.unmodifiableSortedMap(from.vectorIndexes);
     this.textIndexes = Collections.unmodifiableSortedMap(from.textIndexes);
     this.functions = Collections.unmodifiableSortedMap(from.functions);
-this.functionsByName = functions.values().stream().sorted(Comparator.comparing(FunctionDefinition::name)).toList();
-this.overloads = functionsByName.stream().collect(Collectors.groupingBy(FunctionDefinition::name, Collectors.toUnmodifiableList()));
+    this.functionsByName =
+        functions.values().stream().sorted(Comparator.comparing(FunctionDefinition::name)).toList();
+    this.overloads =
+        functionsByName.stream()
+            .collect(
+                Collectors.groupingBy(FunctionDefinition::name, Collectors.toUnmodifiableList()));
     this.triggers = Collections.unmodifiableSortedMap(from.triggers);
     this.tierPolicies = List.copyOf(from.tierPolicies);
     this.tiers = List.copyOf(from.tiers);
@@ -354,11 +358,19 @@ this.overloads = functionsByName.stream().collect(Collectors.groupingBy(Function
   }
 
   @Override
-  public List<FunctionDefinition> functions() { return functionsByName; }
+  public List<FunctionDefinition> functions() {
+    return functionsByName;
+  }
 
-@Override public List<FunctionDefinition> overloads(QualifiedName name) { return overloads.getOrDefault(name, List.of()); }
+  @Override
+  public List<FunctionDefinition> overloads(QualifiedName name) {
+    return overloads.getOrDefault(name, List.of());
+  }
 
-@Override public @Nullable FunctionDefinition function(long id) { return functions.get(id); }
+  @Override
+  public @Nullable FunctionDefinition function(long id) {
+    return functions.get(id);
+  }
 
   @Override
   public Collection<TriggerDefinition> triggers() {

@@ -1,6 +1,19 @@
 package io.phenixdb.storage.catalog;
 
 /**
- * A CHECK constraint; {@code sql} is the canonical text of its condition over the table's columns.
+ * A CHECK constraint.
+ *
+ * @param sql the canonical text of its condition over the table's columns
+ * @param notValid whether rows that are older than it were not checked
  */
-public record CheckDefinition(String name, String sql) {}
+public record CheckDefinition(String name, String sql, boolean notValid) {
+  /** A constraint that holds for all rows. */
+  public CheckDefinition(String name, String sql) {
+    this(name, sql, false);
+  }
+
+  /** The same for all rows, or for new ones alone. */
+  public CheckDefinition withNotValid(boolean wanted) {
+    return new CheckDefinition(name, sql, wanted);
+  }
+}

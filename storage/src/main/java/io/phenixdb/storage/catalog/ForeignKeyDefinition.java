@@ -23,11 +23,13 @@ public record ForeignKeyDefinition(
     List<Integer> referencedColumns,
     ReferentialAction onDelete,
     @Nullable ReferentialAction onUpdate,
-    boolean deferred, boolean deferrable, boolean notValid) {
+    boolean deferred,
+    boolean deferrable,
+    boolean notValid) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
-deferrable |= deferred;
+    deferrable |= deferred;
   }
 
   /** A foreign key that refuses other keys at the end of each statement. */
@@ -43,26 +45,60 @@ deferrable |= deferred;
   /** The same over columns at other places. */
   public ForeignKeyDefinition withColumns(List<Integer> own, List<Integer> referenced) {
     return new ForeignKeyDefinition(
-        name, own, referencedTableId, referenced, onDelete, onUpdate, deferred, deferrable, notValid);
+        name,
+        own,
+        referencedTableId,
+        referenced,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        notValid);
   }
 
   /** The same under another name. */
   public ForeignKeyDefinition named(String other) {
     return new ForeignKeyDefinition(
-        other, columns, referencedTableId, referencedColumns, onDelete, onUpdate, deferred, deferrable, notValid);
+        other,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        notValid);
   }
 
   /** The same, checked at another time. */
-public ForeignKeyDefinition timed(boolean isDeferrable, boolean isDeferred) {
-return new ForeignKeyDefinition(name, columns, referencedTableId, referencedColumns, onDelete, onUpdate, isDeferred, isDeferrable, notValid);
-}
+  public ForeignKeyDefinition timed(boolean isDeferrable, boolean isDeferred) {
+    return new ForeignKeyDefinition(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        isDeferred,
+        isDeferrable,
+        notValid);
+  }
 
-/** The same for all rows. */
-public ForeignKeyDefinition validated() {
-return new ForeignKeyDefinition(name, columns, referencedTableId, referencedColumns, onDelete, onUpdate, deferred, deferrable, false);
-}
+  /** The same for all rows. */
+  public ForeignKeyDefinition validated() {
+    return new ForeignKeyDefinition(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        false);
+  }
 
-/** What happens to referencing rows. */
+  /** What happens to referencing rows. */
   public enum ReferentialAction {
     NO_ACTION,
     CASCADE,

@@ -3,9 +3,10 @@ package io.phenixdb.storage.catalog;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A function or procedure that users have defined. Immutable.
  *
@@ -153,8 +154,9 @@ public record FunctionDefinition(
 
   /** The same with other options. */
   public FunctionDefinition with(boolean isStrict, Options other) {
-return new FunctionDefinition(id, name, parameters, result, columns, rows, language, body, isStrict, comment, other);
-}
+    return new FunctionDefinition(
+        id, name, parameters, result, columns, rows, language, body, isStrict, comment, other);
+  }
 
   /** The same with another comment. */
   public FunctionDefinition withComment(@Nullable String other) {

@@ -39,4 +39,9 @@ public record IndexDefinition(
         .findFirst()
         .orElse(null);
   }
+
+  /** The same as another object, which is built anew. */
+  public IndexDefinition renewed(long newId, QualifiedName newName) {
+    return new IndexDefinition(newId, newName, tableId, columns, unique);
+  }
 }

@@ -14,4 +14,10 @@ public record SequenceDefinition(
     long minValue,
     long maxValue,
     boolean cycle,
-    long ownerTableId) {}
+    long ownerTableId) {
+  /** The same under another name. */
+  public SequenceDefinition named(QualifiedName other) {
+    return new SequenceDefinition(
+        id, other, start, increment, minValue, maxValue, cycle, ownerTableId);
+  }
+}

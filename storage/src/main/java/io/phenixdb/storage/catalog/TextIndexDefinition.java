@@ -13,4 +13,9 @@ public record TextIndexDefinition(
   public TextIndexDefinition {
     columns = List.copyOf(columns);
   }
+
+  /** The same as another object, which is built anew. */
+  public TextIndexDefinition renewed(long newId, QualifiedName newName) {
+    return new TextIndexDefinition(newId, newName, tableId, columns, language);
+  }
 }

@@ -26,41 +26,72 @@ public record TriggerDefinition(
     @Nullable String condition,
     boolean eachRow,
     long functionId,
-    List<String> arguments, @Nullable Options options) {
+    List<String> arguments,
+    @Nullable Options options) {
   public TriggerDefinition {
     events = List.copyOf(events);
     columns = List.copyOf(columns);
     arguments = List.copyOf(arguments);
-options = Options.DEFAULT.equals(options) ? null : options;
-}
+    options = Options.DEFAULT.equals(options) ? null : options;
+  }
 
-/**
- * The rarer properties of a trigger.
- *
- * @param oldTable the name under which its function reads all old rows, or null
- * @param newTable the same for the new rows
- * @param deferrable whether SET CONSTRAINTS may put it off until the commit
- * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
- */
-public record Options(@Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred, boolean disabled) {
-/** Those of a trigger that declares none. */
-public static final Options DEFAULT = new Options(null, null, false, false, false);
-}
+  /**
+   * The rarer properties of a trigger.
+   *
+   * @param oldTable the name under which its function reads all old rows, or null
+   * @param newTable the same for the new rows
+   * @param deferrable whether SET CONSTRAINTS may put it off until the commit
+   * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
+   */
+  public record Options(
+      @Nullable String oldTable,
+      @Nullable String newTable,
+      boolean deferrable,
+      boolean deferred,
+      boolean disabled) {
+    /** Those of a trigger that declares none. */
+    public static final Options DEFAULT = new Options(null, null, false, false, false);
+  }
 
-/** Its options. */
-public Options traits() { return options == null ? Options.DEFAULT : options; }
+  /** Its options. */
+  public Options traits() {
+    return options == null ? Options.DEFAULT : options;
+  }
 
-/** The same under another name. */
-public TriggerDefinition named(String other) {
-return new TriggerDefinition(id, other, tableId, before, events, columns, condition, eachRow, functionId, arguments, options);
-}
+  /** The same under another name. */
+  public TriggerDefinition named(String other) {
+    return new TriggerDefinition(
+        id,
+        other,
+        tableId,
+        before,
+        events,
+        columns,
+        condition,
+        eachRow,
+        functionId,
+        arguments,
+        options);
+  }
 
-/** The same, switched off or on. */
-public TriggerDefinition disabled(boolean wanted) {
-Options old = traits();
-Options other = new Options(old.oldTable(), old.newTable(), old.deferrable(), old.deferred(), wanted);
-return new TriggerDefinition(id, name, tableId, before, events, columns, condition, eachRow, functionId, arguments, other);
-}
+  /** The same, switched off or on. */
+  public TriggerDefinition disabled(boolean wanted) {
+    Options old = traits();
+    Options other =
+        new Options(old.oldTable(), old.newTable(), old.deferrable(), old.deferred(), wanted);
+    return new TriggerDefinition(
+        id,
+        name,
+        tableId,
+        before,
+        events,
+        columns,
+        condition,
+        eachRow,
+        functionId,
+        arguments,
+        other);
+  }
 
   /** The trigger with other columns and another condition. */
   public TriggerDefinition with(List<String> otherColumns, @Nullable String otherCondition) {
@@ -74,11 +105,15 @@ return new TriggerDefinition(id, name, tableId, before, events, columns, conditi
         otherCondition,
         eachRow,
         functionId,
-        arguments, options);
+        arguments,
+        options);
   }
 
   /** What happens to rows. */
   public enum Event {
     INSERT,
-    UPDATE, DELETE, TRUNCATE }
+    UPDATE,
+    DELETE,
+    TRUNCATE
+  }
 }

@@ -33,4 +33,18 @@ public record VectorIndexDefinition(
     HNSW,
     IVF_PQ
   }
+
+  /** The same as another object, which is built anew. */
+  public VectorIndexDefinition renewed(long newId, QualifiedName newName) {
+    return new VectorIndexDefinition(
+        newId,
+        newName,
+        tableId,
+        column,
+        includedColumns,
+        method,
+        distance,
+        targetAccuracyPercent,
+        options);
+  }
 }

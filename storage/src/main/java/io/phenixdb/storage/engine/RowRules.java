@@ -42,9 +42,13 @@ public interface RowRules {
    */
   Batch apply(Transaction transaction, Change change, Batch rows);
 
-/** Replaces rows for a referential action. */
-default void update(Transaction transaction, Change change, long[] rowIds, Batch rows) { transaction.update(change.table(), rowIds, rows); }
+  /** Replaces rows for a referential action. */
+  default void update(Transaction transaction, Change change, long[] rowIds, Batch rows) {
+    transaction.update(change.table(), rowIds, rows);
+  }
 
-/** Deletes rows for a referential action. */
-default void delete(Transaction transaction, TableDefinition table, long[] rowIds) { transaction.delete(table, rowIds, rowIds.length); }
+  /** Deletes rows for a referential action. */
+  default void delete(Transaction transaction, TableDefinition table, long[] rowIds) {
+    transaction.delete(table, rowIds, rowIds.length);
+  }
 }

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -51,15 +51,18 @@ public interface Transaction extends AutoCloseable {
   void enforceForeignKeys(boolean enforced);
 
   /** Which of the deferrable constraints are deferred. */
-ConstraintModes constraintModes();
+  ConstraintModes constraintModes();
 
-/** Changes which constraints are deferred; it checks nothing. */
-void setConstraintModes(ConstraintModes modes);
+  /** Changes which constraints are deferred; it checks nothing. */
+  void setConstraintModes(ConstraintModes modes);
 
-/** Checks the deferrable foreign keys that are not deferred, for all that was written so far (23503). */
-void checkImmediateConstraints();
+  /**
+   * Checks the deferrable foreign keys that are not deferred, for all that was written so far
+   * (23503).
+   */
+  void checkImmediateConstraints();
 
-/** Says who applies the rules of tables to the rows that referential actions change. */
+  /** Says who applies the rules of tables to the rows that referential actions change. */
   void setRowRules(RowRules rules);
 
   /** Those of some visible rows that no foreign key without an ON DELETE action refers to. */

@@ -20,8 +20,8 @@ public final class DatabaseException extends RuntimeException {
   private final int column;
   private final @Nullable String hint;
   private @Nullable ErrorSubject subject;
-private @Nullable String raisedCode;
-private @Nullable String detail;
+  private @Nullable String raisedCode;
+  private @Nullable String detail;
 
   /** An error without a position in the statement. */
   public DatabaseException(SqlState state, String message) {
@@ -78,23 +78,36 @@ private @Nullable String detail;
   }
 
   /**
- * The same error as a routine has raised it.
- *
- * @param code any SQLSTATE, also one that {@link SqlState} lacks
- * @param moreDetail a second message, or null
- */
-public DatabaseException raised(String code, @Nullable String moreDetail) { raisedCode = code; detail = moreDetail; return this; }
+   * The same error as a routine has raised it.
+   *
+   * @param code any SQLSTATE, also one that {@link SqlState} lacks
+   * @param moreDetail a second message, or null
+   */
+  public DatabaseException raised(String code, @Nullable String moreDetail) {
+    raisedCode = code;
+    detail = moreDetail;
+    return this;
+  }
 
-/** The five characters that clients are told: those of {@link #state}, unless a routine has chosen others. */
-public String code() {
-if (raisedCode != null) { return raisedCode; }
-return getCause() instanceof DatabaseException cause && cause.state == state ? cause.code() : state.code();
-}
+  /**
+   * The five characters that clients are told: those of {@link #state}, unless a routine has chosen
+   * others.
+   */
+  public String code() {
+    if (raisedCode != null) {
+      return raisedCode;
+    }
+    return getCause() instanceof DatabaseException cause && cause.state == state
+        ? cause.code()
+        : state.code();
+  }
 
-/** A second message, or null. */
-public @Nullable String detail() { return detail; }
+  /** A second message, or null. */
+  public @Nullable String detail() {
+    return detail;
+  }
 
-/** The SQLSTATE of the error. */
+  /** The SQLSTATE of the error. */
   public SqlState state() {
     return state;
   }

@@ -94,8 +94,8 @@ public enum SqlState {
   DUPLICATE_TABLE("42P07"),
   DUPLICATE_OBJECT("42710"),
   DUPLICATE_FUNCTION("42723"),
-/** Several functions fit a call equally well. */
-AMBIGUOUS_FUNCTION("42725"),
+  /** Several functions fit a call equally well. */
+  AMBIGUOUS_FUNCTION("42725"),
   INVALID_FUNCTION_DEFINITION("42P13"),
   DATATYPE_MISMATCH("42804"),
   WRONG_OBJECT_TYPE("42809"),
@@ -126,20 +126,20 @@ AMBIGUOUS_FUNCTION("42725"),
   IO_ERROR("58030"),
   UNDEFINED_FILE("58P01"),
   RAISE_EXCEPTION("P0001"),
-/** INTO STRICT has found no row. */
-NO_DATA_FOUND("P0002"),
-/** INTO has found several rows. */
-TOO_MANY_ROWS("P0003"),
-/** The condition of an ASSERT is not true. */
-ASSERT_FAILURE("P0004"),
-/** No branch of a CASE statement applies. */
-CASE_NOT_FOUND("20000"),
-/** A function has ended without RETURN. */
-FUNCTION_EXECUTED_NO_RETURN_STATEMENT("2F005"),
-/** COMMIT or ROLLBACK where a routine may not end the transaction. */
-INVALID_TRANSACTION_TERMINATION("2D000"),
-/** A database of that name exists. */
-DUPLICATE_DATABASE("42P04"),
+  /** INTO STRICT has found no row. */
+  NO_DATA_FOUND("P0002"),
+  /** INTO has found several rows. */
+  TOO_MANY_ROWS("P0003"),
+  /** The condition of an ASSERT is not true. */
+  ASSERT_FAILURE("P0004"),
+  /** No branch of a CASE statement applies. */
+  CASE_NOT_FOUND("20000"),
+  /** A function has ended without RETURN. */
+  FUNCTION_EXECUTED_NO_RETURN_STATEMENT("2F005"),
+  /** COMMIT or ROLLBACK where a routine may not end the transaction. */
+  INVALID_TRANSACTION_TERMINATION("2D000"),
+  /** A database of that name exists. */
+  DUPLICATE_DATABASE("42P04"),
   DATA_CORRUPTED("XX001"),
   INTERNAL_ERROR("XX000");
 

@@ -1,9 +1,14 @@
 package io.phenixdb.storage.manifest;
 
+import io.phenixdb.storage.access.Privilege;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.CatalogContents;
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -86,7 +91,7 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (hasExtendedType(catalog)) {
+    if (hasExtendedType(catalog) || hasInterpretedRoutine(catalog) || hasConstraintMode(catalog)) {
       return FORMAT_VERSION;
     }
     if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
@@ -134,6 +139,34 @@ public final class ManifestFile {
             catalog.types().stream().map(TypeDefinition::type))
         .flatMap(DataType::parts)
         .anyMatch(type -> type.extension() != null);
+  }
+
+  /**
+   * Whether a function or a trigger has a property, or an overload, that an older release would
+   * lose.
+   */
+  private static boolean hasInterpretedRoutine(CatalogContents catalog) {
+    return catalog.functions().stream()
+            .anyMatch(function ->
+                function.options() != null
+                    || function.parameters().stream().anyMatch(each -> each.mode() != null))
+        || catalog.functions().stream().map(FunctionDefinition::name).distinct().count()
+            < catalog.functions().size()
+        || catalog.owners().stream()
+            .anyMatch(owner -> owner.object().kind() == SecuredObject.Kind.FUNCTION)
+        || catalog.grants().stream().anyMatch(grant -> grant.privilege() == Privilege.EXECUTE)
+        || catalog.triggers().stream()
+            .anyMatch(trigger ->
+                trigger.options() != null
+                    || trigger.events().contains(TriggerDefinition.Event.TRUNCATE));
+  }
+
+  private static boolean hasConstraintMode(CatalogContents catalog) {
+    return foreignKeys(catalog)
+            .anyMatch(key -> key.notValid() || key.deferrable() != key.deferred())
+        || catalog.tables().stream()
+            .flatMap(table -> table.checks().stream())
+            .anyMatch(CheckDefinition::notValid);
   }
 
   private static boolean hasAction(CatalogContents catalog, ReferentialAction action) {

@@ -302,7 +302,7 @@ public final class DatabaseState {
       if (existing == null || !existing.definition().equals(sequence)) {
         SequenceState changed = new SequenceState(sequence, this::logCeiling);
         if (existing != null) {
-          changed.restore(existing.ceiling()); // the same place when the log is replayed
+          existing.handOver(changed);
         }
         sequences.put(sequence.id(), changed);
       }

@@ -73,6 +73,22 @@ public final class SequenceState {
     return new SequenceAdvance(definition.id(), ceiling.value(), ceiling.exhausted());
   }
 
+  /**
+   * Lets a changed sequence go on where this one is. With another increment it skips the reserved
+   * values, as it does when the log is replayed.
+   */
+  synchronized void handOver(SequenceState changed) {
+    changed.restore(ceiling());
+    if (changed.definition.increment() == definition.increment()) {
+      changed.goOnAt(next);
+    }
+    next = ceiling;
+  }
+
+  private synchronized void goOnAt(Place place) {
+    next = place;
+  }
+
   /** Goes on at a place that comes from the log or from the manifest. */
   public synchronized void restore(SequenceAdvance advance) {
     next = new Place(advance.next(), advance.exhausted());

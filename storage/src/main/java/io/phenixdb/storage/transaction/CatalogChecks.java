@@ -130,7 +130,7 @@ final class CatalogChecks {
       }
     }
     for (ForeignKeyDefinition key : after.foreignKeys()) {
-      if (!before.foreignKeys().contains(key)) {
+      if (!key.notValid() && !before.foreignKeys().contains(key)) {
         TableDefinition parent = Objects.requireNonNull(catalog.table(key.referencedTableId()));
         checkReferences(new Reference(after, key, parent));
       }

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -71,8 +71,8 @@ final class EngineTransaction implements Transaction, RowSource {
   private long firstSnapshot;
   private Durability durability;
   private boolean foreignKeys = true;
-private ConstraintModes constraintModes = ConstraintModes.DECLARED;
-private boolean modesChanged;
+  private ConstraintModes constraintModes = ConstraintModes.DECLARED;
+  private boolean modesChanged;
   private RowRules rowRules = RowRules.NONE;
   private boolean ended;
 
@@ -141,19 +141,31 @@ private boolean modesChanged;
     rowRules = rules;
   }
 
-  @Override public ConstraintModes constraintModes() { return constraintModes; }
+  @Override
+  public ConstraintModes constraintModes() {
+    return constraintModes;
+  }
 
-@Override public void setConstraintModes(ConstraintModes modes) { constraintModes = modes; modesChanged = true; }
+  @Override
+  public void setConstraintModes(ConstraintModes modes) {
+    constraintModes = modes;
+    modesChanged = true;
+  }
 
-/** Whether any deferrable constraint may have been deferred for a time. */
-boolean modesChanged() { return modesChanged; }
+  /** Whether any deferrable constraint may have been deferred for a time. */
+  boolean modesChanged() {
+    return modesChanged;
+  }
 
-@Override public void checkImmediateConstraints() {
-checkActive();
-if (foreignKeys) { new ForeignKeys(this).completeImmediate(); }
-}
+  @Override
+  public void checkImmediateConstraints() {
+    checkActive();
+    if (foreignKeys) {
+      new ForeignKeys(this).completeImmediate();
+    }
+  }
 
-RowRules rowRules() {
+  RowRules rowRules() {
     return rowRules;
   }
 

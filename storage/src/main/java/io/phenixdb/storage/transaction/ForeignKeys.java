@@ -1,6 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import java.util.function.Predicate;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -21,6 +20,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignKeys {
   private final EngineTransaction transaction;
-  
 
-/** The keys of a check of all that the transaction has written; null at the end of a statement. */
-private @Nullable Predicate<Reference> rechecked;
+  /**
+   * The keys of a check of all that the transaction has written; null at the end of a statement.
+   */
+  private @Nullable Predicate<Reference> rechecked;
 
   ForeignKeys(EngineTransaction transaction) {
     this.transaction = transaction;
@@ -125,25 +126,28 @@ private @Nullable Predicate<Reference> rechecked;
   /** Checks the foreign keys that are deferred (23503). */
   void completeTransaction() {
     boolean changed = transaction.modesChanged();
-if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
-rechecked = reference -> changed ? reference.key().deferrable() : reference.key().deferred();
-complete(0);
-}
-}
+    if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
+      rechecked = reference -> changed ? reference.key().deferrable() : reference.key().deferred();
+      complete(0);
+    }
+  }
 
-/** Checks the foreign keys that may have been deferred and are not (23503). */
-void completeImmediate() {
-rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
-complete(0);
-}
+  /** Checks the foreign keys that may have been deferred and are not (23503). */
+  void completeImmediate() {
+    rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
+    complete(0);
+  }
 
-private boolean isDeferred(Reference reference) {
-ForeignKeyDefinition key = reference.key();
-return key.deferrable() && transaction.constraintModes().defers(reference.child(), key.name(), key.deferred());
-}
+  private boolean isDeferred(Reference reference) {
+    ForeignKeyDefinition key = reference.key();
+    return key.deferrable()
+        && transaction.constraintModes().defers(reference.child(), key.name(), key.deferred());
+  }
 
-/** Whether a foreign key is checked now. */
-private boolean isDue(Reference reference) { return rechecked == null ? !isDeferred(reference) : rechecked.test(reference); }
+  /** Whether a foreign key is checked now. */
+  private boolean isDue(Reference reference) {
+    return rechecked == null ? !isDeferred(reference) : rechecked.test(reference);
+  }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#completeStatement} says. */
   void complete(int position) {
@@ -284,8 +288,13 @@ private boolean isDue(Reference reference) { return rechecked == null ? !isDefer
     }
     Batch rows = Batch.of(users.length, changed);
     RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
-    transaction.rowRules().update(transaction, change, users,
-        change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
+    transaction
+        .rowRules()
+        .update(
+            transaction,
+            change,
+            users,
+            change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
   }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */

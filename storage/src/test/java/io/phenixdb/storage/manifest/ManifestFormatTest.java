@@ -128,7 +128,8 @@ class ManifestFormatTest {
             FunctionDefinition.Language.SQL,
             "SELECT 1",
             false,
-            null, null);
+            null,
+            null);
     assertEquals(1L, writtenVersion(plain));
     assertEquals(2L, writtenVersion(plain.apply(new CatalogChange.PutFunction(function), 1)));
   }
@@ -270,7 +271,7 @@ class ManifestFormatTest {
             List.of(),
             List.of(
                 new ForeignKeyDefinition(
-                    "f", List.of(0), 1, List.of(0), onDelete, onUpdate, false)),
+                    "f", List.of(0), 1, List.of(0), onDelete, onUpdate, false, false, false)),
             List.of(),
             null,
             null);

@@ -35,12 +35,10 @@ public final class ValueFunctions {
       case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case RECORD_TEXT -> args -> (row, out) -> out.appendString(record(args, row));
-      
+
       case DOMAIN_VALUE -> DomainValues::of;
     };
   }
-
-  
 
   private static String record(Arguments args, int row) {
     StringBuilder text = new StringBuilder("(");

@@ -104,6 +104,7 @@ final class AccessLists {
 
   private static char letter(Privilege privilege) {
     return switch (privilege) {
+      case EXECUTE -> 'X';
       case SELECT -> 'r';
       case INSERT -> 'a';
       case UPDATE -> 'w';

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.ddl.session.DdlText;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -69,7 +70,7 @@ final class DefinitionTexts {
         + ")"
         + action(" ON UPDATE ", key.onUpdate())
         + action(" ON DELETE ", key.onDelete())
-        + (key.deferred() ? " DEFERRABLE INITIALLY DEFERRED" : "");
+        + DdlText.timing(key);
   }
 
   private static String action(String words, @Nullable ReferentialAction action) {

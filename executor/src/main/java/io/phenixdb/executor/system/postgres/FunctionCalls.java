@@ -278,8 +278,7 @@ final class FunctionCalls implements CatalogCalls {
 
   private boolean isVisibleFunction(long oid) {
     FunctionDefinition function = objects.functions().get(oid);
-    return function == null
-        || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
+    return function == null || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
   }
 
   /** The comment of an object; its OID alone tells what it is, for the ranges are apart. */

@@ -28,7 +28,8 @@ final class FunctionTexts {
 
   /** The types of the arguments with commas between them. */
   String argumentTypes(FunctionDefinition function) {
-    return function.inputs().stream().map(parameter -> type(parameter.type()))
+    return function.inputs().stream()
+        .map(parameter -> type(parameter.type()))
         .collect(Collectors.joining(", "));
   }
 
@@ -39,7 +40,9 @@ final class FunctionTexts {
    */
   String arguments(FunctionDefinition function, boolean defaults) {
     return function.parameters().stream()
-        .map(parameter -> (parameter.mode() == null ? "" : parameter.mode() + " ") + named(parameter)
+        .map(parameter ->
+            (parameter.mode() == null ? "" : parameter.mode() + " ")
+                + named(parameter)
                 + (defaults && parameter.defaultSql() != null
                     ? " DEFAULT " + parameter.defaultSql()
                     : ""))
@@ -67,9 +70,10 @@ final class FunctionTexts {
   /** The statement that makes a function. */
   String definition(FunctionDefinition function) {
     boolean procedure = function.traits().procedure();
-String traits = RoutineText.traits(function);
-String quote = function.body().contains("$function$") ? "$phenix$" : "$function$";
-    return "CREATE OR REPLACE " + (procedure ? "PROCEDURE " : "FUNCTION ")
+    String traits = RoutineText.traits(function);
+    String quote = function.body().contains("$function$") ? "$phenix$" : "$function$";
+    return "CREATE OR REPLACE "
+        + (procedure ? "PROCEDURE " : "FUNCTION ")
         + schemas.full(function.name())
         + "("
         + arguments(function, true)
@@ -109,7 +113,8 @@ String quote = function.body().contains("$function$") ? "$phenix$" : "$function$
         + events
         + " ON "
         + schemas.full(Objects.requireNonNull(objects.catalog().table(trigger.tableId())).name())
-        + RoutineText.traits(trigger) + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
+        + RoutineText.traits(trigger)
+        + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")")
         + " EXECUTE FUNCTION "
         + schemas.text(function.name(), objects.catalog()::hasFunction)

@@ -118,7 +118,11 @@ final class ObjectNames {
 
   private @Nullable Long function(String text) {
     List<String> parts = parts(text);
-    FunctionDefinition own = find(parts, schemas, name -> objects.catalog().overloads(name).stream().findFirst().orElse(null));
+    FunctionDefinition own =
+        find(
+            parts,
+            schemas,
+            name -> objects.catalog().overloads(name).stream().findFirst().orElse(null));
     return own != null ? Long.valueOf(ObjectIds.of(own.id())) : TypeFunctions.oid(parts.getLast());
   }
 
@@ -187,7 +191,7 @@ final class ObjectNames {
     if (function == null) {
       return TypeFunctions.name(oid);
     }
-    
+
     String name = schemas.text(function.name(), objects.catalog()::hasFunction);
     return withArguments
         ? name + "(" + new FunctionTexts(schemas, types).argumentTypes(function) + ")"

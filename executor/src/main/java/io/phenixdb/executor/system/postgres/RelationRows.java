@@ -239,25 +239,38 @@ final class RelationRows {
               case INSERT -> 4;
               case DELETE -> 8;
               case UPDATE -> 16;
-case TRUNCATE -> 32;
+              case TRUNCATE -> 32;
             };
       }
       Relation table = Objects.requireNonNull(objects.relation(ObjectIds.of(trigger.tableId())));
       List<Integer> columns = trigger.columns().stream().map(table::numberOf).toList();
       rows.add(
-          "oid", ObjectIds.of(trigger.id()),
-          "tgrelid", table.oid(),
-          "tgname", trigger.name(),
-          "tgfoid", ObjectIds.of(trigger.functionId()),
-          "tgtype", kind,
-          "tgenabled", trigger.traits().disabled() ? 'D' : 'O',
-"tgdeferrable", trigger.traits().deferrable(),
-"tginitdeferred", trigger.traits().deferred(),
-"tgoldtable", trigger.traits().oldTable(),
-"tgnewtable", trigger.traits().newTable(),
-          "tgnargs", trigger.arguments().size(),
-          "tgattr", columns,
-          "tgqual", trigger.condition());
+          "oid",
+          ObjectIds.of(trigger.id()),
+          "tgrelid",
+          table.oid(),
+          "tgname",
+          trigger.name(),
+          "tgfoid",
+          ObjectIds.of(trigger.functionId()),
+          "tgtype",
+          kind,
+          "tgenabled",
+          trigger.traits().disabled() ? 'D' : 'O',
+          "tgdeferrable",
+          trigger.traits().deferrable(),
+          "tginitdeferred",
+          trigger.traits().deferred(),
+          "tgoldtable",
+          trigger.traits().oldTable(),
+          "tgnewtable",
+          trigger.traits().newTable(),
+          "tgnargs",
+          trigger.arguments().size(),
+          "tgattr",
+          columns,
+          "tgqual",
+          trigger.condition());
     }
   }
 }

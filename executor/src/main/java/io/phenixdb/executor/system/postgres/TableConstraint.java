@@ -38,4 +38,13 @@ record TableConstraint(
   TableConstraint {
     columns = List.copyOf(columns);
   }
+
+  /** Whether it is known to hold for all rows. */
+  boolean isValid() {
+    return foreign != null
+        ? !foreign.notValid()
+        : table == null
+            || table.checks().stream()
+                .noneMatch(check -> check.name().equals(name) && check.notValid());
+  }
 }

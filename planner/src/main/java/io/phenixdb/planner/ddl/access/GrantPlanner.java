@@ -1,17 +1,13 @@
 package io.phenixdb.planner.ddl.access;
 
-import java.util.Collection;
-import java.util.function.Function;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.parser.routine.RoutineName;
-import io.phenixdb.planner.ddl.routine.RoutineNames;
-import java.util.function.ToLongFunction;
 import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.access.GrantStatement;
 import io.phenixdb.parser.access.GrantTarget;
+import io.phenixdb.parser.routine.RoutineName;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.routine.RoutineNames;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
@@ -24,18 +20,23 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -92,11 +93,15 @@ public final class GrantPlanner {
         if (!grantee.equals(AccessControl.PUBLIC)) {
           role(node);
         } else if (object.kind() == Kind.FUNCTION) {
-// PUBLIC may call a function until that is revoked, so the function itself keeps this privilege.
-FunctionDefinition function = requireNonNull(catalog.function(object.id()));
-changes.add(new CatalogChange.PutFunction(function.with(function.strict(), function.traits().restricted(clauses.revoke()))));
-continue;
-}
+          // PUBLIC may call a function until that is revoked, so the function itself keeps this
+          // privilege.
+          FunctionDefinition function = requireNonNull(catalog.function(object.id()));
+          changes.add(
+              new CatalogChange.PutFunction(
+                  function.with(
+                      function.strict(), function.traits().restricted(clauses.revoke()))));
+          continue;
+        }
         PrivilegeGrant grant =
             new PrivilegeGrant(grantee, privilege, object, clauses.option(), user);
         if (clauses.revoke()) {
@@ -176,9 +181,25 @@ continue;
         yield Map.of(SecuredObject.of(Kind.GRAPH, graph.id()), CatalogNames.text(name));
       }
       case ALL_TABLES -> allTables(schema(name));
-case ALL_SEQUENCES -> allOf(Kind.SEQUENCE, schema(name), catalog.sequences().values(), SequenceDefinition::id, SequenceDefinition::name);
-case FUNCTION -> Map.of(SecuredObject.of(Kind.FUNCTION, new RoutineNames(scope).required((RoutineName) name).id()), CatalogNames.text(name));
-case ALL_FUNCTIONS -> allOf(Kind.FUNCTION, schema(name), catalog.functions(), FunctionDefinition::id, FunctionDefinition::name);
+      case ALL_SEQUENCES ->
+          allOf(
+              Kind.SEQUENCE,
+              schema(name),
+              catalog.sequences().values(),
+              SequenceDefinition::id,
+              SequenceDefinition::name);
+      case FUNCTION ->
+          Map.of(
+              SecuredObject.of(
+                  Kind.FUNCTION, new RoutineNames(scope).required((RoutineName) name).id()),
+              CatalogNames.text(name));
+      case ALL_FUNCTIONS ->
+          allOf(
+              Kind.FUNCTION,
+              schema(name),
+              catalog.functions(),
+              FunctionDefinition::id,
+              FunctionDefinition::name);
     };
   }
 
@@ -201,18 +222,33 @@ case ALL_FUNCTIONS -> allOf(Kind.FUNCTION, schema(name), catalog.functions(), Fu
   }
 
   private Map<SecuredObject, String> allTables(String schema) {
-    Map<SecuredObject, String> found = allOf(Kind.TABLE, schema, catalog.tables().values(), TableDefinition::id, TableDefinition::name);
-found.putAll(allOf(Kind.VIEW, schema, catalog.views().values(), ViewDefinition::id, ViewDefinition::name));
-return found;
-}
+    Map<SecuredObject, String> found =
+        allOf(
+            Kind.TABLE,
+            schema,
+            catalog.tables().values(),
+            TableDefinition::id,
+            TableDefinition::name);
+    found.putAll(
+        allOf(
+            Kind.VIEW, schema, catalog.views().values(), ViewDefinition::id, ViewDefinition::name));
+    return found;
+  }
 
-private static <T> Map<SecuredObject, String> allOf(Kind kind, String schema, Collection<T> objects, ToLongFunction<T> id, Function<T, QualifiedName> name) {
-Map<SecuredObject, String> found = new LinkedHashMap<>();
-for (T object : objects) {
-if (name.apply(object).schema().equals(schema)) { found.put(SecuredObject.of(kind, id.applyAsLong(object)), name.apply(object).toString()); }
-}
-return found;
-}
+  private static <T> Map<SecuredObject, String> allOf(
+      Kind kind,
+      String schema,
+      Collection<T> objects,
+      ToLongFunction<T> id,
+      Function<T, QualifiedName> name) {
+    Map<SecuredObject, String> found = new LinkedHashMap<>();
+    for (T object : objects) {
+      if (name.apply(object).schema().equals(schema)) {
+        found.put(SecuredObject.of(kind, id.applyAsLong(object)), name.apply(object).toString());
+      }
+    }
+    return found;
+  }
 
   private void roles(GrantStatement.Clauses clauses) {
     Map<String, RoleDefinition> changed = new LinkedHashMap<>();

@@ -2,6 +2,7 @@ package io.phenixdb.planner.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.ddl.alter.AddColumn;
@@ -14,6 +15,7 @@ import io.phenixdb.parser.ddl.alter.AlterVersioning;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
 import io.phenixdb.parser.ddl.alter.DropTierPolicy;
+import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.RenameConstraint;
 import io.phenixdb.parser.ddl.alter.RenameTable;
@@ -29,6 +31,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
@@ -49,12 +52,16 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +71,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans ALTER TABLE. Actions take effect in their order; all changes are made together.
@@ -87,6 +95,9 @@ public final class AlterTablePlanner {
     if (view != null) {
       return ofView(statement, view);
     }
+    if (table == null && ofOtherRelation(statement) instanceof Command other) {
+      return other;
+    }
     if (table == null && statement.ifExists()) {
       return DdlScope.skipped(
           statement.title(),
@@ -102,13 +113,18 @@ public final class AlterTablePlanner {
         return setTier(found, setTier);
       }
     }
-    if (found.query() != null
-        && statement.actions().stream().allMatch(SetRowSecurity.class::isInstance)) {
-      Alteration security = new Alteration(scope, found);
-      statement.actions().forEach(action -> apply(security, action));
-      return DdlScope.changed(statement.title(), security.after);
+    if (statement.actions().size() > 1
+        && statement.actions().stream().noneMatch(AlterTablePlanner::needsOthers)
+        && !statement.actions().stream().allMatch(AddColumn.class::isInstance)) {
+      return oneByOne(statement, found);
     }
-    var unused = scope.names().filledByUsers(statement.table());
+    if (found.query() == null
+        || !statement.actions().stream()
+            .allMatch(action ->
+                action instanceof SetRowSecurity
+                    || (RenamePlanner.renames(action) && found.continuous() == null))) {
+      var unused = scope.names().filledByUsers(statement.table());
+    }
     Alteration alteration = new Alteration(scope, found);
     for (SqlNode action : statement.actions()) {
       apply(alteration, action);
@@ -120,10 +136,83 @@ public final class AlterTablePlanner {
     return alteration.command(statement.title());
   }
 
+  /** Whether an action may be valid only together with the others of its statement. */
+  private static boolean needsOthers(SqlNode action) {
+    return action instanceof AddPeriod
+        || action instanceof AlterVersioning
+        || action instanceof SetTiering
+        || RenamePlanner.renames(action);
+  }
+
+  /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
+  private static Command oneByOne(AlterTable statement, TableDefinition table) {
+    return new Command.Script(
+        statement.title(),
+        statement.actions().stream()
+            .sorted(Comparator.comparing(action -> !(action instanceof DropConstraint)))
+            .map(action ->
+                CanonicalText.of(
+                    new AlterTable(
+                        SqlParserPos.ZERO,
+                        new SqlIdentifier(
+                            List.of(table.name().schema(), table.name().name()), SqlParserPos.ZERO),
+                        false,
+                        SqlNodeList.of(action))))
+            .toList());
+  }
+
+  /** The renaming of a sequence or an index; null for anything else. */
+  private @Nullable Command ofOtherRelation(AlterTable statement) {
+    SqlNode action = statement.actions().getFirst();
+    if (statement.actions().size() > 1 || !RenamePlanner.renames(action)) {
+      return null;
+    }
+    if (scope.names().find(statement.table(), scope.catalog()::sequence)
+        instanceof SequenceDefinition sequence) {
+      return new RenamePlanner(scope).sequence(statement, sequence, action);
+    }
+    IndexRenewal indexes = new IndexRenewal(scope);
+    if (!(indexes.tableOf(statement.table()) instanceof TableDefinition table)
+        || !(action instanceof RenameTable rename)) {
+      return null;
+    }
+    String old = CatalogNames.last(statement.table());
+    QualifiedName name =
+        new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName()));
+    Alteration alteration = new Alteration(scope, table);
+    if (table.keys().stream().anyMatch(key -> key.name().equals(old))) {
+      renameConstraint(
+          alteration,
+          new RenameConstraint(rename.getParserPosition(), statement.table(), rename.newName()));
+    }
+    indexes.rename(alteration, index -> index.name().equals(old) ? name : index);
+    return alteration.command(statement.title());
+  }
+
+  private void apply(Alteration alteration, NamedAction action) {
+    switch (action.action()) {
+      case SET_SCHEMA -> new RenamePlanner(scope).table(alteration, action);
+      case VALIDATE -> new ConstraintStates(alteration, action).validate();
+      case NOT_DEFERRABLE -> new ConstraintStates(alteration, action).time(false, false);
+      case DEFERRABLE -> new ConstraintStates(alteration, action).time(true, false);
+      case DEFERRED -> new ConstraintStates(alteration, action).time(true, true);
+      case ENABLE_TRIGGER, DISABLE_TRIGGER -> {
+        String name = CatalogNames.last(action.name());
+        List<TriggerDefinition> triggers =
+            name.equals("user")
+                ? scope.catalog().triggersOf(alteration.table.id())
+                : List.of(new TriggerPlanner(scope).required(action, alteration.table, name));
+        triggers.forEach(trigger ->
+            alteration.after.add(
+                new CatalogChange.PutTrigger(
+                    trigger.disabled(action.action() == NamedAction.Kind.DISABLE_TRIGGER))));
+      }
+    }
+  }
+
   private Command ofView(AlterTable statement, ViewDefinition view) {
-    if (statement.actions().size() == 1
-        && statement.actions().getFirst() instanceof RenameTable rename) {
-      return new RenamePlanner(scope).view(statement, view, rename);
+    if (statement.actions().size() == 1 && RenamePlanner.renames(statement.actions().getFirst())) {
+      return new RenamePlanner(scope).view(statement, view, statement.actions().getFirst());
     }
     TableDefinition parent = scope.catalog().partitioned(view.id());
     if (parent != null) {
@@ -140,7 +229,7 @@ public final class AlterTablePlanner {
 
   private static boolean concernsDependents(SqlNode action) {
     return action instanceof RenameColumn
-        || action instanceof RenameTable
+        || RenamePlanner.renames(action)
         || action instanceof SetColumnType;
   }
 
@@ -170,6 +259,7 @@ public final class AlterTablePlanner {
       case RenameColumn rename -> new RenamePlanner(scope).column(alteration, rename);
       case RenameTable rename -> new RenamePlanner(scope).table(alteration, rename);
       case RenameConstraint rename -> renameConstraint(alteration, rename);
+      case NamedAction named -> apply(alteration, named);
       case AddConstraint add -> addConstraint(alteration, add.constraint());
       case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
       case SetColumnDefault set -> setDefault(alteration, set);
@@ -231,6 +321,15 @@ public final class AlterTablePlanner {
   private void addConstraint(Alteration alteration, TableConstraint constraint) {
     TableDraft draft = alteration.draft;
     new ConstraintPlanner(scope).add(draft, constraint, null);
+    if (constraint.timing().notValid()) {
+      if (constraint.constraintKind() == TableConstraint.Kind.CHECK) {
+        draft.checks.add(draft.checks.removeLast().withNotValid(true));
+        return;
+      }
+      if (constraint.constraintKind() == TableConstraint.Kind.FOREIGN_KEY) {
+        return;
+      }
+    }
     switch (constraint.constraintKind()) {
       case UNIQUE -> {
         if (constraint.period() != null) {
@@ -309,8 +408,10 @@ public final class AlterTablePlanner {
     draft.uniqueKeys.replaceAll(
         key -> key.name().equals(old) ? new KeyDefinition(name, key.columns()) : key);
     draft.foreignKeys.replaceAll(key -> key.name().equals(old) ? key.named(name) : key);
-    draft.checks.replaceAll(
-        check -> check.name().equals(old) ? new CheckDefinition(name, check.sql()) : check);
+    draft.checks.replaceAll(check ->
+        check.name().equals(old)
+            ? new CheckDefinition(name, check.sql(), check.notValid())
+            : check);
   }
 
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {

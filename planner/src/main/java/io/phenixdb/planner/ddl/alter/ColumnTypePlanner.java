@@ -31,7 +31,10 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.util.SqlShuttle;
 
@@ -64,27 +67,38 @@ final class ColumnTypePlanner {
               + "\" gives the age of rows for TIERING: it must be a DATE or TIMESTAMP",
           "write ALTER TABLE ... SET TIERING NONE first");
     }
-    if (!type.equals(column.type()) || set.using() != null) {
+    SqlNode using =
+        isPlainCast(set, column, type) && ColumnChanges.widens(column.type(), type)
+            ? null
+            : set.using();
+    if (!type.equals(column.type()) || using != null) {
       refuseFollowed(alteration.table, set, column);
     }
     boolean widens = ColumnChanges.widens(column.type(), type);
-    SqlNode using = set.using();
     if (using != null || (!widens && !type.equals(column.type()))) {
       refuseGenerating(draft, set, column);
       convert(alteration, set, ordinal, type);
-      return;
-    }
-    draft.columns.set(ordinal, ColumnChanges.typed(column, type));
-    if (!type.equals(column.type())) {
-      widenGenerated(draft, set, column);
+    } else {
+      draft.columns.set(ordinal, ColumnChanges.typed(column, type));
+      if (!type.equals(column.type())) {
+        widenGenerated(draft, set, column);
+      }
     }
     SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
     if (sequence != null && !type.equals(column.type())) {
-      alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
       alteration.after.add(
-          new CatalogChange.CreateSequence(
+          new CatalogChange.AlterSequence(
               SequencePlanner.widened(sequence, column.type().kind(), type.kind())));
     }
+  }
+
+  /** Whether USING does no more than cast the column to its new type. */
+  private boolean isPlainCast(SetColumnType set, ColumnDefinition column, DataType type) {
+    return set.using() instanceof SqlCall cast
+        && cast.getKind() == SqlKind.CAST
+        && cast.operand(0) instanceof SqlIdentifier name
+        && name.names.equals(List.of(column.name()))
+        && scope.queries().type(cast.operand(1)).equals(type);
   }
 
   private void convert(Alteration alteration, SetColumnType set, int ordinal, DataType type) {
@@ -99,7 +113,9 @@ final class ColumnTypePlanner {
               + " theirs",
           "choose a type that holds the old values as they are, or add a column and fill it");
     }
-    if (column.identity() != IdentityKind.NONE || column.isGenerated()) {
+    boolean integer =
+        Set.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT).contains(type.kind());
+    if ((column.identity() != IdentityKind.NONE && !integer) || column.isGenerated()) {
       throw StatementErrors.unsupported(
           set,
           "column \""

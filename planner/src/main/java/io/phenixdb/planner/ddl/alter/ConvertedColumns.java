@@ -5,6 +5,7 @@ import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
@@ -60,8 +61,8 @@ final class ConvertedColumns {
   List<CatalogChange> before(TableDraft draft) {
     TableDraft open = new TableDraft(draft.definition());
     columns.forEach((ordinal, old) -> {
-      open.columns.set(ordinal, ColumnChanges.nullable(open.columns.get(ordinal), true));
-      open.columns.add(ColumnChanges.named(ColumnChanges.nullable(old, true), old(old.name())));
+      open.columns.set(ordinal, plain(open.columns.get(ordinal)));
+      open.columns.add(ColumnChanges.named(plain(old), old(old.name())));
     });
     if (open.primaryKey != null && concerns(open.primaryKey.columns())) {
       open.primaryKey = null;
@@ -89,5 +90,9 @@ final class ConvertedColumns {
                         index.columns(),
                         index.unique()))));
     return changes;
+  }
+
+  private static ColumnDefinition plain(ColumnDefinition column) {
+    return ColumnChanges.nullable(ColumnChanges.identified(column, IdentityKind.NONE, 0), true);
   }
 }

@@ -144,7 +144,8 @@ public final class StoredTexts {
         new CheckDefinition(
             check.name(),
             requireNonNull(
-                text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null))));
+                text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null)),
+            check.notValid()));
     if (table.query() instanceof String query) {
       draft.query =
           rewriting.apply(

@@ -1,152 +1,228 @@
 package io.phenixdb.planner.ddl.routine;
 
+import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.routine.Body;
-import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.command.Command;
 import io.phenixdb.parser.routine.CreateFunction;
-import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.parser.routine.RoutineName;
+import io.phenixdb.parser.routine.RoutineStatement;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.routine.FunctionBody;
+import io.phenixdb.planner.routine.RoutineTypes;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.parser.routine.RoutineName;
-import io.phenixdb.parser.routine.RoutineStatement;
-import io.phenixdb.planner.routine.RoutineTypes;
-import io.phenixdb.parser.routine.Sql;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.parser.routine.TypeReference;
-import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
-
+import org.jspecify.annotations.Nullable;
 
 /** Plans the definitions of functions and procedures. */
 public final class FunctionPlanner {
-private final DdlScope scope;
-private final RoutineTypes types;
-private final RoutineNames names;
+  private final DdlScope scope;
+  private final RoutineTypes types;
+  private final RoutineNames names;
 
-/** Plans with the catalog and the names of a statement. */
-public FunctionPlanner(DdlScope scope) {
-this.scope = scope;
-this.types = new RoutineTypes(scope.context(), scope.queries());
-this.names = new RoutineNames(scope);
-}
+  /** Plans with the catalog and the names of a statement. */
+  public FunctionPlanner(DdlScope scope) {
+    this.scope = scope;
+    this.types = new RoutineTypes(scope.context(), scope.queries());
+    this.names = new RoutineNames(scope);
+  }
 
-/** Plans CREATE FUNCTION and CREATE PROCEDURE. */
-public Command create(CreateFunction statement) {
-CreateFunction.Clauses clauses = statement.clauses();
-QualifiedName name = scope.names().created(new SqlIdentifier(clauses.name(), statement.getParserPosition()));
-FunctionDefinition fresh = definition(0, name, clauses, null);
-check(statement, fresh);
-FunctionDefinition known = names.twin(fresh);
-if (known != null) { requireReplaceable(statement, known, fresh); }
-return put(statement, definition(known == null ? scope.newId() : known.id(), name, clauses, known));
-}
+  /** Plans CREATE FUNCTION and CREATE PROCEDURE. */
+  public Command create(CreateFunction statement) {
+    CreateFunction.Clauses clauses = statement.clauses();
+    QualifiedName name =
+        scope.names().created(new SqlIdentifier(clauses.name(), statement.getParserPosition()));
+    FunctionDefinition fresh = definition(0, name, clauses, null);
+    check(statement, fresh);
+    FunctionDefinition known = names.twin(fresh);
+    if (known != null) {
+      requireReplaceable(statement, known, fresh);
+    }
+    return put(
+        statement, definition(known == null ? scope.newId() : known.id(), name, clauses, known));
+  }
 
-private static Command put(Statement statement, FunctionDefinition function) {
-return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutFunction(function)));
-}
+  private static Command put(Statement statement, FunctionDefinition function) {
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutFunction(function)));
+  }
 
-private FunctionDefinition definition(long id, QualifiedName name, CreateFunction.Clauses clauses, @Nullable FunctionDefinition replaced) {
-boolean restricted = replaced != null && replaced.traits().restricted();
-FunctionDefinition plain = new FunctionDefinition(id, name, clauses.parameters().stream().map(RoutineNames::parameter).toList(), clauses.result(),
-clauses.columns().stream().map(RoutineNames::parameter).toList(), clauses.rows(),
-clauses.procedural() ? FunctionDefinition.Language.PLPGSQL : FunctionDefinition.Language.SQL, clauses.body(), false, replaced == null ? null : replaced.comment(),
-new FunctionDefinition.Options(clauses.procedure(), null, false, Map.of(), restricted));
-return changed(plain.withTypes(this::resolved), clauses.traits());
-}
+  private FunctionDefinition definition(
+      long id,
+      QualifiedName name,
+      CreateFunction.Clauses clauses,
+      @Nullable FunctionDefinition replaced) {
+    boolean restricted = replaced != null && replaced.traits().restricted();
+    FunctionDefinition plain =
+        new FunctionDefinition(
+            id,
+            name,
+            clauses.parameters().stream().map(RoutineNames::parameter).toList(),
+            clauses.result(),
+            clauses.columns().stream().map(RoutineNames::parameter).toList(),
+            clauses.rows(),
+            clauses.procedural()
+                ? FunctionDefinition.Language.PLPGSQL
+                : FunctionDefinition.Language.SQL,
+            clauses.body(),
+            false,
+            replaced == null ? null : replaced.comment(),
+            new FunctionDefinition.Options(clauses.procedure(), null, false, Map.of(), restricted));
+    return changed(plain.withTypes(this::resolved), clauses.traits());
+  }
 
-/** A type as it is stored: one that is taken from a column does not follow that column. */
-private String resolved(String type) {
-return TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF ? types.scalar(type).toString() : type;
-}
+  /** A type as it is stored: one that is taken from a column does not follow that column. */
+  private String resolved(String type) {
+    return TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
+        ? types.scalar(type).toString()
+        : type;
+  }
 
-private static FunctionDefinition changed(FunctionDefinition function, CreateFunction.Traits traits) {
-FunctionDefinition.Options old = function.traits();
-Map<String, String> settings = new HashMap<>(traits.settings().containsKey("all") ? Map.of() : old.settings());
-traits.settings().forEach((name, value) -> settings.compute(name, (key, before) -> value.orElse(null)));
-return function.with(Objects.requireNonNullElse(traits.strict(), function.strict()),
-new FunctionDefinition.Options(old.procedure(), traits.volatility() == null ? old.volatility() : FunctionDefinition.Volatility.valueOf(traits.volatility()),
-Objects.requireNonNullElse(traits.definer(), old.definer()), settings, old.restricted()));
-}
+  private static FunctionDefinition changed(
+      FunctionDefinition function, CreateFunction.Traits traits) {
+    FunctionDefinition.Options old = function.traits();
+    Map<String, String> settings =
+        new HashMap<>(traits.settings().containsKey("all") ? Map.of() : old.settings());
+    traits
+        .settings()
+        .forEach((name, value) -> settings.compute(name, (key, before) -> value.orElse(null)));
+    return function.with(
+        Objects.requireNonNullElse(traits.strict(), function.strict()),
+        new FunctionDefinition.Options(
+            old.procedure(),
+            traits.volatility() == null
+                ? old.volatility()
+                : FunctionDefinition.Volatility.valueOf(traits.volatility()),
+            Objects.requireNonNullElse(traits.definer(), old.definer()),
+            settings,
+            old.restricted()));
+  }
 
-/** Refuses types that do not exist and syntax errors. The tables that a body names may come later. */
-private void check(CreateFunction statement, FunctionDefinition function) {
-for (Parameter parameter : function.parameters()) {
-if (types.scalar(parameter.type()).component() == null && parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
-throw invalid(statement, "a VARIADIC parameter must be an array");
-}}
-boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
-if (function.isOfTriggers() && (!procedural || !function.parameters().isEmpty())) {
-throw invalid(statement, "a trigger function is written in PL/pgSQL and has no parameters");
-}
-// A dump defines a function before the table whose rows it returns.
-if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) { var unused = types.result(function); }
-checkSyntax(procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false));
-}
+  /**
+   * Refuses types that do not exist and syntax errors. The tables that a body names may come later.
+   */
+  private void check(CreateFunction statement, FunctionDefinition function) {
+    for (Parameter parameter : function.parameters()) {
+      if (types.scalar(parameter.type()).component() == null
+          && parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
+        throw invalid(statement, "a VARIADIC parameter must be an array");
+      }
+    }
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    if (function.isOfTriggers() && (!procedural || !function.parameters().isEmpty())) {
+      throw invalid(statement, "a trigger function is written in PL/pgSQL and has no parameters");
+    }
+    // A dump defines a function before the table whose rows it returns.
+    if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) {
+      var unused = types.result(function);
+    }
+    checkSyntax(
+        procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false),
+        function.parameters().stream().map(Parameter::name).toList());
+  }
 
-/** Refuses a body with a statement that cannot be parsed. */
-static void checkSyntax(Body body) {
-for (Sql sql : body.statements()) {
-try { var unused = PhenixParser.parseStatement(sql.text()); } catch (ParseError e) {
-// What is not supported may stand in a branch that never runs.
-if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {
-throw StatementErrors.at(null, SqlState.SYNTAX_ERROR, "line " + sql.line() + " of the body: " + e.sentence());
-}}}
-}
+  /** Refuses a body with a statement that cannot be parsed. */
+  static void checkSyntax(Body body, List<String> parameters) {
+    for (Sql sql : body.statements()) {
+      try {
+        var unused = FunctionBody.parse(sql.text(), parameters);
+      } catch (ParseError e) {
+        // What is not supported may stand in a branch that never runs.
+        if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {
+          throw StatementErrors.at(
+              null, SqlState.SYNTAX_ERROR, "line " + sql.line() + " of the body: " + e.sentence());
+        }
+      }
+    }
+  }
 
-private static RuntimeException invalid(SqlNode place, String why) { return StatementErrors.at(place, SqlState.INVALID_FUNCTION_DEFINITION, why); }
+  private static RuntimeException invalid(SqlNode place, String why) {
+    return StatementErrors.at(place, SqlState.INVALID_FUNCTION_DEFINITION, why);
+  }
 
-private static void requireReplaceable(CreateFunction statement, FunctionDefinition known, FunctionDefinition fresh) {
-if (!statement.clauses().replace()) {
-throw StatementErrors.at(statement, SqlState.DUPLICATE_FUNCTION, "function \"" + known.name().name() + "\" already exists with the same argument types", "write CREATE OR REPLACE");
-}
-if (known.isOfTriggers() != fresh.isOfTriggers() || known.traits().procedure() != fresh.traits().procedure()) {
-throw invalid(statement, "the kind of routine " + known.name().name() + " cannot change; drop it first");
-}
-}
+  private static void requireReplaceable(
+      CreateFunction statement, FunctionDefinition known, FunctionDefinition fresh) {
+    if (!statement.clauses().replace()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.DUPLICATE_FUNCTION,
+          "function \"" + known.name().name() + "\" already exists with the same argument types",
+          "write CREATE OR REPLACE");
+    }
+    if (known.isOfTriggers() != fresh.isOfTriggers()
+        || known.traits().procedure() != fresh.traits().procedure()) {
+      throw invalid(
+          statement,
+          "the kind of routine " + known.name().name() + " cannot change; drop it first");
+    }
+  }
 
-/** Plans the other statements about routines and triggers. */
-public Command plan(RoutineStatement statement) {
-return switch (statement.action()) {
-case RoutineStatement.Drop drop -> drop(statement, drop);
-case RoutineStatement.Alter alter -> put(statement, changed(names.required(alter.name()), alter.traits()));
-case RoutineStatement.Comment comment -> put(statement, names.required(comment.name()).withComment(comment.comment()));
-case RoutineStatement.Rename rename -> put(statement, renamed(statement, rename));
-case RoutineStatement.DropTrigger drop -> new TriggerPlanner(scope).drop(statement, drop);
-case RoutineStatement.RenameTrigger rename -> new TriggerPlanner(scope).rename(statement, rename);
-case RoutineStatement.Do block -> CallPlanner.anonymous(block.body(), scope);
-};
-}
+  /** Plans the other statements about routines and triggers. */
+  public Command plan(RoutineStatement statement) {
+    return switch (statement.action()) {
+      case RoutineStatement.Drop drop -> drop(statement, drop);
+      case RoutineStatement.Alter alter ->
+          put(statement, changed(names.required(alter.name()), alter.traits()));
+      case RoutineStatement.Comment comment ->
+          put(statement, names.required(comment.name()).withComment(comment.comment()));
+      case RoutineStatement.Rename rename -> put(statement, renamed(statement, rename));
+      case RoutineStatement.DropTrigger drop -> new TriggerPlanner(scope).drop(statement, drop);
+      case RoutineStatement.RenameTrigger rename ->
+          new TriggerPlanner(scope).rename(statement, rename);
+      case RoutineStatement.Do block -> CallPlanner.anonymous(block.body(), scope);
+    };
+  }
 
-private FunctionDefinition renamed(SqlNode place, RoutineStatement.Rename rename) {
-FunctionDefinition function = names.required(rename.name());
-String old = function.name().name();
-String schema = scope.context().schemaNamed(Objects.requireNonNullElse(rename.schema(), function.name().schema()));
-FunctionDefinition renamed = function.named(new QualifiedName(schema, Objects.requireNonNullElse(rename.newName(), old)));
-if (names.twin(renamed) != null) { throw StatementErrors.at(place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists"); }
-new DependentTexts(scope).requireValid(place, "rename function " + old, List.of(new CatalogChange.PutFunction(renamed)), text -> DependentTexts.mentions(text.sql(), old));
-return renamed;
-}
+  private FunctionDefinition renamed(SqlNode place, RoutineStatement.Rename rename) {
+    FunctionDefinition function = names.required(rename.name());
+    String old = function.name().name();
+    String schema =
+        scope
+            .context()
+            .schemaNamed(Objects.requireNonNullElse(rename.schema(), function.name().schema()));
+    FunctionDefinition renamed =
+        function.named(
+            new QualifiedName(schema, Objects.requireNonNullElse(rename.newName(), old)));
+    if (names.twin(renamed) != null) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists");
+    }
+    new DependentTexts(scope)
+        .requireValid(
+            place,
+            "rename function " + old,
+            List.of(new CatalogChange.PutFunction(renamed)),
+            text -> DependentTexts.mentions(text.sql(), old));
+    return renamed;
+  }
 
-private Command drop(RoutineStatement statement, RoutineStatement.Drop drop) {
-DropSet drops = new DropSet(scope, drop.cascade());
-for (RoutineName name : drop.names()) {
-FunctionDefinition function = drop.ifExists() ? names.find(name) : names.required(name);
-if (function != null) { drops.add(function); }
-}
-List<CatalogChange> changes = drops.changes(statement);
-return changes.isEmpty() ? DdlScope.skipped(statement.title(), "function \"" + CatalogNames.text(drop.names().getFirst()) + "\" does not exist") : DdlScope.changed(statement.title(), changes);
-}
+  private Command drop(RoutineStatement statement, RoutineStatement.Drop drop) {
+    DropSet drops = new DropSet(scope, drop.cascade());
+    for (RoutineName name : drop.names()) {
+      FunctionDefinition function = drop.ifExists() ? names.find(name) : names.required(name);
+      if (function != null) {
+        drops.add(function);
+      }
+    }
+    List<CatalogChange> changes = drops.changes(statement);
+    return changes.isEmpty()
+        ? DdlScope.skipped(
+            statement.title(),
+            "function \"" + CatalogNames.text(drop.names().getFirst()) + "\" does not exist")
+        : DdlScope.changed(statement.title(), changes);
+  }
 }

@@ -1,14 +1,13 @@
 package io.phenixdb.planner.ddl.routine;
 
-import io.phenixdb.parser.routine.RoutineStatement;
-import org.apache.calcite.sql.SqlNode;
-import io.phenixdb.planner.ddl.follow.StoredText;
-import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.parser.routine.CreateTrigger;
+import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -16,6 +15,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TRIGGER and DROP TRIGGER. */
@@ -47,7 +47,7 @@ public final class TriggerPlanner {
       CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
     }
     FunctionDefinition function = function(statement);
-CreateTrigger.Options options = clauses.options();
+    CreateTrigger.Options options = clauses.options();
     TriggerDefinition trigger =
         new TriggerDefinition(
             known == null ? scope.newId() : known.id(),
@@ -59,28 +59,57 @@ CreateTrigger.Options options = clauses.options();
             clauses.condition(),
             clauses.eachRow(),
             function.id(),
-            clauses.arguments(), new TriggerDefinition.Options(options.oldTable(), options.newTable(), options.deferrable(), options.deferred(), false));
-check(statement, trigger, table);
+            clauses.arguments(),
+            new TriggerDefinition.Options(
+                options.oldTable(),
+                options.newTable(),
+                options.deferrable(),
+                options.deferred(),
+                false));
+    check(statement, trigger, table);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
   }
 
   private void check(SqlNode place, TriggerDefinition trigger, TableDefinition table) {
-TriggerDefinition.Options options = trigger.traits();
-boolean tables = options.oldTable() != null || options.newTable() != null;
-if (trigger.before() && (tables || options.deferrable())) {
-throw StatementErrors.at(place, SqlState.INVALID_OBJECT_DEFINITION, "only an AFTER trigger has transition tables or can be deferred");
-}
-if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE) && (trigger.eachRow() || tables)) {
-throw StatementErrors.unsupported(place, "a TRUNCATE trigger sees no rows", "write FOR EACH STATEMENT, without REFERENCING");
-}
-if (trigger.condition() instanceof String condition) {
-var unused = scope.queries().columns(new StoredText("trigger " + trigger.name(), StoredText.Kind.TRIGGER, condition, table.name(), table.id(), table, null).asQuery());
-}
-}
+    TriggerDefinition.Options options = trigger.traits();
+    boolean tables = options.oldTable() != null || options.newTable() != null;
+    if (trigger.before() && (tables || options.deferrable())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "only an AFTER trigger has transition tables or can be deferred");
+    }
+    if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE)
+        && (trigger.eachRow() || tables)) {
+      throw StatementErrors.unsupported(
+          place,
+          "a TRUNCATE trigger sees no rows",
+          "write FOR EACH STATEMENT, without REFERENCING");
+    }
+    if (trigger.condition() instanceof String condition) {
+      var unused =
+          scope
+              .queries()
+              .columns(
+                  new StoredText(
+                          "trigger " + trigger.name(),
+                          StoredText.Kind.TRIGGER,
+                          condition,
+                          table.name(),
+                          table.id(),
+                          table,
+                          null)
+                      .asQuery());
+    }
+  }
 
-private FunctionDefinition function(CreateTrigger statement) {
+  private FunctionDefinition function(CreateTrigger statement) {
     List<String> name = statement.clauses().function();
-    FunctionDefinition function = UserFunctionNames.named(name, scope.context()).stream().filter(each -> each.inputs().isEmpty()).findFirst().orElse(null);
+    FunctionDefinition function =
+        UserFunctionNames.named(name, scope.context()).stream()
+            .filter(each -> each.inputs().isEmpty())
+            .findFirst()
+            .orElse(null);
     if (function == null) {
       throw StatementErrors.at(
           statement,
@@ -105,28 +134,42 @@ private FunctionDefinition function(CreateTrigger statement) {
 
   /** Plans DROP TRIGGER. */
   Command drop(RoutineStatement statement, RoutineStatement.DropTrigger drop) {
-SqlIdentifier written = new SqlIdentifier(drop.table(), statement.getParserPosition());
-TableDefinition table = drop.ifExists() ? scope.names().findTable(written) : scope.names().table(written);
-if (table == null || (drop.ifExists() && find(table, drop.name()) == null)) {
-return DdlScope.skipped(statement.title(), missing(drop.name(), drop.table().getLast()));
-}
-return DdlScope.changed(statement.title(), List.of(new CatalogChange.DropTrigger(required(statement, table, drop.name()).id())));
-}
+    SqlIdentifier written = new SqlIdentifier(drop.table(), statement.getParserPosition());
+    TableDefinition table =
+        drop.ifExists() ? scope.names().findTable(written) : scope.names().table(written);
+    if (table == null || (drop.ifExists() && find(table, drop.name()) == null)) {
+      return DdlScope.skipped(statement.title(), missing(drop.name(), drop.table().getLast()));
+    }
+    return DdlScope.changed(
+        statement.title(),
+        List.of(new CatalogChange.DropTrigger(required(statement, table, drop.name()).id())));
+  }
 
-/** Plans ALTER TRIGGER. */
-Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
-TableDefinition table = scope.names().table(new SqlIdentifier(rename.table(), statement.getParserPosition()));
-if (find(table, rename.newName()) != null) { throw StatementErrors.at(statement, SqlState.DUPLICATE_OBJECT, "trigger \"" + rename.newName() + "\" already exists"); }
-TriggerDefinition renamed = required(statement, table, rename.name()).named(rename.newName());
-return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(renamed)));
-}
+  /** Plans ALTER TRIGGER. */
+  Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
+    TableDefinition table =
+        scope.names().table(new SqlIdentifier(rename.table(), statement.getParserPosition()));
+    if (find(table, rename.newName()) != null) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.DUPLICATE_OBJECT,
+          "trigger \"" + rename.newName() + "\" already exists");
+    }
+    TriggerDefinition renamed = required(statement, table, rename.name()).named(rename.newName());
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(renamed)));
+  }
 
-/** A trigger of a table; 42704 when there is none of the name. */
-public TriggerDefinition required(SqlNode place, TableDefinition table, String name) {
-TriggerDefinition trigger = find(table, name);
-if (trigger == null) { throw StatementErrors.at(place, SqlState.UNDEFINED_OBJECT, missing(name, table.name().name())); }
-return trigger;
-}
+  /** A trigger of a table; 42704 when there is none of the name. */
+  public TriggerDefinition required(SqlNode place, TableDefinition table, String name) {
+    TriggerDefinition trigger = find(table, name);
+    if (trigger == null) {
+      throw StatementErrors.at(
+          place, SqlState.UNDEFINED_OBJECT, missing(name, table.name().name()));
+    }
+    return trigger;
+  }
 
-private static String missing(String trigger, String table) { return "trigger \"" + trigger + "\" for table \"" + table + "\" does not exist"; }
+  private static String missing(String trigger, String table) {
+    return "trigger \"" + trigger + "\" for table \"" + table + "\" does not exist";
+  }
 }

@@ -207,10 +207,14 @@ public final class DdlText {
             + ObjectText.name(referenced.name())
             + ' '
             + ObjectText.columns(referenced, key.referencedColumns());
-    return text
-        + action("DELETE", key.onDelete())
-        + action("UPDATE", key.onUpdate())
-        + (key.deferred() ? " DEFERRABLE INITIALLY DEFERRED" : "");
+    return text + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate()) + timing(key);
+  }
+
+  /** The clauses that say when a foreign key is checked, each with a blank before it. */
+  public static String timing(ForeignKeyDefinition key) {
+    return (key.deferrable() ? " DEFERRABLE" : "")
+        + (key.deferred() ? " INITIALLY DEFERRED" : "")
+        + (key.notValid() ? " NOT VALID" : "");
   }
 
   private static String action(String event, @Nullable ReferentialAction action) {

@@ -1,11 +1,5 @@
 package io.phenixdb.planner.ddl.session;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.parser.statement.SetConstraints;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.parser.statement.AlterNodes;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.BeginTransaction;
@@ -13,6 +7,7 @@ import io.phenixdb.parser.statement.ChannelStatement;
 import io.phenixdb.parser.statement.DiscardState;
 import io.phenixdb.parser.statement.LockTables;
 import io.phenixdb.parser.statement.RollbackTransaction;
+import io.phenixdb.parser.statement.SetConstraints;
 import io.phenixdb.parser.statement.SetParameter;
 import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.TransactionMode;
@@ -20,12 +15,17 @@ import io.phenixdb.parser.statement.UseSchema;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
+import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
@@ -101,33 +101,49 @@ public final class SessionPlanner {
   }
 
   /** Plans SET CONSTRAINTS. */
-public Command constraints(SetConstraints statement) {
-List<QualifiedName> names = new ArrayList<>();
-for (SqlNode written : statement.names()) {
-SqlIdentifier name = (SqlIdentifier) written;
-QualifiedName found = scope.context().find(name.names, each -> isDeferrable(each) == null ? null : each);
-if (found == null) { throw StatementErrors.at(name, SqlState.UNDEFINED_OBJECT, "constraint \"" + CatalogNames.text(name) + "\" does not exist"); }
-if (statement.deferred() && Boolean.FALSE.equals(isDeferrable(found))) {
-throw StatementErrors.at(name, SqlState.WRONG_OBJECT_TYPE, "constraint \"" + found.name() + "\" is not deferrable");
-}
-names.add(found);
-}
-return new Command.SetConstraints(names, statement.deferred());
-}
+  public Command constraints(SetConstraints statement) {
+    List<QualifiedName> names = new ArrayList<>();
+    for (SqlNode written : statement.names()) {
+      SqlIdentifier name = (SqlIdentifier) written;
+      QualifiedName found =
+          scope.context().find(name.names, each -> isDeferrable(each) == null ? null : each);
+      if (found == null) {
+        throw StatementErrors.at(
+            name,
+            SqlState.UNDEFINED_OBJECT,
+            "constraint \"" + CatalogNames.text(name) + "\" does not exist");
+      }
+      if (statement.deferred() && Boolean.FALSE.equals(isDeferrable(found))) {
+        throw StatementErrors.at(
+            name,
+            SqlState.WRONG_OBJECT_TYPE,
+            "constraint \"" + found.name() + "\" is not deferrable");
+      }
+      names.add(found);
+    }
+    return new Command.SetConstraints(names, statement.deferred());
+  }
 
-/** Whether a constraint of a schema is deferrable; null when there is none of the name. */
-private @Nullable Boolean isDeferrable(QualifiedName name) {
-Boolean found = null;
-for (TableDefinition table : scope.catalog().tables().values()) {
-if (!table.name().schema().equals(name.schema())) { continue; }
-if (table.foreignKeys().stream().anyMatch(key -> key.deferrable() && key.name().equals(name.name()))
-|| scope.catalog().triggersOf(table.id()).stream().anyMatch(trigger -> trigger.traits().deferrable() && trigger.name().equals(name.name()))) { return true; }
-found = new TableDraft(table).isConstraint(name.name()) ? Boolean.FALSE : found;
-}
-return found;
-}
+  /** Whether a constraint of a schema is deferrable; null when there is none of the name. */
+  private @Nullable Boolean isDeferrable(QualifiedName name) {
+    Boolean found = null;
+    for (TableDefinition table : scope.catalog().tables().values()) {
+      if (!table.name().schema().equals(name.schema())) {
+        continue;
+      }
+      if (table.foreignKeys().stream()
+              .anyMatch(key -> key.deferrable() && key.name().equals(name.name()))
+          || scope.catalog().triggersOf(table.id()).stream()
+              .anyMatch(
+                  trigger -> trigger.traits().deferrable() && trigger.name().equals(name.name()))) {
+        return true;
+      }
+      found = new TableDraft(table).isConstraint(name.name()) ? Boolean.FALSE : found;
+    }
+    return found;
+  }
 
-/** Plans SET TRANSACTION. */
+  /** Plans SET TRANSACTION. */
   public static Command transaction(SetTransaction statement) {
     TransactionMode mode = statement.mode();
     return new Command.SetTransaction(

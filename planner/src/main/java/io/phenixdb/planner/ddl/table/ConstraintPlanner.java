@@ -114,7 +114,8 @@ public final class ConstraintPlanner {
       while (element.component() != null) {
         element = element.component();
       }
-      switch (element.kind()) {
+      // Equal values of JSONB have one spelling.
+      switch (element.equals(DataType.JSONB) ? TypeKind.VARCHAR : element.kind()) {
         case VECTOR, JSON ->
             throw StatementErrors.at(
                 names.get(i),

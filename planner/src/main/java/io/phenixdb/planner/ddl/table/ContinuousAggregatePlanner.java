@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.table;
 
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
@@ -102,7 +102,8 @@ public final class ContinuousAggregatePlanner {
   private void requireRepeatable() {
     for (SqlCall call : query.calls()) {
       if (call.getOperator() instanceof SqlFunction function
-          && scope.catalog().functions().stream().map(FunctionDefinition::name)
+          && scope.catalog().functions().stream()
+              .map(FunctionDefinition::name)
               .anyMatch(name -> name.name().equals(function.getName()))) {
         throw AggregateQuery.refused(
             "cannot call " + function.getName() + ", which can be replaced",

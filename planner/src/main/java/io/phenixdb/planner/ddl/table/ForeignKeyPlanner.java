@@ -62,7 +62,9 @@ final class ForeignKeyPlanner {
             key.columns(),
             action(reference.onDelete()),
             action(reference.onUpdate()),
-            constraint.timing().deferred(), constraint.timing().deferrable(), constraint.timing().notValid()));
+            constraint.timing().deferred(),
+            constraint.timing().deferrable(),
+            constraint.timing().notValid()));
   }
 
   private TableDefinition referenced(TableDraft draft, TableConstraint.Reference reference) {

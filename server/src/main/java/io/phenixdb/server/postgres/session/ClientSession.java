@@ -56,7 +56,7 @@ public final class ClientSession implements AutoCloseable {
     CopyIn copyIn =
         new CopyIn(out, () -> new CopyStream(in, rules.limits(), () -> cancelled), rules.values());
     session.setCopySource(copyIn);
-session.onNotice(notice -> ErrorReport.notice(out, notice));
+    session.onNotice(notice -> ErrorReport.notice(out, notice));
     ProtocolStatements statements = new ProtocolStatements();
     this.runner = new StatementRunner(out, block, settings, rules, copyIn, statements);
     this.cursors = new Cursors(portals, block, runner, out);

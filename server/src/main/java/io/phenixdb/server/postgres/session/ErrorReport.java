@@ -30,8 +30,10 @@ public final class ErrorReport {
 
   private static void report(ServerOutput out, String severity, DatabaseException error, int at) {
     begin(out, 'E', severity, error.code(), Objects.toString(error.getMessage(), ""));
-    if (error.detail() instanceof String detail) { out.int8('D').string(detail); }
-String hint = error.hint();
+    if (error.detail() instanceof String detail) {
+      out.int8('D').string(detail);
+    }
+    String hint = error.hint();
     if (hint != null) {
       out.int8('H').string(hint);
     }
@@ -66,14 +68,14 @@ String hint = error.hint();
   }
 
   /** Tells a client what a routine has raised below the level of an error. */
-static void notice(ServerOutput out, Notice notice) {
-begin(out, 'N', notice.level(), notice.code(), notice.message());
-named(out, 'D', notice.detail());
-named(out, 'H', notice.hint());
-out.int8(0).end();
-}
+  static void notice(ServerOutput out, Notice notice) {
+    begin(out, 'N', notice.level(), notice.code(), notice.message());
+    named(out, 'D', notice.detail());
+    named(out, 'H', notice.hint());
+    out.int8(0).end();
+  }
 
-private static void begin(
+  private static void begin(
       ServerOutput out, char type, String severity, String state, String message) {
     out.begin(type)
         .int8('S')

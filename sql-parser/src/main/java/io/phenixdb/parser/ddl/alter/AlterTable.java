@@ -1,5 +1,6 @@
 package io.phenixdb.parser.ddl.alter;
 
+import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code ALTER TABLE [IF EXISTS] name action, ...}: each action is a node of this package. */
 public final class AlterTable extends Statement {
 
+  private final SchemaObject object;
   private final SqlIdentifier table;
   private final boolean ifExists;
   private final SqlNodeList actions;
@@ -24,7 +26,21 @@ public final class AlterTable extends Statement {
   /** Creates the node. */
   public AlterTable(
       SqlParserPos position, SqlIdentifier table, boolean ifExists, SqlNodeList actions) {
+    this(position, SchemaObject.TABLE, table, ifExists, actions);
+  }
+
+  /**
+   * Creates the node for a view, an index or a sequence, which can be renamed and moved as a table
+   * can.
+   */
+  public AlterTable(
+      SqlParserPos position,
+      SchemaObject object,
+      SqlIdentifier table,
+      boolean ifExists,
+      SqlNodeList actions) {
     super(position);
+    this.object = object;
     this.table = table;
     this.ifExists = ifExists;
     this.actions = actions;
@@ -47,7 +63,7 @@ public final class AlterTable extends Statement {
 
   @Override
   public String title() {
-    return "ALTER TABLE";
+    return "ALTER " + object.words();
   }
 
   @Override
@@ -62,12 +78,12 @@ public final class AlterTable extends Statement {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterTable(position, children.name(0), ifExists, children.list(1));
+    return new AlterTable(position, object, children.name(0), ifExists, children.list(1));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(ifExists);
+    return List.of(object, ifExists);
   }
 
   @Override

@@ -1,0 +1,125 @@
+package io.phenixdb.planner.ddl.alter;
+
+import io.phenixdb.parser.ddl.Reindex;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** Plans REINDEX and the renaming of indexes. Either drops an index and builds it again. */
+public final class IndexRenewal {
+  private final DdlScope scope;
+
+  /** An index of any kind. */
+  private record Index(
+      long id, QualifiedName name, BiFunction<Long, QualifiedName, CatalogChange> creation) {}
+
+  /** Plans with the catalog and the names of a statement. */
+  public IndexRenewal(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** Plans REINDEX. The index of a constraint is a part of its table and is left as it is. */
+  public Command plan(Reindex statement) {
+    SqlIdentifier name = statement.name();
+    List<Index> indexes =
+        switch (statement.object()) {
+          case TABLE -> of(scope.names().table(name));
+          case SCHEMA -> {
+            String schema = scope.context().schemaNamed(CatalogNames.last(name));
+            scope.names().requireOwnSchema(name, schema);
+            yield scope.catalog().tables().values().stream()
+                .filter(table -> table.name().schema().equals(schema))
+                .flatMap(table -> of(table).stream())
+                .toList();
+          }
+          default -> {
+            TableDefinition table = tableOf(name);
+            if (table == null) {
+              throw StatementErrors.at(
+                  name,
+                  SqlState.UNDEFINED_TABLE,
+                  "index \"" + CatalogNames.text(name) + "\" does not exist");
+            }
+            yield of(table).stream()
+                .filter(index -> index.name().name().equals(CatalogNames.last(name)))
+                .toList();
+          }
+        };
+    return DdlScope.changed(
+        statement.title(),
+        indexes.stream()
+            .flatMap(index ->
+                Stream.of(
+                    new CatalogChange.DropIndex(index.id()),
+                    index.creation().apply(scope.newId(), index.name())))
+            .toList());
+  }
+
+  /** The table that has an index or a key of a name, or null. */
+  @Nullable TableDefinition tableOf(SqlIdentifier written) {
+    return scope
+        .context()
+        .find(
+            written.names,
+            name ->
+                scope.catalog().tables().values().stream()
+                    .filter(table -> table.name().schema().equals(name.schema()))
+                    .filter(table ->
+                        table.keys().stream().anyMatch(key -> key.name().equals(name.name()))
+                            || of(table).stream().anyMatch(index -> index.name().equals(name)))
+                    .findFirst()
+                    .orElse(null));
+  }
+
+  /** Gives the indexes of a table other names; those that keep theirs stay as they are. */
+  void rename(Alteration alteration, UnaryOperator<QualifiedName> names) {
+    for (Index index : of(alteration.table)) {
+      QualifiedName name = names.apply(index.name());
+      if (!name.equals(index.name())) {
+        alteration.before.add(new CatalogChange.DropIndex(index.id()));
+        alteration.after.add(index.creation().apply(scope.newId(), name));
+      }
+    }
+  }
+
+  private List<Index> of(TableDefinition table) {
+    List<Index> all = new ArrayList<>();
+    for (IndexDefinition old : scope.catalog().indexesOf(table.id())) {
+      all.add(
+          new Index(
+              old.id(),
+              old.name(),
+              (id, name) -> new CatalogChange.CreateIndex(old.renewed(id, name))));
+    }
+    for (VectorIndexDefinition old : scope.catalog().vectorIndexesOf(table.id())) {
+      all.add(
+          new Index(
+              old.id(),
+              old.name(),
+              (id, name) -> new CatalogChange.CreateVectorIndex(old.renewed(id, name))));
+    }
+    for (TextIndexDefinition old : scope.catalog().textIndexesOf(table.id())) {
+      all.add(
+          new Index(
+              old.id(),
+              old.name(),
+              (id, name) -> new CatalogChange.CreateTextIndex(old.renewed(id, name))));
+    }
+    return all;
+  }
+}

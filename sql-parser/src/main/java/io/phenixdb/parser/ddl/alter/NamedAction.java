@@ -1,0 +1,86 @@
+package io.phenixdb.parser.ddl.alter;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** An action of ALTER TABLE that takes one name and nothing else. */
+public final class NamedAction extends SyntaxNode {
+  /** What is done, with the words before and behind the name. */
+  public enum Kind {
+    /** Moves the relation. */
+    SET_SCHEMA("SET SCHEMA", ""),
+    /** Checks the rows that are older than a constraint. */
+    VALIDATE("VALIDATE CONSTRAINT", ""),
+    /** Switches a trigger on; all of them for the name {@code user}. */
+    ENABLE_TRIGGER("ENABLE TRIGGER", ""),
+    /** Switches a trigger off; all of them for the name {@code user}. */
+    DISABLE_TRIGGER("DISABLE TRIGGER", ""),
+    /** Lets a foreign key be checked at the end of each statement. */
+    NOT_DEFERRABLE("ALTER CONSTRAINT", "NOT DEFERRABLE"),
+    /** Lets SET CONSTRAINTS defer a foreign key. */
+    DEFERRABLE("ALTER CONSTRAINT", "DEFERRABLE"),
+    /** Lets a foreign key be checked at the commit. */
+    DEFERRED("ALTER CONSTRAINT", "DEFERRABLE INITIALLY DEFERRED");
+
+    private final String before;
+    private final String behind;
+
+    Kind(String before, String behind) {
+      this.before = before;
+      this.behind = behind;
+    }
+  }
+
+  private final Kind kind;
+  private final SqlIdentifier name;
+
+  /** Creates the node. */
+  public NamedAction(SqlParserPos position, Kind kind, SqlIdentifier name) {
+    super(position);
+    this.kind = kind;
+    this.name = name;
+  }
+
+  /** Returns what is done. */
+  public Kind action() {
+    return kind;
+  }
+
+  /** Returns the simple name. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  @Override
+  public String title() {
+    return kind.before;
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new NamedAction(position, kind, children.name(0));
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(kind);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), name);
+    Texts.wordsIf(!kind.behind.isEmpty(), writer, kind.behind);
+  }
+}
