@@ -3,11 +3,15 @@ package io.phenixdb.storage.key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** A sorted run in arrays: 16 bytes an entry, and more where keys are longer than eight bytes. */
 final class HeapRun extends KeyRun {
   private static final int[] NO_ENDS = {};
   private static final byte[] NO_BYTES = {};
+
+  /** A run is hashed once it has had one lookup for so many entries. */
+  private static final int ENTRIES_A_LOOKUP = 16;
 
   private final long[] heads;
   private final long[] rowIds;
@@ -16,6 +20,15 @@ final class HeapRun extends KeyRun {
   private final int[] ends;
 
   private final byte[] rests;
+
+  /**
+   * An open-addressing table of the first entry of each key, or null. A slot holds the entry plus
+   * one in its low bits, and bits of the key's hash in the others.
+   */
+  private volatile int @Nullable [] slots;
+
+  /** Lookups without {@link #slots}. A lost increment does not matter. */
+  private int lookups;
 
   private HeapRun(long[] heads, long[] rowIds, int[] ends, byte[] rests) {
     this.heads = heads;
@@ -77,13 +90,60 @@ final class HeapRun extends KeyRun {
   }
 
   @Override
+  long seekEqual(EncodedKey target, EncodedKey scratch) {
+    int[] table = slots;
+    if (table == null) {
+      lookups++;
+      return seek(target, scratch);
+    }
+    long hash = target.hash();
+    int mask = table.length - 1;
+    for (int at = (int) (hash >>> 32) & mask; table[at] != 0; at = (at + 1) & mask) {
+      if (((table[at] ^ (int) hash) & ~mask) == 0) {
+        int entry = (table[at] & mask) - 1;
+        load(entry, scratch);
+        if (scratch.compare(target) == 0) {
+          return entry;
+        }
+      }
+    }
+    return heads.length;
+  }
+
+  @Override
+  boolean wantsHashing() {
+    return slots == null && lookups > heads.length / ENTRIES_A_LOOKUP;
+  }
+
+  @Override
+  void hashKeys() {
+    int[] table = new int[2 * Integer.highestOneBit(heads.length + heads.length / 3 + 1)];
+    int mask = table.length - 1;
+    EncodedKey key = new EncodedKey();
+    EncodedKey scratch = new EncodedKey();
+    for (int entry = 0; entry < heads.length; entry++) {
+      load(entry, key);
+      if (entry == 0 || isLess(entry - 1, key, scratch)) {
+        long hash = key.hash();
+        int at = (int) (hash >>> 32) & mask;
+        while (table[at] != 0) {
+          at = (at + 1) & mask;
+        }
+        table[at] = ((int) hash & ~mask) | (entry + 1);
+      }
+    }
+    slots = table;
+  }
+
+  @Override
   long restBytes() {
     return rests.length;
   }
 
   @Override
   long memoryBytes() {
-    return 16L * heads.length + 4L * ends.length + rests.length;
+    int[] table = slots;
+return 16L * heads.length + 4L * (ends.length + (table == null ? 0 : table.length)) + rests.length;
   }
 
   /** Collects entries in arrays that grow as needed. Confined to one thread. */

@@ -47,7 +47,7 @@ public final class KeyIndex {
    */
   public long find(ColumnVector[] key, int row, KeyEncoder encoder, LongPredicate accepts) {
     if (hash == null || key.length < types.size()) {
-      return encoder.encode(types, key, row) ? KeyRuns.find(ordered.runs(), encoder, accepts) : 0;
+      return encoder.encode(types, key, row) ? KeyRuns.find(ordered.runs(), encoder, key.length == types.size(), accepts) : 0;
     }
     long found = hash.find(key, row, encoder, accepts);
     // Read second: a row leaves the hash table only after it is in the files.
@@ -60,9 +60,9 @@ public final class KeyIndex {
   /** The same for a key of one column of layout LONG. */
   public long find(long key, KeyEncoder encoder, LongPredicate accepts) {
     if (hash == null || types.size() > 1) {
-      return KeyRuns.find(ordered.runs(), encoder.clear().appendLong(key), accepts);
-    }
-    long found = hash.find(key, accepts);
+      return KeyRuns.find(ordered.runs(), encoder.clear().appendLong(key), types.size() == 1, accepts);
+}
+long found = hash.find(key, accepts);
     if (found != 0) {
       return found;
     }
@@ -91,7 +91,7 @@ public final class KeyIndex {
   public void forEachSorted(
       ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {
     if (encoder.encode(types, key, row)) {
-      long unused = KeyRuns.find(ordered.sortedRuns(), encoder, visitAll(consumer));
+      long unused = KeyRuns.find(ordered.sortedRuns(), encoder, key.length == types.size(), visitAll(consumer));
     }
   }
 

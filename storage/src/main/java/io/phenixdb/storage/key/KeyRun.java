@@ -39,7 +39,20 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
   /** The first entry whose key is not less than the target, or {@link #entries}. */
   abstract long seek(EncodedKey target, EncodedKey scratch);
 
-  /** The same, when the result is known to be at or soon after {@code start}. */
+  /** The same, but it may return {@link #entries} when no key equals the target. */
+  long seekEqual(EncodedKey target, EncodedKey scratch) {
+    return seek(target, scratch);
+  }
+
+  /** Whether {@link #hashKeys} would pay, because whole keys are looked up often. */
+  boolean wantsHashing() {
+    return false;
+  }
+
+  /** Speeds up {@link #seekEqual} at the cost of memory, if this kind of run can. */
+  void hashKeys() {}
+
+  /** Like {@link #seek}, when the result is known to be at or soon after {@code start}. */
   final long seekFrom(long start, EncodedKey target, EncodedKey scratch) {
     long low = start;
     long step = 1;
@@ -74,9 +87,13 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
     return scratch.compare(target) < 0;
   }
 
-  /** An accepted row whose key starts with the content of the encoder, or 0. */
-  final long find(KeyEncoder prefix, LongPredicate accepts) {
-    long from = seek(prefix.key(), prefix.scratch);
+  /**
+   * An accepted row whose key starts with the content of the encoder, or 0.
+   *
+   * @param wholeKey whether the content has all columns
+   */
+  final long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
+    long from = wholeKey ? seekEqual(prefix.key(), prefix.scratch) : seek(prefix.key(), prefix.scratch);
     if (from == entries()) {
       return 0;
     }

@@ -97,15 +97,15 @@ public record KeyRuns(List<MappedRun> all, long below) {
     return (Long.SIZE - Long.numberOfLeadingZeros(run.entries())) / 3;
   }
 
-  /** An accepted row whose key starts with the content of the encoder, or 0. */
+  /** An accepted row whose key is the content of the encoder, or 0. */
   long find(KeyEncoder prefix, LongPredicate accepts) {
-    return find(all, prefix, accepts);
+    return find(all, prefix, true, accepts);
   }
 
-  /** The same in any runs, which are searched from the last to the first. */
-  static long find(List<? extends KeyRun> runs, KeyEncoder prefix, LongPredicate accepts) {
+  /** {@link KeyRun#find} in some runs, from the last to the first. */
+  static long find(List<? extends KeyRun> runs, KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
     for (int i = runs.size() - 1; i >= 0; i--) {
-      long rowId = runs.get(i).find(prefix, accepts);
+      long rowId = runs.get(i).find(prefix, wholeKey, accepts);
       if (rowId != 0) {
         return rowId;
       }

@@ -174,6 +174,16 @@ public final class OrderedIndex {
     }
   }
 
+  /** Gives a hash table to each run in the heap whose keys are looked up often. */
+  public void hashBusyRuns() {
+    for (KeyRun run : state.heap) {
+      if (run.wantsHashing() && rows.fitInMemory(run.entries() / 4)) {
+        run.hashKeys();
+        replace(List.of(run), run); // Counts its memory.
+      }
+    }
+  }
+
   /** Replaces consecutive runs, unless others have replaced some of them. */
   private void replace(List<KeyRun> old, KeyRun merged) {
     lock.lock();

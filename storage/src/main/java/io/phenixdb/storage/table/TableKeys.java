@@ -167,7 +167,10 @@ public final class TableKeys {
    * @param betweenApplies runs an action of the writer
    */
   public void maintain(Consumer<Runnable> betweenApplies) {
-    long liveRows = store.liveRows();
+    for (StoredIndex index : indexes) {
+index.index().ordered().hashBusyRuns();
+}
+long liveRows = store.liveRows();
     boolean loading = liveRows - liveRowsSeen > BULK_LOAD_ROWS;
     liveRowsSeen = liveRows;
     long commit = store.lastCommitTimestamp();

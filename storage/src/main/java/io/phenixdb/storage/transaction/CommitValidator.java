@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockStrength;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Called under the sequencer's lock, before anything is logged; nothing is validated afterwards.
  *
  * <p>Commits in flight (logged, not yet applied) count as committed; they are asked before the
- * committed state ({@link WritesInFlight}). What cannot be looked up there - the other side of a
- * foreign key, tables read by a serializable transaction, changed definitions - makes the sequencer
+ * committed state ({@link WritesInFlight}). What cannot be looked up there - the rows that
+ * refer to a removed key, a referenced key that may be removed, tables read by a serializable transaction, changed definitions - makes the sequencer
  * apply them first.
  */
 final class CommitValidator {
@@ -139,10 +140,12 @@ final class CommitValidator {
       if (PeriodKeys.areOn(table)) {
         concerned.add(own.tableId());
       }
-      if (own.standingCount() > 0) {
-        table.foreignKeys().forEach(key -> concerned.add(key.referencedTableId()));
+      for (ForeignKeyDefinition key : table.foreignKeys()) {
+        if (own.standingCount() > 0 && inFlight.removeKeys(key.referencedTableId())) {
+          return true;
+        }
       }
-      if (own.endedCount() > 0) {
+      if (own.removesKeys()) {
         ForeignKeys.to(writes.catalog(), table)
             .forEach(reference -> concerned.add(reference.child().id()));
       }
@@ -238,8 +241,8 @@ final class CommitValidator {
         }
       }
     }
-    if (own.endedCount() > 0) {
-      CatalogVersion latest = state.published().catalog();
+    if (own.removesKeys()) {
+CatalogVersion latest = state.published().catalog();
       for (Reference reference : ForeignKeys.to(latest, table)) {
         TableDefinition child = reference.child();
         boolean known = child.equals(transaction.writeSet().base().table(child.id()));
@@ -261,7 +264,9 @@ final class CommitValidator {
           UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), reference.key().columns());
       ColumnVector[] ordered = reference.inParentOrder(columns);
       for (int row = 0; row < rows.rows().size(); row++) {
+        // No commit in flight removes keys here, but one may be replacing the row at this moment.
         if (!ForeignKeys.anyNull(columns, row)
+            && !inFlight.bringKey(reference.parent().id(), probe, ordered, row, encoder)
             && !stands(reference.parent().id(), probe, ordered, row, writes)) {
           throw reference.missing(columns, row);
         }

@@ -18,6 +18,7 @@ import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -156,7 +157,7 @@ final class ForeignKeys {
     for (int i = position; i < writes.position(); i++) {
       if (writes.operation(i) instanceof Operation.Ended ended) {
         TableDefinition parent = writes.catalog().table(ended.table().tableId());
-        if (parent != null && ended.rows().count() > 0) {
+        if (parent != null && ended.removesKeys() && ended.rows().count() > 0) {
           long firstNew =
               ended.update()
                       && i + 1 < writes.position()
@@ -325,6 +326,10 @@ final class ForeignKeys {
   }
 
   private void require(Reference reference, Operation.Inserted inserted) {
+    BitSet changed = inserted.changed();
+    if (changed != null && reference.key().columns().stream().noneMatch(changed::get)) {
+      return; // The rows refer to what they referred to when they were committed.
+    }
     TransactionReader child = transaction.reader(reference.child());
     long[] rowIds = new long[inserted.to() - inserted.from()];
     int count = 0;

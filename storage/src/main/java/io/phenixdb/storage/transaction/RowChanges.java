@@ -42,8 +42,7 @@ final class RowChanges {
     }
     return append(
         table,
-        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows),
-        null);
+        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows), null, false);
   }
 
   /** Loads versions with their times; returns the ids of those that are current. */
@@ -60,18 +59,22 @@ final class RowChanges {
             .load(
                 Batch.of(versions.size(), RowChecks.check(history, versions)),
                 system.sequencer().clockMicros());
-    return current.size() == 0 ? new long[0] : append(table, current, null);
+    return current.size() == 0 ? new long[0] : append(table, current, null, false);
   }
 
-  /** Appends new rows, or new versions of rows in which only some columns may have changed. */
-  private long[] append(TableDefinition table, Batch rows, @Nullable BitSet changed) {
+  /**
+   * Appends new rows, or new versions of rows in which only some columns may have changed.
+   *
+   * @param ofCommitted whether all of them replace committed rows
+   */
+  private long[] append(TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
     ColumnVector[] columns = RowChecks.check(table, rows);
     keyLocks.take(table, columns, rows.size(), changed);
     int position = writes.position();
     TableWriteSet own = writes.table(table.id());
     int from = own.ordinals();
     long[] rowIds = own.append(table.columnIds(), columns, rows.size());
-    writes.inserted(own, from);
+    writes.inserted(own, from, ofCommitted ? changed : null);
     try {
       UniqueKeys.check(transaction.reader(table), own, columns, rowIds, changed);
     } catch (DatabaseException e) {
@@ -108,7 +111,7 @@ final class RowChanges {
     locks.takeRows(table.id(), rowIds, count);
     requireStanding(table, rowIds, count);
     int position = writes.position();
-    writes.end(writes.table(table.id()), rowIds, count, false);
+    writes.end(writes.table(table.id()), rowIds, count, false, true);
     if (table.versioning() != null
         && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
       new RowVersions(transaction, table).keep(ended.rowIds());
@@ -147,9 +150,13 @@ final class RowChanges {
     RowVersions.Replacement replaced =
         versions == null ? null : versions.replace(rowIds, rows, changed);
     int position = writes.position();
-    writes.end(writes.table(table.id()), rowIds, rows.size(), true);
+    boolean ofCommitted = true;
+    for (int i = 0; i < rows.size(); i++) {
+      ofCommitted &= rowIds[i] > 0;
+    }
+    writes.end(writes.table(table.id()), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
-      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed);
+      long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted);
       if (versions != null && replaced != null) {
         versions.keep(replaced.ended());
       }

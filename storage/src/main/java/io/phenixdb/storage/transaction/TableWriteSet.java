@@ -67,6 +67,7 @@ final class TableWriteSet {
   private long indexBytes;
   private int standingCount;
   private boolean newKeys;
+private boolean removedKeys;
 
   /** Chunks before this one are in files. */
   private int storedChunks;
@@ -169,6 +170,16 @@ final class TableWriteSet {
   /** Whether the own rows have unique keys that the rows which they replace had not. */
   boolean hasNewKeys() {
     return newKeys;
+  }
+
+  /** Rows were deleted, or replaced by versions with other unique keys. */
+  void markKeysRemoved() {
+    removedKeys = true;
+  }
+
+  /** Whether a row that a foreign key refers to may be gone. */
+  boolean removesKeys() {
+    return removedKeys && endedCount() > 0;
   }
 
   /** Rows that stand. */
@@ -342,6 +353,14 @@ final class TableWriteSet {
       return 0;
     }
     return -index(columns).find(key, row, keyEncoder, id -> standing((int) (id - 1)));
+  }
+
+  /**
+   * Whether an own row with a key stands, once the commit is in flight. It counts no memory,
+   * because the transaction may be releasing its own at this moment.
+   */
+  boolean hasKey(IndexColumns columns, ColumnVector[] key, int row, KeyEncoder keyEncoder) {
+    return keys(columns).hashed().find(key, row, keyEncoder, id -> standing((int) (id - 1))) != 0;
   }
 
   /**

@@ -51,6 +51,16 @@ final class UniqueKeys {
     }
   }
 
+  /** Whether an update of some columns may change any unique key of a table. */
+  static boolean mayChange(TableDefinition table, BitSet changed) {
+    for (int i = 0; i < table.keyCount(); i++) {
+      if (mayBeNew(table.key(i), changed)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether rows may have a key that those which they replace had not. */
   static boolean mayBeNew(KeyDefinition key, @Nullable BitSet changed) {
     if (changed == null) {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.state.SequenceState;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,19 @@ final class WriteSet {
 
   /** One step, with what undoing it needs. */
   sealed interface Operation {
-    /** Own rows were inserted: those that are there of ordinals {@code from} to {@code to}. */
-    record Inserted(TableWriteSet table, int from, int to) implements Operation {}
+    /**
+     * Own rows were inserted: those that are there of ordinals {@code from} to {@code to}.
+     *
+     * @param changed if all replace committed rows, the columns that may differ from those; or null
+     */
+    record Inserted(TableWriteSet table, int from, int to, @Nullable BitSet changed) implements Operation {}
 
-    /** Rows were ended: own ones (negative ids) or committed ones. */
-    record Ended(TableWriteSet table, RowIdRuns rows, boolean update) implements Operation {
+    /**
+     * Rows were ended: own ones (negative ids) or committed ones.
+     *
+     * @param removesKeys false when their new versions have the same unique keys
+     */
+    record Ended(TableWriteSet table, RowIdRuns rows, boolean update, boolean removesKeys) implements Operation {
       /** The rows, made anew each time when they are many. */
       long[] rowIds() {
         return rows.toArray();
@@ -159,16 +168,16 @@ final class WriteSet {
     TableWriteSet own = table(tableId);
     int from = own.ordinals();
     long[] unused = own.append(columnIds, TransactionReader.columns(rows), rows.size());
-    inserted(own, from);
+    inserted(own, from, null);
   }
 
   /** Rows were appended from an ordinal on. */
-  void inserted(TableWriteSet table, int from) {
-    operations.add(new Operation.Inserted(table, from, table.ordinals()));
+  void inserted(TableWriteSet table, int from, @Nullable BitSet changed) {
+    operations.add(new Operation.Inserted(table, from, table.ordinals(), changed));
   }
 
   /** Ends rows that stand; ids that were ended before are left out. */
-  void end(TableWriteSet table, long[] rowIds, int count, boolean update) {
+  void end(TableWriteSet table, long[] rowIds, int count, boolean update, boolean removesKeys) {
     long[] ended = new long[count];
     int endedCount = 0;
     for (int i = 0; i < count; i++) {
@@ -179,7 +188,10 @@ final class WriteSet {
         ended[endedCount++] = rowId;
       }
     }
-    operations.add(new Operation.Ended(table, RowIdRuns.of(ended, endedCount), update));
+    operations.add(new Operation.Ended(table, RowIdRuns.of(ended, endedCount), update, removesKeys));
+if (removesKeys) {
+table.markKeysRemoved();
+}
   }
 
   int position() {

@@ -37,12 +37,14 @@ final class WritesInFlight {
   /** The writes of all commits in flight to one table. */
   private static final class TableWrites {
     int commits;
+int removingKeys;
     final Set<Long> ended = new HashSet<>();
     final List<TableWriteSet> endingMany = new ArrayList<>();
     final Queue<TableWriteSet> inserting = new ArrayDeque<>();
 
     void add(TableWriteSet own) {
       commits++;
+removingKeys += own.removesKeys() ? 1 : 0;
       if (own.standingCount() > 0) {
         inserting.add(own);
       }
@@ -59,6 +61,7 @@ final class WritesInFlight {
 
     void remove(TableWriteSet own) {
       commits--;
+removingKeys -= own.removesKeys() ? 1 : 0;
       if (own.standingCount() > 0) {
         TableWriteSet oldest = inserting.remove();
         assert oldest == own : "commits are applied in order";
@@ -122,6 +125,12 @@ final class WritesInFlight {
     return table != null && table.commits > 0;
   }
 
+  /** Whether a commit in flight may remove a unique key from a table. */
+  boolean removeKeys(long tableId) {
+    TableWrites table = tables.get(tableId);
+    return table != null && table.removingKeys > 0;
+  }
+
   /** Whether a commit in flight has ended a committed row of a table. */
   boolean haveEnded(long tableId, long rowId) {
     TableWrites table = tables.get(tableId);
@@ -144,7 +153,7 @@ final class WritesInFlight {
     TableWrites table = tables.get(tableId);
     if (table != null) {
       for (TableWriteSet own : table.inserting) {
-        if (own.find(probe.columns, key, row, encoder) != 0) {
+        if (own.hasKey(probe.columns, key, row, encoder)) {
           return true;
         }
       }
