@@ -14,21 +14,28 @@ import io.phenixdb.planner.ddl.CommandPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
 import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.file.FileTables;
+import io.phenixdb.planner.literal.LiteralTemplate;
+import io.phenixdb.planner.literal.TemplatePlan;
+import io.phenixdb.planner.literal.TemplatePlanner;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.planner.parameter.ParameterUses;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.planner.physical.TableReads;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.routine.VariableBinder;
 import io.phenixdb.planner.routine.Variables;
+import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.validate.ValidationErrors;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +46,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The planner on Calcite's parts: parse, validate, convert, rewrite by a fixed program, lower.
@@ -47,10 +55,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
  * that planning reads, and the catalog and statistics versions. A kept plan is made anew when a
  * table that it reads has grown or shrunk to another order of magnitude, since the plan was chosen
- * by its size.
+ * by its size. Statements that differ only in literals share the plans of their template.
  */
 public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;
+  private static final int PLANS_A_TEMPLATE = 8;
   private static final int CACHED_TEXT_CHARACTERS = 20_000;
 
   static {
@@ -62,6 +71,9 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   private final Cache<Key, Cached> cache = Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+  private final Cache<Key, List<CachedTemplate>> templatePlans =
+      Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+  private final TemplatePlanner templates = new TemplatePlanner();
   private final Cache<String, Map<Integer, ParameterUse>> uses =
       Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
   private final CommandPlanner commands = new CommandPlanner();
@@ -77,9 +89,9 @@ public final class CalcitePlanner implements StatementPlanner {
     this.graphs = new PropertyGraphSupport(files);
   }
 
+  /** What a plan depends on; {@code statement} is a text with its casts, or a template. */
   private record Key(
-      String sql,
-      ParameterCasts casts,
+      Object statement,
       String user,
       List<String> searchPath,
       long catalogVersion,
@@ -88,7 +100,24 @@ public final class CalcitePlanner implements StatementPlanner {
       boolean postgresNames,
       boolean externalAccess,
       boolean rowSecurity,
-      GeneratedKeys generatedKeys) {}
+      GeneratedKeys generatedKeys) {
+    Key(Object statement, PlanningContext context) {
+      this(
+          statement,
+          context.user(),
+          context.searchPath(),
+          context.catalog().version(),
+          context.statistics().version(),
+          context.rewrites(),
+          context.postgresNames(),
+          context.externalAccess(),
+          context.rowSecurity(),
+          context.generatedKeys());
+    }
+  }
+
+  /** The plan of a template for some values; null when the template has none. */
+  private record CachedTemplate(@Nullable TemplatePlan plan, Map<Long, Integer> magnitudes) {}
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
   private record Cached(PlannedStatement statement, Map<Long, Integer> magnitudes) {}
@@ -106,38 +135,56 @@ public final class CalcitePlanner implements StatementPlanner {
         !context.internal()
             && context.catalog().version() >= 0
             && sql.length() <= CACHED_TEXT_CHARACTERS;
-    Key key =
-        new Key(
-            sql,
-            casts,
-            context.user(),
-            context.searchPath(),
-            context.catalog().version(),
-            context.statistics().version(),
-            context.rewrites(),
-            context.postgresNames(),
-            context.externalAccess(),
-            context.rowSecurity(),
-            context.generatedKeys());
+    Key key = new Key(List.of(sql, casts), context);
     if (cacheable) {
       Cached cached = cache.getIfPresent(key);
-      if (cached != null && stillFits(cached, context)) {
+      if (cached != null && stillFits(cached.magnitudes(), context)) {
         return cached.statement();
       }
     }
-    PlannedStatement planned = planAnew(sql, context, casts);
-    PhysicalPlan plan =
-        switch (planned) {
-          case PlannedStatement.Query query -> query.plan();
-          case PlannedStatement.Modification modification -> modification.plan();
-          default -> null;
-        };
+    PlannedStatement planned = planAnew(sql, context, casts, new SampleValues(List.of()));
+    PhysicalPlan plan = physicalPlan(planned);
     if (cacheable && plan != null && !FileReads.in(plan)) {
-      Map<Long, Integer> magnitudes = new HashMap<>();
-      collect(plan, context, magnitudes);
-      cache.put(key, new Cached(planned, magnitudes));
+      cache.put(key, new Cached(planned, magnitudes(planned, context)));
     }
     return planned;
+  }
+
+  private static @Nullable PhysicalPlan physicalPlan(PlannedStatement planned) {
+    return switch (planned) {
+      case PlannedStatement.Query query -> query.plan();
+      case PlannedStatement.Modification modification -> modification.plan();
+      default -> null;
+    };
+  }
+
+  @Override
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
+    return templates.template(sql, catalog);
+  }
+
+  @Override
+  public @Nullable TemplatePlan plan(LiteralTemplate template, PlanningContext context) {
+    Key key = new Key(template.key(), context);
+    List<CachedTemplate> kept = new ArrayList<>();
+    for (CachedTemplate cached : templatePlans.get(key, unused -> List.of())) {
+      TemplatePlan plan = cached.plan();
+      if (stillFits(cached.magnitudes(), context)) {
+        if (plan == null || plan.estimates().holdFor(template.values())) {
+          return plan;
+        }
+        kept.add(cached);
+      }
+    }
+    PlannedStatement written = plan(template.sql(), context);
+    TemplatePlan plan =
+        templates.plan(
+            template, written, (sql, casts, sample) -> planAnew(sql, context, casts, sample));
+    // A refusal holds for all values, so it goes behind the plans that were accepted.
+    kept.add(
+        plan == null ? kept.size() : 0, new CachedTemplate(plan, magnitudes(written, context)));
+    templatePlans.put(key, kept.stream().limit(PLANS_A_TEMPLATE).toList());
+    return plan;
   }
 
   @Override
@@ -170,12 +217,12 @@ public final class CalcitePlanner implements StatementPlanner {
     }
   }
 
-  private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts) {
+  private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts, SampleValues sample) {
     return translating(
         sql,
         context,
         () -> PhenixParser.parseStatement(sql, casts::apply),
-        statement -> ShownResults.of(plan(statement, context, Map.of())));
+        statement -> sample.during(() -> ShownResults.of(plan(statement, context, Map.of()))));
   }
 
   private static PlannedStatement translating(
@@ -226,8 +273,8 @@ public final class CalcitePlanner implements StatementPlanner {
         : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
   }
 
-  private static boolean stillFits(Cached cached, PlanningContext context) {
-    for (Map.Entry<Long, Integer> entry : cached.magnitudes().entrySet()) {
+  private static boolean stillFits(Map<Long, Integer> magnitudes, PlanningContext context) {
+    for (Map.Entry<Long, Integer> entry : magnitudes.entrySet()) {
       int now = magnitude(context.statistics().rows(entry.getKey()));
       if (Math.abs(now - entry.getValue()) > 1) {
         return false;
@@ -241,19 +288,21 @@ public final class CalcitePlanner implements StatementPlanner {
     return (int) Math.round(Math.log(Math.max(16, rows)) / Math.log(4));
   }
 
+  private static Map<Long, Integer> magnitudes(PlannedStatement planned, PlanningContext context) {
+    Map<Long, Integer> magnitudes = new HashMap<>();
+    PhysicalPlan plan = physicalPlan(planned);
+    if (plan != null) {
+      collect(plan, context, magnitudes);
+    }
+    return magnitudes;
+  }
+
   private static void collect(
       PhysicalPlan plan, PlanningContext context, Map<Long, Integer> magnitudes) {
-    TableDefinition table =
-        switch (plan) {
-          case PhysicalPlan.SegmentScan scan -> scan.table();
-          case PhysicalPlan.IndexScan index -> index.scan().table();
-          case PhysicalPlan.KeyLookupJoin join -> join.table();
-          case PhysicalPlan.VectorSearch search -> search.table();
-          case PhysicalPlan.TextSearch search -> search.table();
-          case PhysicalPlan.Expand expand -> expand.table();
-          default -> null;
-        };
-    if (table != null) {
+    TableDefinition table = TableReads.table(plan);
+    // A lookup of a unique key is the best plan for a table of any size.
+    if (table != null
+        && !(plan instanceof PhysicalPlan.KeyLookup lookup && lookup.index() == null)) {
       magnitudes.put(table.id(), magnitude(context.statistics().rows(table.id())));
     }
     plan.inputs().forEach(input -> collect(input, context, magnitudes));

@@ -1,14 +1,18 @@
 package io.phenixdb.planner;
 
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.literal.LiteralTemplate;
+import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.Variables;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Plans SQL statements; keeps a cache of plans. Thread-safe. */
 public interface StatementPlanner {
@@ -34,6 +38,15 @@ public interface StatementPlanner {
 
   /** The type that a routine declares by a text; see {@link RoutineTypes#of}. */
   DeclaredType declaredType(String text, PlanningContext context);
+
+  /** A statement with parameters for its literals, or null when it is to be planned as it is. */
+  @Nullable LiteralTemplate template(String sql, Catalog catalog);
+
+  /**
+   * A plan that suits the values of a template, or null when its statement is to be planned as it
+   * is. An error of the statement is reported with its position in the statement.
+   */
+  @Nullable TemplatePlan plan(LiteralTemplate template, PlanningContext context);
 
   /** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);

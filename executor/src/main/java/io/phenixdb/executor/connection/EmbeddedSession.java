@@ -385,7 +385,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
         ParameterBinder binder = new ParameterBinder(this, preparer, how.declaredTypes());
         PreparedPlan plan =
             how.once()
-                ? preparer.prepareOnce(sql, catalog(), schema, transactions.open())
+                ? preparer.prepareOnce(sql, catalog(), schema, transactions.open(), values())
                 : binder.plan(casts ->
                     preparer.prepare(
                         sql, how.generatedKeys(), casts, catalog(), schema, transactions.open()));

@@ -1,11 +1,14 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.NamedStatements;
+import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.literal.LiteralTemplate;
+import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.access.AccessControl;
@@ -17,6 +20,7 @@ import io.phenixdb.storage.engine.Transaction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +52,7 @@ final class StatementPreparer {
         }
       };
 
-  private TemplatePlans templates = new TemplatePlans();
+  private final TemplatePlans templates = new TemplatePlans();
   private final NamedStatements named = new NamedStatements();
   private final String temporarySchema;
   private boolean rewrites = true;
@@ -81,22 +85,59 @@ final class StatementPreparer {
    * a template's plan the text is not kept: it is not likely to come again.
    */
   PreparedPlan prepareOnce(
-      String sql, Catalog catalog, String schema, @Nullable Transaction transaction) {
-    PreparedPlan cached = plans.get(new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE));
-    if (cached == null) {
-      PreparedPlan shared =
-          templates.find(
-              sql,
-              catalog,
-              schema,
-              text ->
-                  prepare(
-                      text, GeneratedKeys.NONE, ParameterCasts.NONE, catalog, schema, transaction));
-      if (shared != null) {
-        return shared;
-      }
+      String sql,
+      Catalog catalog,
+      String schema,
+      @Nullable Transaction transaction,
+      ValueConversion converter) {
+    Key key = new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE);
+    LiteralTemplate template =
+        plans.containsKey(key) ? null : services.planner().template(sql, catalog);
+    PreparedPlan shared = template == null ? null : prepare(template, catalog, schema);
+    PreparedPlan bound =
+        template == null || shared == null ? null : TemplatePlans.bind(shared, template, converter);
+    return bound != null ? bound : prepare(key, catalog, schema, transaction, null);
+  }
+
+  private @Nullable PreparedPlan prepare(LiteralTemplate template, Catalog catalog, String schema) {
+    PreparedPlan cached = templates.find(template);
+    if (cached != null && cached.fits(catalog, user, schema)) {
+      return cached;
     }
-    return prepare(sql, GeneratedKeys.NONE, ParameterCasts.NONE, catalog, schema, transaction);
+    PlanningContext context =
+        context(GeneratedKeys.NONE, catalog, schema, this::newObjectId, false);
+    TemplatePlan chosen =
+        watch
+            .watch(
+                template.sql(),
+                () -> Optional.ofNullable(services.planner().plan(template, context)))
+            .orElse(null);
+    if (chosen == null) {
+      return null;
+    }
+    if (cached != null && isPlanOf(cached, chosen.statement(), catalog, schema)) {
+      cached.confirmation().renew();
+      return cached;
+    }
+    Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
+    PreparedPlan plan = compile(key, chosen.statement(), catalog, schema);
+    templates.put(template, plan, chosen.estimates());
+    return plan;
+  }
+
+  private PreparedPlan compile(Key key, PlannedStatement planned, Catalog catalog, String schema) {
+    return new PreparedPlan(
+        key.sql(),
+        key.generatedKeys(),
+        key.casts(),
+        catalog,
+        user,
+        schema,
+        planned,
+        body(planned),
+        columns(planned),
+        List.of(),
+        new PreparedPlan.Confirmation());
   }
 
   /** A plan that fits the catalog, from the cache or made now. */
@@ -160,19 +201,7 @@ final class StatementPreparer {
       cached.confirmation().renew();
       return cached;
     }
-    PreparedPlan plan =
-        new PreparedPlan(
-            sql,
-            generatedKeys,
-            key.casts(),
-            catalog,
-            user,
-            schema,
-            planned,
-            body(planned),
-            columns(planned),
-            List.of(),
-            new PreparedPlan.Confirmation());
+    PreparedPlan plan = compile(key, planned, catalog, schema);
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
       plans.put(key, plan);
     }
@@ -294,14 +323,12 @@ final class StatementPreparer {
   /** Plans in the name of another user from now on; forgets all plans. */
   void setUser(String name) {
     user = name;
-    templates = new TemplatePlans();
     clear();
   }
 
   /** Whether queries are rewritten to run faster from now on; forgets all plans. */
   void setRewrites(boolean wanted) {
     rewrites = wanted;
-    templates = new TemplatePlans();
     clear();
   }
 
@@ -309,7 +336,6 @@ final class StatementPreparer {
   void setRowSecurity(boolean on) {
     if (rowSecurity != on) {
       rowSecurity = on;
-      templates = new TemplatePlans();
       clear();
     }
   }
@@ -323,12 +349,12 @@ final class StatementPreparer {
   /** Statements reach nothing outside of the database from now on; forgets all plans. */
   void endExternalAccess() {
     externalAccess = false;
-    templates = new TemplatePlans();
     clear();
   }
 
   /** Forgets all plans. */
   void clear() {
     plans.clear();
+    templates.clear();
   }
 }

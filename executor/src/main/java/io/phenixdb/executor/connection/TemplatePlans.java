@@ -1,107 +1,113 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.planner.literal.LiteralTemplate;
-import io.phenixdb.planner.physical.ModifyPlan;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.planner.selectivity.ValueEstimates;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which statement templates may be run in the place of the texts that they were made from. Confined
- * to the session.
- *
- * <p>A template is used when its plan looks rows up by a key or an index, or inserts rows that
- * stand in the text: then the literals have no part in the choice of the plan. It is planned when
- * its second text comes, so that a statement that comes once is planned once. What fails as a
- * template is planned as it stands, which gives the error its place in the text.
+ * The compiled plans of the statement templates that a session has run. A template has several
+ * plans when its values select very different numbers of rows. Confined to the session.
  */
 final class TemplatePlans {
-  /** Templates remembered; beyond it the one that was used longest ago goes. */
-  private static final int CAPACITY = 64;
+  /** Templates that are remembered; beyond it the one that was used longest ago goes. */
+  private static final int CAPACITY = 256;
 
-  private final Map<String, Verdict> verdicts =
-      new LinkedHashMap<>(CAPACITY * 2, 0.75f, true) {
+  private static final int PLANS_A_TEMPLATE = 4;
+
+  private final Map<LiteralTemplate.Key, Deque<Compiled>> templates =
+      new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Verdict> eldest) {
+        protected boolean removeEldestEntry(
+            Map.Entry<LiteralTemplate.Key, Deque<Compiled>> eldest) {
           return size() > CAPACITY;
         }
       };
 
-  /** What is known of a template under a catalog and a schema. */
-  private record Verdict(boolean tried, boolean usable, long catalogVersion, String schema) {}
+  private record Compiled(PreparedPlan plan, ValueEstimates estimates) {}
 
-  /**
-   * The plan of a text's template with the text's literals, or null when the text has to be planned
-   * as it stands.
-   *
-   * @param prepare prepares a template, or takes it from the plans that are kept
-   */
-  @Nullable PreparedPlan find(
-      String sql, Catalog catalog, String schema, Function<String, PreparedPlan> prepare) {
-    LiteralTemplate template = catalog.version() < 0 ? null : LiteralTemplate.of(sql);
-    if (template == null) {
-      return null;
-    }
-    Verdict known = verdicts.get(template.text());
-    if (known == null) {
-      verdicts.put(template.text(), new Verdict(false, false, catalog.version(), schema));
-      return null;
-    }
-    boolean current = known.catalogVersion() == catalog.version() && known.schema().equals(schema);
-    if (known.tried() && current && !known.usable()) {
-      return null;
-    }
-    PreparedPlan plan = prepared(template.text(), prepare);
-    if (!known.tried() || !current) {
-      boolean usable = plan != null && isLookup(plan.planned());
-      verdicts.put(template.text(), new Verdict(true, usable, catalog.version(), schema));
-      if (!usable) {
-        return null;
+  /** A plan for the values of a template that may be out of date, or null. */
+  @Nullable PreparedPlan find(LiteralTemplate template) {
+    Deque<Compiled> plans = templates.get(template.key());
+    if (plans != null) {
+      for (Compiled compiled : plans) {
+        if (compiled.estimates.holdFor(template.values())) {
+          return compiled.plan;
+        }
       }
     }
-    return plan != null && template.fits(plan.planned().parameters())
-        ? plan.withLiterals(sql, template.values())
-        : null;
+    return null;
   }
 
-  private static @Nullable PreparedPlan prepared(
-      String template, Function<String, PreparedPlan> prepare) {
+  /** Keeps a plan, in the place of those that were chosen for the same values. */
+  void put(LiteralTemplate template, PreparedPlan plan, ValueEstimates estimates) {
+    Deque<Compiled> plans = templates.computeIfAbsent(template.key(), key -> new ArrayDeque<>());
+    plans.removeIf(compiled -> compiled.estimates.holdFor(template.values()));
+    plans.addFirst(new Compiled(plan, estimates));
+    if (plans.size() > PLANS_A_TEMPLATE) {
+      plans.removeLast();
+    }
+  }
+
+  void clear() {
+    templates.clear();
+  }
+
+  /**
+   * The plan with the values of a template. It is null when a string would not mean as a parameter
+   * what it means as a literal, or is no value of its type. The statement is then planned as it was
+   * written, which gives an error its position.
+   */
+  static @Nullable PreparedPlan bind(
+      PreparedPlan plan, LiteralTemplate template, ValueConversion converter) {
+    List<Object> values = new ArrayList<>(template.values());
+    List<DataType> types = plan.planned().parameters();
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i) instanceof String text) {
+        Object value = read(text, types.get(i), converter);
+        if (value == null) {
+          return null;
+        }
+        values.set(i, value);
+      }
+    }
+    return plan.withLiterals(template.sql(), values);
+  }
+
+  private static @Nullable Object read(String text, DataType type, ValueConversion converter) {
+    if (type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.CHAR) {
+      return type.precision() <= 0 || text.length() <= type.precision() ? text : null;
+    }
     try {
-      return prepare.apply(template);
-    } catch (DatabaseException failure) {
+      Object value = keepsEveryValue(type) ? converter.fromText(text, type) : null;
+      return converter.toLayout(value, type) == null ? null : value;
+    } catch (DatabaseException e) {
       return null;
     }
   }
 
-  private static boolean isLookup(PlannedStatement planned) {
-    return switch (planned) {
-      case PlannedStatement.Query query -> isLookup(query.plan());
-      case PlannedStatement.Modification modification ->
-          switch (modification.plan()) {
-            case ModifyPlan.Insert insert -> isRows(insert.input());
-            case ModifyPlan.Update update -> isLookup(update.input());
-            case ModifyPlan.Delete delete -> isLookup(delete.input());
-            default -> false;
-          };
+  /** Whether reading a text as a type neither rounds it nor cuts it. */
+  private static boolean keepsEveryValue(DataType type) {
+    return switch (type.kind()) {
+      case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DOUBLE, DATE, UUID, JSON, VECTOR -> true;
+      case TIME, TIMESTAMP, TIMESTAMP_TZ -> type.precision() == DataType.TIMESTAMP.precision();
+      case EXTENDED -> type.precision() == DataType.UNBOUNDED;
+      case VARCHAR -> type.precision() == DataType.UNBOUNDED;
+      case ENUM -> true;
+      case ARRAY -> keepsEveryValue(Objects.requireNonNull(type.component()));
       default -> false;
     };
-  }
-
-  /** Whether the rows stand in the statement, so that there is nothing to choose. */
-  private static boolean isRows(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.Values
-        || (plan instanceof PhysicalPlan.Project project && isRows(project.input()));
-  }
-
-  private static boolean isLookup(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.KeyLookup
-        || (plan instanceof PhysicalPlan.Project project && isLookup(project.input()));
   }
 }

@@ -33,6 +33,9 @@ public final class IndexScanOperator implements Operator {
   private final FetchedRows rows;
   private final SegmentScanOperator scan;
 
+  /** Whether the last run found few rows. It spares the next one a count to learn if it splits. */
+  private volatile boolean foundFew;
+
   /**
    * The cheapest way to read the rows.
    *
@@ -112,7 +115,11 @@ public final class IndexScanOperator implements Operator {
       long count = candidates == null ? Long.MAX_VALUE : candidates.count();
       best = count < best.cost() ? new Choice(candidates, count) : best;
     }
-    if (best.cost() <= FEW_ROWS) {
+    boolean few = best.cost() <= FEW_ROWS;
+    if (foundFew != few) {
+      foundFew = few;
+    }
+    if (few) {
       return best;
     }
     long scanCost = scan.rowsToRead(context) / ROWS_A_FETCH;
@@ -121,7 +128,7 @@ public final class IndexScanOperator implements Operator {
 
   @Override
   public boolean splits(ExecutionContext context) {
-    return scan.splits(context) && choose(context).candidates() == null;
+    return !foundFew && scan.splits(context) && choose(context).candidates() == null;
   }
 
   @Override

@@ -1,228 +1,128 @@
 package io.phenixdb.planner.literal;
 
-import io.phenixdb.planner.literal.Token.Kind;
+import io.phenixdb.parser.grammar.Literal;
+import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
- * A statement's text with parameters in the place of literals, and the literals: texts of one
- * template differ in these alone.
+ * A statement with parameters in the place of some literals, and the values of those literals.
  *
- * <p>Only numbers and character literals are taken out, and only where a parameter means the same:
- * as the right side of {@code column = literal} in the WHERE clause of a SELECT, UPDATE or DELETE
- * without subqueries, where nothing binds tighter behind it; in an assignment of UPDATE, also
- * behind {@code column = other +}; and as a value of INSERT ({@link RowLiterals}). All others - of
- * LIMIT and ORDER BY, in select lists, types, intervals, vectors - stay literals. Whether a
- * parameter's type takes the value is known when the template has been planned: {@link #fits}.
- *
- * @param text of the template
- * @param values a {@code Long}, {@code BigDecimal} or {@code String} a parameter, in order
- * @param inserts whether they are values of new rows, which take the types of their columns
+ * @param sql the statement as it was written
+ * @param key equal for statements that can share a plan
+ * @param values for each parameter a {@code Long}, a {@code BigDecimal}, a {@code Double} or a
+ *     {@code String}
  */
-public record LiteralTemplate(String text, List<Object> values, boolean inserts) {
-  private static final int MAX_CHARACTERS = 4_000;
-
-  /** Words that end the WHERE clause, or the conditions in it that all must hold. */
-  private static final List<String> ENDS =
-      List.of(
-          "OR",
-          "ORDER",
-          "LIMIT",
-          "OFFSET",
-          "FETCH",
-          "RETURNING",
-          "FOR",
-          "GROUP",
-          "HAVING",
-          "WINDOW",
-          "QUALIFY",
-          "UNION",
-          "EXCEPT",
-          "INTERSECT",
-          "MINUS");
-
-  /** Words that may follow the right side of a condition, so that nothing binds tighter to it. */
-  private static final List<String> FOLLOWERS =
-      List.of("AND", "ORDER", "LIMIT", "OFFSET", "FETCH", "RETURNING", "FOR");
-
+public record LiteralTemplate(String sql, Key key, List<Object> values) {
   public LiteralTemplate {
     values = List.copyOf(values);
   }
 
-  /** The template of a statement, or null when it has no literal that could be taken out. */
-  public static @Nullable LiteralTemplate of(String sql) {
-    if (sql.length() > MAX_CHARACTERS || !startsLikeOne(sql)) {
-      return null;
-    }
-    List<Token> tokens = Tokens.of(sql);
-    if (tokens == null || tokens.isEmpty()) {
-      return null;
-    }
-    return tokens.getFirst().isWord(sql, "INSERT") ? RowLiterals.of(sql, tokens) : of(sql, tokens);
-  }
-
-  private static boolean startsLikeOne(String sql) {
-    int at = 0;
-    while (at < sql.length() && sql.charAt(at) <= ' ') {
-      at++;
-    }
-    return sql.regionMatches(true, at, "SELECT", 0, 6)
-        || sql.regionMatches(true, at, "UPDATE", 0, 6)
-        || sql.regionMatches(true, at, "INSERT", 0, 6)
-        || sql.regionMatches(true, at, "DELETE", 0, 6);
-  }
-
-  private static @Nullable LiteralTemplate of(String sql, List<Token> tokens) {
-    boolean update = tokens.getFirst().isWord(sql, "UPDATE");
-    StringBuilder text = new StringBuilder(sql.length());
-    List<Object> values = new ArrayList<>();
-    int copied = 0;
-    int depth = 0;
-    boolean where = false;
-    boolean set = false;
-    for (int i = 0; i < tokens.size(); i++) {
-      Token token = tokens.get(i);
-      if (i > 0 && token.isWord(sql, "SELECT")) {
-        return null;
-      }
-      depth += token.isSymbol(sql, '(') ? 1 : token.isSymbol(sql, ')') ? -1 : 0;
-      if (depth == 0) {
-        if (where && isAny(sql, token, ENDS)) {
-          break;
-        }
-        where |= token.isWord(sql, "WHERE");
-        set |= update && token.isWord(sql, "SET");
-        int first = set && !where && isSum(sql, tokens, i) ? i + 3 : i + 1;
-        int last = where || set ? literalAfterEquals(sql, tokens, i, first) : -1;
-        if (last >= 0 && ends(sql, tokens, last + 1, where)) {
-          Object value = value(sql, tokens, first, last);
-          if (value != null) {
-            text.append(sql, copied, tokens.get(first).start()).append('?');
-            copied = tokens.get(last).end();
-            values.add(value);
-            i = last;
-          }
-        }
-      }
-    }
-    return values.isEmpty()
-        ? null
-        : new LiteralTemplate(text.append(sql, copied, sql.length()).toString(), values, false);
-  }
-
-  /** Whether {@code = name +} or {@code = name -} stand here, and something behind them. */
-  private static boolean isSum(String sql, List<Token> tokens, int at) {
-    return at + 3 < tokens.size()
-        && tokens.get(at).isSymbol(sql, '=')
-        && (tokens.get(at + 1).kind() == Kind.WORD || tokens.get(at + 1).kind() == Kind.NAME)
-        && (tokens.get(at + 2).isSymbol(sql, '+') || tokens.get(at + 2).isSymbol(sql, '-'));
-  }
-
-  /** The position of the literal's last token when {@code name =} stand here and it at first. */
-  private static int literalAfterEquals(String sql, List<Token> tokens, int at, int first) {
-    if (!tokens.get(at).isSymbol(sql, '=') || at == 0 || at + 1 == tokens.size()) {
-      return -1;
-    }
-    Kind left = tokens.get(at - 1).kind();
-    if (left != Kind.WORD && left != Kind.NAME) {
-      return -1;
-    }
-    int last = tokens.get(first).isSymbol(sql, '-') ? first + 1 : first;
-    if (last == tokens.size()) {
-      return -1;
-    }
-    Kind kind = tokens.get(last).kind();
-    return kind == Kind.INTEGER || kind == Kind.TEXT && last == at + 1 ? last : -1;
-  }
-
-  private static boolean ends(String sql, List<Token> tokens, int at, boolean where) {
-    if (at == tokens.size()) {
-      return true;
-    }
-    Token next = tokens.get(at);
-    if (next.isSymbol(sql, ';')) {
-      return at + 1 == tokens.size();
-    }
-    if (!where) {
-      return next.isSymbol(sql, ',') || next.isWord(sql, "WHERE");
-    }
-    return isAny(sql, next, FOLLOWERS);
-  }
-
-  private static boolean isAny(String sql, Token token, List<String> words) {
-    if (token.kind() == Kind.WORD) {
-      for (String word : words) {
-        if (token.isWord(sql, word)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /** The literal's value, or null when it had better stay. */
-  static @Nullable Object value(String sql, List<Token> tokens, int first, int last) {
-    Token literal = tokens.get(last);
-    if (literal.kind() == Kind.TEXT) {
-      String value = sql.substring(literal.start() + 1, literal.end() - 1).replace("''", "'");
-      // CHAR and VARCHAR may differ in what blanks at the end mean.
-      return value.isEmpty() || value.endsWith(" ") ? null : value;
-    }
-    if (literal.end() - literal.start() > 18) {
-      return null;
-    }
-    if (literal.kind() == Kind.DECIMAL) {
-      BigDecimal value = new BigDecimal(sql.substring(literal.start(), literal.end()));
-      return first == last ? value : value.negate();
-    }
-    long value = Long.parseLong(sql, literal.start(), literal.end(), 10);
-    return first == last ? value : (Object) (-value);
-  }
-
   /**
-   * Whether parameters of these types take the values as they are, so that comparing with them and
-   * assigning them is what it is with the literals.
+   * What the statements of a template have in common.
+   *
+   * @param text with {@code ?} for each parameter
+   * @param types for each parameter the type of its literal; {@link DataType#NULL} for a string or
+   *     a row count, which take their type from their context
+   * @param rowCountDigits of all row counts, because a plan for ten rows may not suit a million
    */
-  public boolean fits(List<DataType> types) {
-    if (types.size() != values.size()) {
-      return false;
+  public record Key(String text, List<DataType> types, int rowCountDigits) {
+    public Key {
+      types = List.copyOf(types);
     }
-    for (int i = 0; i < values.size(); i++) {
-      if (!fits(values.get(i), types.get(i))) {
-        return false;
+
+    /** The types as casts of the parameters. */
+    public ParameterCasts casts() {
+      Map<Integer, DataType> casts = new HashMap<>();
+      for (int i = 0; i < types.size(); i++) {
+        if (types.get(i).kind() != TypeKind.NULL) {
+          casts.put(i, types.get(i));
+        }
       }
+      return new ParameterCasts(casts);
     }
-    return true;
   }
 
-  private boolean fits(Object value, DataType type) {
-    if (value instanceof String text) {
-      return type.kind() == TypeKind.VARCHAR
-          && (type.precision() <= 0 || text.length() <= type.precision());
+  /** The template in which the given literals of a statement, in order, are parameters. */
+  static LiteralTemplate of(String sql, List<Literal> literals) {
+    List<Object> values = new ArrayList<>(literals.size());
+    List<DataType> types = new ArrayList<>(literals.size());
+    int rowCountDigits = 0;
+    for (Literal literal : literals) {
+      Object value = value(literal);
+      values.add(value);
+      types.add(type(literal, value));
+      rowCountDigits += literal.role() == Literal.Role.ROW_COUNT ? literal.text().length() : 0;
     }
-    if (inserts && type.kind() == TypeKind.DECIMAL) {
-      BigDecimal exact =
-          value instanceof Long whole ? BigDecimal.valueOf(whole) : (BigDecimal) value;
-      return exact.scale() <= type.scale()
-          && exact.precision() - exact.scale() <= type.precision() - type.scale();
+    return new LiteralTemplate(sql, new Key(blanked(sql, literals), types, rowCountDigits), values);
+  }
+
+  /** A statement with {@code ?} for some of its literals. */
+  static String blanked(String sql, List<Literal> literals) {
+    StringBuilder text = new StringBuilder(sql.length());
+    int copied = 0;
+    for (Literal literal : literals) {
+      // A blank keeps the question mark apart from operators such as @? and ?|.
+      text.append(sql, copied, literal.start()).append(" ? ");
+      copied = literal.end();
     }
-    if (inserts && type.kind() == TypeKind.DOUBLE) {
-      return true;
-    }
-    if (!(value instanceof Long)) {
-      return false;
-    }
-    long number = (Long) value;
-    return switch (type.kind()) {
-      case BIGINT -> true;
-      case INTEGER -> number == (int) number;
-      case SMALLINT -> number == (short) number;
-      case TINYINT -> number == (byte) number;
-      default -> false;
+    return text.append(sql, copied, sql.length()).toString();
+  }
+
+  /** Whether a parameter can have the value and the type of a literal. */
+  static boolean canReplace(Literal literal) {
+    return switch (literal.kind()) {
+      case INTEGER -> literal.text().length() <= DataType.MAX_LONG_DECIMAL_PRECISION;
+      case DECIMAL, APPROXIMATE ->
+          literal.role() != Literal.Role.ROW_COUNT
+              && literal.text().length() <= DataType.MAX_LONG_DECIMAL_PRECISION
+              && isInRange(literal);
+      // CHAR and VARCHAR differ in what trailing blanks mean.
+      case STRING -> !literal.text().endsWith(" ");
+      case DATE -> true;
+      // The digits of a timestamp decide its type.
+      case TIMESTAMP -> literal.role() == Literal.Role.VALUE;
+    };
+  }
+
+  private static boolean isInRange(Literal number) {
+    double magnitude = Math.abs(Double.parseDouble(number.text()));
+    return number.kind() == Literal.Kind.DECIMAL
+        || (magnitude >= Double.MIN_NORMAL && magnitude <= Double.MAX_VALUE);
+  }
+
+  private static Object value(Literal literal) {
+    return switch (literal.kind()) {
+      case INTEGER -> Long.valueOf(literal.text());
+      case DECIMAL -> new BigDecimal(literal.text());
+      case APPROXIMATE -> Double.valueOf(literal.text());
+      case STRING, DATE, TIMESTAMP -> literal.text();
+    };
+  }
+
+  private static DataType type(Literal literal, Object value) {
+    return switch (value) {
+      case Long number when literal.role() != Literal.Role.ROW_COUNT ->
+          number == number.intValue() ? DataType.INTEGER : DataType.BIGINT;
+      // The precision matters only to the type of a result.
+      case BigDecimal number ->
+          DataType.decimal(
+              literal.role() == Literal.Role.VALUE
+                  ? DataType.MAX_LONG_DECIMAL_PRECISION
+                  : Math.max(number.precision(), number.scale()),
+              number.scale());
+      case Double number -> DataType.DOUBLE;
+      default ->
+          switch (literal.kind()) {
+            case DATE -> DataType.DATE;
+            case TIMESTAMP -> DataType.TIMESTAMP;
+            default -> DataType.NULL;
+          };
     };
   }
 }

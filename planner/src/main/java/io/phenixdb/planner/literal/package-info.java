@@ -1,6 +1,6 @@
 /**
  * Statements without their literals: what makes texts that differ in their constants alone share a
- * plan. Works on the text, before any parsing; uses nothing but storage's types.
+ * plan. A template is made from the tokens of the text, before any parsing.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.selectivity;
 
 import io.phenixdb.planner.statistics.ColumnStatistics;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * two bounds of one column make a range; a disjunction adds what is left of the others.
  */
 public final class ConditionShare {
-  private static final double UNKNOWN_BOUND = 1.0 / 3;
-  private static final double NEXT_TO_NOTHING = 1e-5;
+
   private static final double UNKNOWN_RANGE = 0.25;
   private static final double PREFIX_MATCH = 0.05;
   private static final double INNER_MATCH = 0.1;
@@ -45,7 +45,7 @@ public final class ConditionShare {
 
   /** The share of rows that pass all of some conditions, 0 to 1. */
   public double of(List<? extends RexNode> conditions) {
-    Map<Integer, Bounds> ranges = new LinkedHashMap<>();
+    Map<Integer, ColumnBounds> ranges = new LinkedHashMap<>();
     List<RexNode> rest = new ArrayList<>();
     double share = 1;
     for (RexNode condition : conditions) {
@@ -55,7 +55,7 @@ public final class ConditionShare {
         }
       }
     }
-    for (Bounds bounds : ranges.values()) {
+    for (ColumnBounds bounds : ranges.values()) {
       share *= bounds.share();
     }
     for (RexNode conjunct : rest) {
@@ -126,7 +126,17 @@ public final class ConditionShare {
     if (statistics == null) {
       return RelMdUtil.guessSelectivity(call);
     }
-    Object value = ConstantValue.of(other, column.type());
+    DataType type = column.type();
+    int parameter = SampleValues.parameter(other);
+    return parameter < 0
+        ? shareEqualTo(ConstantValue.of(other, type), statistics)
+        : SampleValues.estimate(
+            column,
+            "= " + parameter,
+            values -> shareEqualTo(SampleValues.inLayout(values.get(parameter), type), statistics));
+  }
+
+  private static double shareEqualTo(@Nullable Object value, ColumnStatistics statistics) {
     return value == null ? statistics.shareEqualToAny() : statistics.shareEqualTo(value);
   }
 
@@ -159,7 +169,7 @@ public final class ConditionShare {
   }
 
   /** Takes a conjunct of the form column op constant into the column's range. */
-  private boolean addBound(RexNode conjunct, Map<Integer, Bounds> ranges) {
+  private boolean addBound(RexNode conjunct, Map<Integer, ColumnBounds> ranges) {
     SqlKind kind = conjunct.getKind();
     if (kind == SqlKind.SEARCH) {
       RexNode expanded = RexUtil.expandSearch(builder, null, conjunct);
@@ -185,10 +195,9 @@ public final class ConditionShare {
       kind = kind.reverse();
     }
     int field = ((RexInputRef) left).getIndex();
-    KnownColumn column = columns.apply(field);
-    Object value = column == null ? null : ConstantValue.of(right, column.type());
-    Bounds bounds = ranges.computeIfAbsent(field, key -> new Bounds(column));
-    bounds.add(kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL, value);
+    ColumnBounds bounds =
+        ranges.computeIfAbsent(field, key -> new ColumnBounds(columns.apply(key)));
+    bounds.add(kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL, right);
     return true;
   }
 
@@ -202,44 +211,6 @@ public final class ConditionShare {
       default -> {
         return false;
       }
-    }
-  }
-
-  /** The range that the conjuncts leave of one column. */
-  private static final class Bounds {
-    private final @Nullable ColumnStatistics statistics;
-    private boolean known = true;
-    private boolean hasUpper;
-    private boolean hasLower;
-    private double below = 1;
-    private double above = 1;
-
-    Bounds(@Nullable KnownColumn column) {
-      this.statistics = column == null ? null : column.statistics();
-    }
-
-    void add(boolean upper, @Nullable Object value) {
-      Double share = statistics == null || value == null ? null : statistics.shareBelow(value);
-      known &= share != null;
-      if (upper) {
-        hasUpper = true;
-        below = Math.min(below, share == null ? UNKNOWN_BOUND : share);
-      } else {
-        hasLower = true;
-        above = Math.min(above, share == null ? UNKNOWN_BOUND : present() - share);
-      }
-    }
-
-    private double present() {
-      return statistics == null ? 1 : 1 - statistics.nullShare();
-    }
-
-    double share() {
-      if (!hasUpper || !hasLower) {
-        return Math.clamp(hasUpper ? below : above, 0, 1);
-      }
-      double between = below + above - present();
-      return known ? Math.clamp(between, NEXT_TO_NOTHING, 1) : below * above;
     }
   }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptTable;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,16 @@ public record KnownColumn(RelOptTable optTable, TableDefinition table, int ordin
       }
     }
     return false;
+  }
+
+  /** The estimated share of the rows that have the most frequent value. */
+  public double largestShare() {
+    ColumnStatistics known = statistics();
+    Stream<ColumnStatistics.CommonValue> common =
+        known == null ? Stream.empty() : known.common().stream();
+    return common
+        .mapToDouble(ColumnStatistics.CommonValue::share)
+        .reduce(1 / distinct(), Math::max);
   }
 
   /** Estimated number of distinct values in the whole table. */

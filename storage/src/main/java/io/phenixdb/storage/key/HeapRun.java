@@ -143,7 +143,9 @@ final class HeapRun extends KeyRun {
   @Override
   long memoryBytes() {
     int[] table = slots;
-return 16L * heads.length + 4L * (ends.length + (table == null ? 0 : table.length)) + rests.length;
+    return 16L * heads.length
+        + 4L * (ends.length + (table == null ? 0 : table.length))
+        + rests.length;
   }
 
   /** Collects entries in arrays that grow as needed. Confined to one thread. */

@@ -47,7 +47,9 @@ public final class KeyIndex {
    */
   public long find(ColumnVector[] key, int row, KeyEncoder encoder, LongPredicate accepts) {
     if (hash == null || key.length < types.size()) {
-      return encoder.encode(types, key, row) ? KeyRuns.find(ordered.runs(), encoder, key.length == types.size(), accepts) : 0;
+      return encoder.encode(types, key, row)
+          ? KeyRuns.find(ordered.runs(), encoder, key.length == types.size(), accepts)
+          : 0;
     }
     long found = hash.find(key, row, encoder, accepts);
     // Read second: a row leaves the hash table only after it is in the files.
@@ -60,9 +62,10 @@ public final class KeyIndex {
   /** The same for a key of one column of layout LONG. */
   public long find(long key, KeyEncoder encoder, LongPredicate accepts) {
     if (hash == null || types.size() > 1) {
-      return KeyRuns.find(ordered.runs(), encoder.clear().appendLong(key), types.size() == 1, accepts);
-}
-long found = hash.find(key, accepts);
+      return KeyRuns.find(
+          ordered.runs(), encoder.clear().appendLong(key), types.size() == 1, accepts);
+    }
+    long found = hash.find(key, accepts);
     if (found != 0) {
       return found;
     }
@@ -91,7 +94,9 @@ long found = hash.find(key, accepts);
   public void forEachSorted(
       ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {
     if (encoder.encode(types, key, row)) {
-      long unused = KeyRuns.find(ordered.sortedRuns(), encoder, key.length == types.size(), visitAll(consumer));
+      long unused =
+          KeyRuns.find(
+              ordered.sortedRuns(), encoder, key.length == types.size(), visitAll(consumer));
     }
   }
 

@@ -93,7 +93,8 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
    * @param wholeKey whether the content has all columns
    */
   final long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
-    long from = wholeKey ? seekEqual(prefix.key(), prefix.scratch) : seek(prefix.key(), prefix.scratch);
+    long from =
+        wholeKey ? seekEqual(prefix.key(), prefix.scratch) : seek(prefix.key(), prefix.scratch);
     if (from == entries()) {
       return 0;
     }

@@ -103,7 +103,8 @@ public record KeyRuns(List<MappedRun> all, long below) {
   }
 
   /** {@link KeyRun#find} in some runs, from the last to the first. */
-  static long find(List<? extends KeyRun> runs, KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
+  static long find(
+      List<? extends KeyRun> runs, KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
     for (int i = runs.size() - 1; i >= 0; i--) {
       long rowId = runs.get(i).find(prefix, wholeKey, accepts);
       if (rowId != 0) {

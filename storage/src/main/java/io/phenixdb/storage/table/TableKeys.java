@@ -168,9 +168,9 @@ public final class TableKeys {
    */
   public void maintain(Consumer<Runnable> betweenApplies) {
     for (StoredIndex index : indexes) {
-index.index().ordered().hashBusyRuns();
-}
-long liveRows = store.liveRows();
+      index.index().ordered().hashBusyRuns();
+    }
+    long liveRows = store.liveRows();
     boolean loading = liveRows - liveRowsSeen > BULK_LOAD_ROWS;
     liveRowsSeen = liveRows;
     long commit = store.lastCommitTimestamp();

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Called under the sequencer's lock, before anything is logged; nothing is validated afterwards.
  *
  * <p>Commits in flight (logged, not yet applied) count as committed; they are asked before the
- * committed state ({@link WritesInFlight}). What cannot be looked up there - the rows that
- * refer to a removed key, a referenced key that may be removed, tables read by a serializable transaction, changed definitions - makes the sequencer
- * apply them first.
+ * committed state ({@link WritesInFlight}). What cannot be looked up there - the rows that refer to
+ * a removed key, a referenced key that may be removed, tables read by a serializable transaction,
+ * changed definitions - makes the sequencer apply them first.
  */
 final class CommitValidator {
   private final DatabaseState state;
@@ -242,7 +242,7 @@ final class CommitValidator {
       }
     }
     if (own.removesKeys()) {
-CatalogVersion latest = state.published().catalog();
+      CatalogVersion latest = state.published().catalog();
       for (Reference reference : ForeignKeys.to(latest, table)) {
         TableDefinition child = reference.child();
         boolean known = child.equals(transaction.writeSet().base().table(child.id()));

@@ -42,7 +42,9 @@ final class RowChanges {
     }
     return append(
         table,
-        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows), null, false);
+        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows),
+        null,
+        false);
   }
 
   /** Loads versions with their times; returns the ids of those that are current. */
@@ -67,7 +69,8 @@ final class RowChanges {
    *
    * @param ofCommitted whether all of them replace committed rows
    */
-  private long[] append(TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
+  private long[] append(
+      TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
     ColumnVector[] columns = RowChecks.check(table, rows);
     keyLocks.take(table, columns, rows.size(), changed);
     int position = writes.position();
@@ -154,7 +157,8 @@ final class RowChanges {
     for (int i = 0; i < rows.size(); i++) {
       ofCommitted &= rowIds[i] > 0;
     }
-    writes.end(writes.table(table.id()), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
+    writes.end(
+        writes.table(table.id()), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
       long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted);
       if (versions != null && replaced != null) {

@@ -67,7 +67,7 @@ final class TableWriteSet {
   private long indexBytes;
   private int standingCount;
   private boolean newKeys;
-private boolean removedKeys;
+  private boolean removedKeys;
 
   /** Chunks before this one are in files. */
   private int storedChunks;

@@ -39,14 +39,16 @@ final class WriteSet {
      *
      * @param changed if all replace committed rows, the columns that may differ from those; or null
      */
-    record Inserted(TableWriteSet table, int from, int to, @Nullable BitSet changed) implements Operation {}
+    record Inserted(TableWriteSet table, int from, int to, @Nullable BitSet changed)
+        implements Operation {}
 
     /**
      * Rows were ended: own ones (negative ids) or committed ones.
      *
      * @param removesKeys false when their new versions have the same unique keys
      */
-    record Ended(TableWriteSet table, RowIdRuns rows, boolean update, boolean removesKeys) implements Operation {
+    record Ended(TableWriteSet table, RowIdRuns rows, boolean update, boolean removesKeys)
+        implements Operation {
       /** The rows, made anew each time when they are many. */
       long[] rowIds() {
         return rows.toArray();
@@ -188,10 +190,11 @@ final class WriteSet {
         ended[endedCount++] = rowId;
       }
     }
-    operations.add(new Operation.Ended(table, RowIdRuns.of(ended, endedCount), update, removesKeys));
-if (removesKeys) {
-table.markKeysRemoved();
-}
+    operations.add(
+        new Operation.Ended(table, RowIdRuns.of(ended, endedCount), update, removesKeys));
+    if (removesKeys) {
+      table.markKeysRemoved();
+    }
   }
 
   int position() {

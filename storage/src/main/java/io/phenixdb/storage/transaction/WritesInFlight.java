@@ -37,14 +37,14 @@ final class WritesInFlight {
   /** The writes of all commits in flight to one table. */
   private static final class TableWrites {
     int commits;
-int removingKeys;
+    int removingKeys;
     final Set<Long> ended = new HashSet<>();
     final List<TableWriteSet> endingMany = new ArrayList<>();
     final Queue<TableWriteSet> inserting = new ArrayDeque<>();
 
     void add(TableWriteSet own) {
       commits++;
-removingKeys += own.removesKeys() ? 1 : 0;
+      removingKeys += own.removesKeys() ? 1 : 0;
       if (own.standingCount() > 0) {
         inserting.add(own);
       }
@@ -61,7 +61,7 @@ removingKeys += own.removesKeys() ? 1 : 0;
 
     void remove(TableWriteSet own) {
       commits--;
-removingKeys -= own.removesKeys() ? 1 : 0;
+      removingKeys -= own.removesKeys() ? 1 : 0;
       if (own.standingCount() > 0) {
         TableWriteSet oldest = inserting.remove();
         assert oldest == own : "commits are applied in order";

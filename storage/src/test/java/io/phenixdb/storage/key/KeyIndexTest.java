@@ -43,8 +43,8 @@ class KeyIndexTest {
         rows.index.ordered().moveToFiles(rows.below() - 100);
       }
       rows.index.ordered().maintain();
-rows.index.ordered().hashBusyRuns();
-boolean unused = rows.index.sweep();
+      rows.index.ordered().hashBusyRuns();
+      boolean unused = rows.index.sweep();
       long low = random.nextLong(-20_000, 20_000);
       compare(rows, model, low, low + random.nextInt(300), random.nextBoolean());
     }

@@ -174,9 +174,9 @@ final class AccessPathLowering {
   private boolean findsFewRows(LookupIndex index) {
     double rows = path.optTable().getRowCount();
     for (int column : index.columns()) {
-      rows /= new KnownColumn(path.optTable(), path.table(), column).distinct();
+      rows *= new KnownColumn(path.optTable(), path.table(), column).largestShare();
     }
-    return rows <= ROWS_A_LOOKUP || path.optTable().getRowCount() <= FEW_ROWS;
+    return rows <= FEW_ROWS || path.optTable().getRowCount() <= FEW_ROWS;
   }
 
   /** How the rows that pass are found when a scan of all is not wanted. */

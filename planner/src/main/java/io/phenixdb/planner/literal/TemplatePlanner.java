@@ -1,0 +1,66 @@
+package io.phenixdb.planner.literal;
+
+import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.planner.selectivity.SampleValues;
+import io.phenixdb.planner.selectivity.ValueEstimates;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans templates, and checks that the plan of a template is as good as that of its statement.
+ * Thread-safe.
+ */
+public final class TemplatePlanner {
+  private final StatementShapes shapes = new StatementShapes();
+
+  /** Plans a text without a cache; the estimates see the given values of its parameters. */
+  @FunctionalInterface
+  public interface Planning {
+    PlannedStatement plan(String sql, ParameterCasts casts, SampleValues sample);
+  }
+
+  /** See {@link StatementShapes#template}. */
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
+    return shapes.template(sql, catalog);
+  }
+
+  /**
+   * Plans a template for its values.
+   *
+   * @param written the plan of the statement as it was written
+   * @return null when the template fails, returns other columns, or loses an access path
+   */
+  public @Nullable TemplatePlan plan(
+      LiteralTemplate template, PlannedStatement written, Planning planning) {
+    SampleValues sample = new SampleValues(template.values());
+    PlannedStatement planned = planOrNull(template, sample, planning);
+    PlanProfile own = planned == null ? null : PlanProfile.of(planned);
+    PlanProfile wanted = PlanProfile.of(written);
+    if (planned == null
+        || own == null
+        || wanted == null
+        || planned.parameters().size() != template.values().size()
+        || !own.canReplace(wanted)) {
+      shapes.reject(template);
+      return null;
+    }
+    // With one table, the only choice that depends on values is made by the scan as it starts.
+    return new TemplatePlan(
+        planned, own.tableReads() > 1 ? sample.estimates() : ValueEstimates.NONE);
+  }
+
+  private static @Nullable PlannedStatement planOrNull(
+      LiteralTemplate template, SampleValues sample, Planning planning) {
+    try {
+      return planning.plan(template.key().text(), template.key().casts(), sample);
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.QUERY_CANCELED) {
+        throw e;
+      }
+      return null;
+    }
+  }
+}
