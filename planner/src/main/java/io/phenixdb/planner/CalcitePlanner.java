@@ -217,7 +217,8 @@ public final class CalcitePlanner implements StatementPlanner {
     }
   }
 
-  private PlannedStatement planAnew(String sql, PlanningContext context, ParameterCasts casts, SampleValues sample) {
+  private PlannedStatement planAnew(
+      String sql, PlanningContext context, ParameterCasts casts, SampleValues sample) {
     return translating(
         sql,
         context,

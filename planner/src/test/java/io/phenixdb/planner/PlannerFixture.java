@@ -2,6 +2,8 @@ package io.phenixdb.planner;
 
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.literal.LiteralTemplate;
+import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -14,6 +16,7 @@ import io.phenixdb.storage.engine.Transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A catalog made by DDL statements, and a planner over it with row counts as a test sets them. */
 final class PlannerFixture implements AutoCloseable {
@@ -54,6 +57,15 @@ final class PlannerFixture implements AutoCloseable {
 
   PlannedStatement.Query query(String sql) {
     return (PlannedStatement.Query) plan(sql);
+  }
+
+  /** The plan of a statement's template, or null when it would be planned as it is. */
+  @Nullable PlannedStatement shared(String sql) {
+    try (Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, true)) {
+      LiteralTemplate template = planner.template(sql, transaction.catalog());
+      TemplatePlan plan = template == null ? null : planner.plan(template, context(transaction));
+      return plan == null ? null : plan.statement();
+    }
   }
 
   private PlanningContext context(Transaction transaction) {

@@ -5,8 +5,10 @@ import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.TableReader;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that an index proposes for a filter, before they are read. Confined to one thread. */
@@ -22,6 +24,21 @@ interface Candidates {
   interface RowIds {
     /** Stores up to {@code most} ids and returns their number; 0 at the end. */
     int next(long[] rowIds, int most);
+
+    /** The ids that pass a test. */
+    default RowIds filter(LongPredicate test) {
+      return (rowIds, most) -> {
+        int count = 0;
+        for (int read; count == 0 && (read = next(rowIds, most)) > 0; ) {
+          for (int i = 0; i < read; i++) {
+            if (test.test(rowIds[i])) {
+              rowIds[count++] = rowIds[i];
+            }
+          }
+        }
+        return count;
+      };
+    }
   }
 
   /** A compiled {@link IndexAccess}, or a union of several. */
@@ -29,6 +46,21 @@ interface Candidates {
   interface Finder {
     /** The candidates for the values of one run; null when the index cannot find them. */
     @Nullable Candidates find(TableReader table, ExecutionContext context);
+
+    /** Finds the rows of any of some finders. */
+    static Finder anyOf(List<Finder> finders) {
+      return (table, context) -> {
+        List<Candidates> parts = new ArrayList<>();
+        for (Finder finder : finders) {
+          Candidates part = finder.find(table, context);
+          if (part == null) {
+            return null;
+          }
+          parts.add(part);
+        }
+        return new Union(parts);
+      };
+    }
   }
 
   /** The rows in some disjoint ranges of an index. */
@@ -55,22 +87,15 @@ interface Candidates {
     @Override
     public RowIds open() {
       Deque<RowIds> unread = new ArrayDeque<>(parts.stream().map(Candidates::open).toList());
-      SeenRows seen = new SeenRows();
-      return (rowIds, most) -> {
-        int count = 0;
-        while (count == 0 && !unread.isEmpty()) {
-          int read = unread.getFirst().next(rowIds, most);
-          if (read == 0) {
-            unread.removeFirst();
-          }
-          for (int i = 0; i < read; i++) {
-            if (seen.add(rowIds[i])) {
-              rowIds[count++] = rowIds[i];
+      RowIds all =
+          (rowIds, most) -> {
+            int read = 0;
+            while (!unread.isEmpty() && (read = unread.getFirst().next(rowIds, most)) == 0) {
+              unread.removeFirst();
             }
-          }
-        }
-        return count;
-      };
+            return read;
+          };
+      return all.filter(new SeenRows()::add);
     }
   }
 }

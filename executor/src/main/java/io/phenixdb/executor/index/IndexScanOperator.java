@@ -58,11 +58,15 @@ public final class IndexScanOperator implements Operator {
     this.scan = scan;
     this.rows = new FetchedRows(plan, scan.columns(), scan.filter());
     for (List<IndexAccess> union : plan.alternatives()) {
-      alternatives.add(union(union.stream().map(access -> finder(access, compiler)).toList()));
+      List<Candidates.Finder> parts = union.stream().map(one -> finder(one, compiler)).toList();
+      alternatives.add(parts.size() == 1 ? parts.getFirst() : Candidates.Finder.anyOf(parts));
     }
   }
 
   private Candidates.Finder finder(IndexAccess access, Function<Expression, Evaluator> compiler) {
+    if (table.columns().get(access.index().columns().getFirst()).isIndexTerms()) {
+      return new TermSearch(access.index(), compiler).of(access.condition());
+    }
     KeyBounds bounds = bounds(access, compiler);
     return (reader, context) ->
         new Candidates.InRanges(reader, access.index(), KeyBounds.ranges(bounds.boxes(context)));
@@ -72,23 +76,6 @@ public final class IndexScanOperator implements Operator {
     List<DataType> types =
         access.index().columns().stream().map(each -> table.columns().get(each).type()).toList();
     return KeyBounds.of(access.condition(), types, compiler);
-  }
-
-  private static Candidates.Finder union(List<Candidates.Finder> finders) {
-    if (finders.size() == 1) {
-      return finders.getFirst();
-    }
-    return (reader, context) -> {
-      List<Candidates> parts = new ArrayList<>();
-      for (Candidates.Finder finder : finders) {
-        Candidates part = finder.find(reader, context);
-        if (part == null) {
-          return null;
-        }
-        parts.add(part);
-      }
-      return new Candidates.Union(parts);
-    };
   }
 
   FetchedRows rows() {

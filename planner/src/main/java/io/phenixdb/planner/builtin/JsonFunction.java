@@ -6,6 +6,7 @@ import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_ARRAY;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.JSON;
@@ -117,6 +118,12 @@ public enum JsonFunction implements ScalarFunction {
   JSON_STRIP_NULLS(takes(JSON).gives(JSON).named("JSON_STRIP_NULLS", "JSONB_STRIP_NULLS")),
   /** As text in lines. */
   JSON_PRETTY(takes(JSONB).gives(VARCHAR).named("JSONB_PRETTY")),
+  /** The terms of a value in an inverted index. Only plans call it. */
+  JSON_TERMS(takes(JSON).gives(array(BIGINT)).named("$JSON_TERMS").hidden()),
+
+  /** The terms of the names that {@link #JSON_HAS_KEY} looks for. Only plans call it. */
+  JSON_NAME_TERMS(takes(TEXTS).gives(array(BIGINT)).named("$JSON_NAME_TERMS").hidden()),
+
   /** Arguments: JSON, name of a member or text of an element. */
   JSON_HAS_KEY(takes(JSON, VARCHAR).gives(BOOLEAN).named("JSONB_EXISTS")),
   /** Arguments: JSON, ARRAY of text. */

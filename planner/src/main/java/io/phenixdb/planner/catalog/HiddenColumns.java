@@ -41,6 +41,8 @@ public final class HiddenColumns {
                           + "\\d+|"
                           + Pattern.quote(ColumnDefinition.INDEX_CONDITION)
                           + "\\d+|"
+                          + Pattern.quote(ColumnDefinition.INDEX_TERMS)
+                          + "\\d+|"
                           + Pattern.quote(SystemVersioning.START)
                           + "\\d*|"
                           + Pattern.quote(SystemVersioning.END)

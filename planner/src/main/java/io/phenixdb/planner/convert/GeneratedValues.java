@@ -1,6 +1,7 @@
 package io.phenixdb.planner.convert;
 
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.query.QueryPlanning;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,11 @@ final class GeneratedValues {
       ColumnDefinition column = table.columns().get(ordinal);
       String sql = column.generationSql();
       // The times of versions are defaults: storage gives them their values.
-      if (sql != null && SystemVersioning.words(table, column) == null) {
+      if (sql != null && column.isIndexTerms()) {
+        expressions.put(
+            ordinal,
+            terms(planning.storedExpression(PhenixParser.parseExpression(sql), table), column));
+      } else if (sql != null && SystemVersioning.words(table, column) == null) {
         SqlNode parsed = PhenixParser.parseExpression(sql);
         SqlNode converted =
             ConversionCall.assignment(column.type()).createCall(parsed.getParserPosition(), parsed);
@@ -46,6 +52,16 @@ final class GeneratedValues {
       }
     }
     return expressions;
+  }
+
+  /** The terms of an array are its elements. */
+  private static Expression terms(Expression value, ColumnDefinition column) {
+    if (value.type().kind() == TypeKind.JSON) {
+      return new Expression.Call(JsonFunction.JSON_TERMS, List.of(value), column.type());
+    }
+    return value.type().equals(column.type())
+        ? value
+        : new Expression.Cast(value, column.type(), false);
   }
 
   private static Expression trueOrNull(Expression condition) {

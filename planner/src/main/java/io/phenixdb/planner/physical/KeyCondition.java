@@ -81,8 +81,8 @@ public sealed interface KeyCondition {
       implements OfColumn {}
 
   /**
-   * The row has all terms of an array, or some of them. It is the whole condition of an inverted
-   * index.
+   * The row has all terms of an array, or some of them. The conditions of an inverted index are
+   * made of these.
    */
   record HasTerms(Expression terms, boolean all) implements KeyCondition {}
 }

@@ -23,7 +23,7 @@ final class TextStream extends SimpleCharStream {
   private int next;
 
   TextStream(String text) {
-    super((Reader) null, 1, 1, 0);
+    super(Reader.nullReader(), 1, 1, 0);
     this.text = text;
   }
 

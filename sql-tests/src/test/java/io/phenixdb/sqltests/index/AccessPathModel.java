@@ -84,6 +84,8 @@ final class AccessPathModel {
     for (List<String> index : ModelQueries.INDEXES.subList(0, ModelQueries.INDEXES.size() - 1)) {
       execute("CREATE INDEX ON indexed (" + String.join(", ", index) + ")");
     }
+    execute("CREATE INDEX ON indexed USING gin (doc)");
+    execute("CREATE INDEX ON indexed USING gin (list)");
     insert(rows / 2);
   }
 

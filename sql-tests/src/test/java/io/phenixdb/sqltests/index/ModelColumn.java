@@ -66,7 +66,17 @@ record ModelColumn(String name, String type, List<String> stored, List<String> o
               "list",
               "INT[]",
               "'{}'::int[]|'{1}'::int[]|'{1,2}'::int[]|'{1,NULL}'::int[]|'{2,1,1}'::int[]|'{3}'::int[]|NULL",
-              "'{0}'::int[]|'{2}'::int[]"));
+              "'{0}'::int[]|'{2}'::int[]"),
+          of(
+              "doc",
+              "JSONB",
+              """
+              '{}'::jsonb|'[]'::jsonb|'"a"'::jsonb|'["a",1,[2]]'::jsonb|'{"a":1.0}'::jsonb|'{"a":[1,2],"b":null}'::jsonb|\
+              '{"a":{"b":"x"},"c":[{"d":true}]}'::jsonb|'{"b":"x","a":2}'::jsonb|NULL\
+              """,
+              """
+              '{"a":1}'::jsonb|'{"a":[2]}'::jsonb|'{"c":[{}]}'::jsonb|'[1]'::jsonb|'1'::jsonb|'{"b":"x"}'::jsonb\
+              """));
 
   private static ModelColumn of(String name, String type, String stored, String others) {
     return new ModelColumn(name, type, List.of(stored.split("\\|")), List.of(others.split("\\|")));

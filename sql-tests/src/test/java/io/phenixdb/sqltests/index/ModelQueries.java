@@ -53,7 +53,7 @@ final class ModelQueries {
     List<String> index = any(INDEXES);
     int fixed = random.nextInt(index.size());
     String column = index.get(fixed);
-    return switch (random.nextInt(10)) {
+    return switch (random.nextInt(11)) {
       case 0, 1, 2 -> "SELECT id FROM $t WHERE " + condition(index, fixed);
       case 3 -> "SELECT id FROM $t WHERE (" + condition() + ") OR (" + condition() + ")";
       case 4 -> "SELECT count(*) FROM $t WHERE (" + condition() + ") AND (" + condition() + ")";
@@ -62,9 +62,28 @@ final class ModelQueries {
               ? query()
               : "SELECT min(%s), max(%s) FROM $t WHERE %s"
                   .formatted(column, column, prefix(index, fixed) + maybe(condition()));
+      case 7 ->
+          "SELECT id FROM $t WHERE "
+              + terms()
+              + any(List.of("", " AND " + terms(), " OR " + terms(), " OR (" + condition() + ")"));
       case 6 -> join(index.subList(0, fixed + 1));
       default -> ordered(index, fixed);
     };
+  }
+
+  /** A condition for the inverted indexes. */
+  private String terms() {
+    String names = any(List.of("ARRAY['a']", "ARRAY['b', 'c']", "ARRAY['a', 'b']", "'{}'::text[]"));
+    return any(
+        List.of(
+            "doc @> " + literal("doc"),
+            literal("doc") + " <@ doc",
+            "jsonb_exists(doc, '" + any(List.of("a", "b", "d")) + "')",
+            "jsonb_exists_any(doc, " + names + ")",
+            "jsonb_exists_all(doc, " + names + ")",
+            "list @> " + literal("list"),
+            "list && " + literal("list"),
+            random.nextInt(4) + " = ANY (list)"));
   }
 
   private String join(List<String> columns) {

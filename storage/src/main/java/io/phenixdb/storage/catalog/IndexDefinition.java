@@ -27,7 +27,23 @@ public record IndexDefinition(
     return columns.stream()
         .map(table.columns()::get)
         .filter(column -> !column.isIndexCondition())
+        .map(column -> column.isIndexTerms() ? source(column, table) : column)
         .toList();
+  }
+
+  /** The column whose terms a hidden column keeps, or the hidden one for those of an expression. */
+  private static ColumnDefinition source(ColumnDefinition terms, TableDefinition table) {
+    String sql = String.valueOf(terms.generationSql());
+    boolean bare = sql.chars().allMatch(c -> Character.isLetterOrDigit(c) || c == '_');
+    return table.columns().stream()
+        .filter(column -> sql.equals(bare ? column.name() : '"' + column.name() + '"'))
+        .findFirst()
+        .orElse(terms);
+  }
+
+  /** Whether it is an inverted index, as {@code USING gin} creates over JSON and arrays. */
+  public boolean isInverted(TableDefinition table) {
+    return table.columns().get(columns.getFirst()).isIndexTerms();
   }
 
   /** The SQL text of what rows must satisfy to be in it; null for an index of all rows. */

@@ -244,6 +244,27 @@ class KeyFilesTest {
         .below();
   }
 
+  /** The releases 835ff1d5 and 0cf23f79 wrote version 1, whose runs are sorted by hashes. */
+  @Test
+  void filesOfTheFirstVersionAreReplaced() throws IOException {
+    Path path = loaded("db");
+    Path list = path.resolve("keys").resolve("keys.json");
+    String current = Files.readString(list);
+    String older =
+        current
+            .replace("\"formatVersion\": 2", "\"formatVersion\": 1")
+            .replace("\"runs\"", "\"maxKey\": 0, \"runs\"");
+    assertTrue(older.contains("\"formatVersion\": 1"), older);
+    Files.writeString(list, older);
+    for (Path file : files(path)) {
+      Files.write(file, new byte[(int) Files.size(file)]);
+    }
+    try (StorageEngine engine = open(path)) {
+      check(engine);
+    }
+    assertTrue(Files.readString(list).contains("\"formatVersion\": 2"));
+  }
+
   @Test
   void damagedOnesAndThoseOfAnotherDatabaseAreSortedAgain() throws IOException {
     Path path = loaded("db");

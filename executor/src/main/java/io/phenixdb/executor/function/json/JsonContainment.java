@@ -59,7 +59,7 @@ final class JsonContainment {
     };
   }
 
-  private static Map<String, String> members(JsonText reader) {
+  static Map<String, String> members(JsonText reader) {
     Map<String, String> members = new LinkedHashMap<>();
     JsonPath.members(
         reader,
@@ -68,7 +68,7 @@ final class JsonContainment {
     return members;
   }
 
-  private static List<String> values(JsonText reader) {
+  static List<String> values(JsonText reader) {
     List<String> values = new ArrayList<>();
     for (int start : JsonPath.elements(reader, 0)) {
       values.add(reader.text().substring(start, reader.skipValue(start)));

@@ -55,6 +55,8 @@ public final class JsonFunctions {
           args ->
               (row, out) ->
                   out.appendLong(JsonAccess.names(args, row).contains(args.string(1, row)) ? 1 : 0);
+      case JSON_TERMS -> JsonTerms::ofValue;
+      case JSON_NAME_TERMS -> JsonTerms::ofNames;
       case JSON_HAS_ANY_KEY -> JsonAccess::hasAnyKey;
       case JSON_HAS_ALL_KEYS -> JsonAccess::hasAllKeys;
       case JSON_PATH_QUERY -> args -> new PathFunctions(args, false)::query;

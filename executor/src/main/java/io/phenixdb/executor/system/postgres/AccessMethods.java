@@ -46,7 +46,7 @@ final class AccessMethods {
   /** The method of an index. */
   static long oid(TableIndex index) {
     VectorIndexDefinition vector = index.vector();
-    if (index.text() != null) {
+    if (index.inverted()) {
       return GIN;
     }
     return vector == null ? BTREE : oid(vector.method());

@@ -188,7 +188,7 @@ final class DefinitionTexts {
   /** The access method of an index, by its name in pg_am. */
   static String method(TableIndex index) {
     VectorIndexDefinition vector = index.vector();
-    if (index.text() != null) {
+    if (index.inverted()) {
       return "gin";
     }
     return vector == null ? "btree" : vector.method().name().toLowerCase(Locale.ROOT);

@@ -59,7 +59,8 @@ final class IndexReader {
         false,
         index.condition(table),
         null,
-        null);
+        null,
+        index.isInverted(table));
   }
 
   private TableIndex ofKey(TableDefinition table, KeyDefinition key) {
@@ -73,7 +74,8 @@ final class IndexReader {
         key.equals(table.primaryKey()),
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   private static TableIndex ofVectors(TableDefinition table, VectorIndexDefinition index) {
@@ -87,7 +89,8 @@ final class IndexReader {
         false,
         null,
         index,
-        null);
+        null,
+        false);
   }
 
   private static TableIndex ofTexts(TableDefinition table, TextIndexDefinition index) {
@@ -101,7 +104,8 @@ final class IndexReader {
         false,
         null,
         null,
-        index);
+        index,
+        true);
   }
 
   private static List<ColumnDefinition> columns(TableDefinition table, List<Integer> ordinals) {

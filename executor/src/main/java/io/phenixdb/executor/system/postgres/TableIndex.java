@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition of a partial index in SQL, or null
  * @param vector the vector index that it is, or null
  * @param text the full-text index that it is, or null
+ * @param inverted whether its access method is gin
  */
 record TableIndex(
     long oid,
@@ -28,7 +29,8 @@ record TableIndex(
     boolean primary,
     @Nullable String condition,
     @Nullable VectorIndexDefinition vector,
-    @Nullable TextIndexDefinition text) {
+    @Nullable TextIndexDefinition text,
+    boolean inverted) {
   TableIndex {
     keys = List.copyOf(keys);
     included = List.copyOf(included);

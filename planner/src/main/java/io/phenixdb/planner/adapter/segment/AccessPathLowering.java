@@ -144,7 +144,10 @@ final class AccessPathLowering {
             .toList();
     List<Expression> conjuncts = path.conjuncts().stream().map(lowering::expression).toList();
     return new IndexChoice(
-        table, complete, new Expression.Call(LogicOperator.AND, conjuncts, DataType.BOOLEAN));
+        table,
+        complete,
+        new Expression.Call(LogicOperator.AND, conjuncts, DataType.BOOLEAN),
+        kept == null ? Map.of() : kept.expressions());
   }
 
   /** False when the statistics show that the filter passes too many rows for an index. */

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +30,21 @@ final class IndexChoice {
   private final TableDefinition table;
   private final List<IndexPrefix> indexes;
   private final Expression filter;
+  private final Map<Integer, Expression> generated;
 
   /**
    * A choice for one access path.
    *
    * @param indexes those that have all rows which pass the filter
    * @param filter over the columns of the table by their ordinals
+   * @param generated what the generated columns of the table hold
    */
-  IndexChoice(TableDefinition table, List<IndexPrefix> indexes, Expression filter) {
+  IndexChoice(
+      TableDefinition table,
+      List<IndexPrefix> indexes,
+      Expression filter,
+      Map<Integer, Expression> generated) {
+    this.generated = generated;
     this.table = table;
     this.indexes = indexes;
     this.filter = filter;
@@ -52,8 +61,7 @@ final class IndexChoice {
     }
     for (Expression conjunct : operands(filter, LogicOperator.AND)) {
       List<IndexAccess> union = union(conjunct);
-      if (union.stream().map(IndexAccess::index).distinct().count() > 1
-          || union.stream().anyMatch(one -> TableIndexes.isInverted(table, one.index()))) {
+      if (union.stream().map(IndexAccess::index).distinct().count() > 1) {
         alternatives.add(union);
       }
     }
@@ -98,6 +106,10 @@ final class IndexChoice {
   }
 
   private IndexAccess access(IndexPrefix index, Expression condition) {
+    if (TableIndexes.isInverted(table, index)) {
+      Expression terms = Objects.requireNonNull(generated.get(index.columns().getFirst()));
+      return new IndexAccess(index, new TermConditions(terms).of(condition));
+    }
     return new IndexAccess(index, new KeyConditions(index.columns()).of(condition));
   }
 
@@ -107,7 +119,9 @@ final class IndexChoice {
     int count = enumerated(access);
     count += count < columns.size() && KeyConditions.bounds(access.condition(), count) ? 1 : 0;
     List<Integer> bound = new ArrayList<>(columns.subList(0, count));
-    if (TableIndexes.isPartial(table, access.index())) {
+    // An inverted index lacks the rows without terms, so it cannot be read whole.
+    if (TableIndexes.isPartial(table, access.index())
+        && (count > 0 || !TableIndexes.isInverted(table, access.index()))) {
       bound.add(columns.getLast());
     }
     return bound;

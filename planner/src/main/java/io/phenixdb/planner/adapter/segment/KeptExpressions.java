@@ -46,6 +46,11 @@ final class KeptExpressions {
         : new KeptExpressions(path, lowering, lowering.generated(path.table()));
   }
 
+  /** What the generated columns hold, by their ordinals. */
+  Map<Integer, Expression> expressions() {
+    return kept;
+  }
+
   /** A condition over the table's fields, with kept expressions replaced by their columns. */
   RexNode replaced(RexNode condition) {
     return condition.accept(
@@ -64,7 +69,8 @@ final class KeptExpressions {
   private @Nullable Integer columnOf(RexCall call) {
     Expression expression = lowered(call);
     for (Map.Entry<Integer, Expression> entry : kept.entrySet()) {
-      if (entry.getValue().equals(expression)) {
+      if (entry.getValue().equals(expression)
+          && !table.columns().get(entry.getKey()).isIndexTerms()) {
         return entry.getKey();
       }
     }

@@ -69,7 +69,7 @@ final class KeyConditions {
   }
 
   /** The conjunction, with the parts on earlier columns first. */
-  private static KeyCondition and(List<KeyCondition> parts) {
+  static KeyCondition and(List<KeyCondition> parts) {
     List<KeyCondition> kept = new ArrayList<>();
     for (KeyCondition part : parts) {
       kept.addAll(part instanceof KeyCondition.And and ? and.parts() : List.of(part));
@@ -78,7 +78,7 @@ final class KeyConditions {
     return kept.size() == 1 ? kept.getFirst() : new KeyCondition.And(kept);
   }
 
-  private static KeyCondition or(List<KeyCondition> parts) {
+  static KeyCondition or(List<KeyCondition> parts) {
     return parts.contains(TRUE) ? TRUE : new KeyCondition.Or(parts);
   }
 

@@ -363,6 +363,7 @@ public final class DdlText {
         + Identifiers.text(index.name().name())
         + " ON "
         + ObjectText.name(table.name())
+        + (index.isInverted(table) ? " USING gin" : "")
         + index.keyColumns(table).stream()
             .map(column ->
                 column.isHidden()

@@ -18,6 +18,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -35,11 +36,14 @@ public final class IndexPlanner {
   /** Methods of PostgreSQL whose indexes an ordinary one replaces. */
   private static final Pattern ORDINARY = Pattern.compile("(?i)btree|hash");
 
-  /** Those that search within values, as no index here does. */
+  /** Those that search within values. Only some uses of gin have an index here. */
   private static final Pattern WITHOUT_EQUAL = Pattern.compile("(?i)gin|gist|spgist|brin|bloom");
 
   /** Those that PostgreSQL has for columns of the type tsvector. */
   private static final Pattern OF_WORDS = Pattern.compile("(?i)gin|gist");
+
+  /** Operator classes of gin for JSON and arrays. */
+  private static final Set<String> OF_TERMS = Set.of("jsonb_ops", "jsonb_path_ops", "array_ops");
 
   private final DdlScope scope;
 
@@ -57,14 +61,17 @@ public final class IndexPlanner {
     if (words != null) {
       return new TextIndexPlanner(scope).plan(statement, words);
     }
-    if (WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique()) {
+    boolean inverted = method.equalsIgnoreCase("gin") && isInverted(statement, table);
+    if (!inverted && WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique()) {
       return DdlScope.skipped(
           statement.title(),
           "there are no " + method + " indexes over this: queries give the same rows without one");
     }
-    refuseUnsupported(clauses);
+    if (!inverted) {
+      refuseUnsupported(clauses);
+    }
     TableDraft draft = new TableDraft(table);
-    IndexedColumns columns = columns(statement, draft);
+    IndexedColumns columns = columns(statement, draft, inverted);
     if (clauses.unique() || !columns.added().isEmpty()) {
       var unused =
           scope.names().allStored(clauses.table(), "have unique, partial or expression indexes");
@@ -95,6 +102,17 @@ public final class IndexPlanner {
     return columns.added().isEmpty()
         ? DdlScope.changed(statement.title(), changes)
         : new Command.ChangeAndFill(changes, List.of(filling(table, columns.added())));
+  }
+
+  /** Whether an index of the method gin is over one JSON value or array. */
+  private boolean isInverted(CreateIndex statement, TableDefinition table) {
+    IndexColumn column = statement.columns().getFirst();
+    SqlIdentifier operatorClass = column.operatorClass();
+    return statement.columns().size() == 1
+        && !statement.clauses().unique()
+        && table.continuous() == null
+        && (operatorClass == null || OF_TERMS.contains(CatalogNames.last(operatorClass)))
+        && new IndexedColumns(scope, new TableDraft(table)).hasTerms(column.expression());
   }
 
   /** The only column of an index over all rows, if it may be of the type tsvector; else null. */
@@ -138,9 +156,13 @@ public final class IndexPlanner {
         place, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
   }
 
-  private IndexedColumns columns(CreateIndex statement, TableDraft draft) {
+  private IndexedColumns columns(CreateIndex statement, TableDraft draft, boolean inverted) {
     IndexedColumns columns = new IndexedColumns(scope, draft);
     for (IndexColumn column : statement.columns()) {
+      if (inverted) {
+        columns.addTerms(column.expression());
+        continue;
+      }
       SqlIdentifier operatorClass = column.operatorClass();
       if (operatorClass != null && !ORDER.matcher(CatalogNames.last(operatorClass)).matches()) {
         throw StatementErrors.at(

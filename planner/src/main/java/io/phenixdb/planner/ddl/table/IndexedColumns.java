@@ -19,8 +19,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
 /**
- * The columns of an index in the making. An expression, and the condition of a partial index, is
- * kept in a hidden generated column of the table; indexes over the same expression share it.
+ * The columns of an index in the making. An expression, the condition of a partial index and the
+ * terms of an inverted index are each kept in a hidden generated column of the table; indexes over
+ * the same expression share it.
  */
 public final class IndexedColumns {
   private final DdlScope scope;
@@ -65,6 +66,26 @@ public final class IndexedColumns {
             draft, new SqlNodeList(List.of(name), name.getParserPosition())));
   }
 
+  /** Whether an inverted index can be made over an expression: JSON, or an array of scalars. */
+  boolean hasTerms(SqlNode expression) {
+    DataType type = typeOf(GenerationPlanner.text(expression, draft.name.name()));
+    DataType element = type.component();
+    return element == null
+        ? type.kind() == TypeKind.JSON
+        : element.component() == null && element.kind() != TypeKind.JSON;
+  }
+
+  /** Adds the terms of an expression that {@link #hasTerms}. */
+  void addTerms(SqlNode expression) {
+    ordinals.add(kept(expression, ColumnDefinition.INDEX_TERMS));
+    words.add(
+        expression instanceof SqlIdentifier name ? CatalogNames.last(name) : word(expression));
+  }
+
+  private DataType typeOf(String sql) {
+    return new GenerationPlanner(scope).expression(draft.definition(), sql).type();
+  }
+
   /** As PostgreSQL names them. */
   private static String word(SqlNode expression) {
     return expression instanceof SqlCall call && call.getOperator() instanceof SqlFunction function
@@ -94,7 +115,10 @@ public final class IndexedColumns {
         return i;
       }
     }
-    DataType type = new GenerationPlanner(scope).expression(draft.definition(), sql).type();
+    DataType type = typeOf(sql);
+    if (prefix.equals(ColumnDefinition.INDEX_TERMS) && type.kind() == TypeKind.JSON) {
+      type = DataType.array(DataType.BIGINT);
+    }
     int slot = freeSlot();
     if (slot == ColumnPlanner.MAX_COLUMNS) {
       throw StatementErrors.at(
