@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.command.Commands;
 import io.phenixdb.executor.command.TierPolicyRun;
+import io.phenixdb.executor.compile.ConstantFolding;
 import io.phenixdb.executor.compile.PlanCompiler;
 import io.phenixdb.executor.connection.ContentionQueue;
 import io.phenixdb.executor.connection.EmbeddedSession;
@@ -86,7 +87,7 @@ public final class EmbeddedDatabase implements Database {
   /** The database of an engine that was opened with the same options; it closes the engine. */
   public static Database over(StorageEngine engine, DatabaseOptions options) {
     try {
-      StatementPlanner planner = new CalcitePlanner(new LocalFiles());
+      StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
       if (options.storage().shared() != null) {
         engine.whenLeading(before -> TemporaryTables.dropAll(engine, planner, before));
       } else if (!options.storage().readOnly()) {

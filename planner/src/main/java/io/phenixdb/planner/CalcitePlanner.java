@@ -13,6 +13,8 @@ import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.ddl.CommandPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
 import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
+import io.phenixdb.planner.error.PlanningErrors;
+import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.file.FileTables;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
@@ -31,7 +33,7 @@ import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.routine.VariableBinder;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.selectivity.SampleValues;
-import io.phenixdb.planner.validate.ValidationErrors;
+import io.phenixdb.planner.validate.PlanningErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
@@ -49,8 +51,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The planner on Calcite's parts: parse, validate, convert, rewrite by a fixed program, lower.
- * Thread-safe.
+ * The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe.
  *
  * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
  * that planning reads, and the catalog and statistics versions. A kept plan is made anew when a
@@ -78,14 +79,16 @@ public final class CalcitePlanner implements StatementPlanner {
       Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
   private final CommandPlanner commands = new CommandPlanner();
   private final GraphSupport graphs;
+  private final ConstantEvaluation constants;
 
-  /** A planner with an empty cache that knows no files. */
-  public CalcitePlanner() {
-    this(FileTables.NONE);
-  }
-
-  /** A planner with an empty cache that finds files as tables. */
-  public CalcitePlanner(FileTables files) {
+  /**
+   * A planner with an empty cache.
+   *
+   * @param files finds files as tables
+   * @param constants computes constant expressions
+   */
+  public CalcitePlanner(FileTables files, ConstantEvaluation constants) {
+    this.constants = constants;
     this.graphs = new PropertyGraphSupport(files);
   }
 
@@ -190,9 +193,9 @@ public final class CalcitePlanner implements StatementPlanner {
   @Override
   public ReferentialUpdate plan(RowRules.Change change, PlanningContext context) {
     try {
-      return ReferentialUpdatePlanner.plan(change, new StatementScope(context, graphs));
+      return ReferentialUpdatePlanner.plan(change, new StatementScope(context, graphs, constants));
     } catch (RuntimeException e) {
-      throw ValidationErrors.translate(e);
+      throw PlanningErrors.translate(e);
     }
   }
 
@@ -211,9 +214,9 @@ public final class CalcitePlanner implements StatementPlanner {
   @Override
   public DeclaredType declaredType(String text, PlanningContext context) {
     try {
-      return new RoutineTypes(context, new StatementScope(context, graphs)).of(text);
+      return new RoutineTypes(context, new StatementScope(context, graphs, constants)).of(text);
     } catch (RuntimeException e) {
-      throw ValidationErrors.translate(e);
+      throw PlanningErrors.translate(e);
     }
   }
 
@@ -235,11 +238,9 @@ public final class CalcitePlanner implements StatementPlanner {
       SqlNode statement = parse.get();
       return PlanningLimits.within(sql, PhenixParser.depth(statement), () -> plan.apply(statement));
     } catch (RuntimeException e) {
-      throw NameSuggestions.addTo(ValidationErrors.translate(e), sql, context.catalog());
-    } catch (StackOverflowError e) {
-      throw ValidationErrors.tooDeep(e);
-    } catch (AssertionError e) {
-      throw ValidationErrors.translate(e);
+      throw NameSuggestions.addTo(PlanningErrors.translate(e), sql, context.catalog());
+    } catch (StackOverflowError | AssertionError e) {
+      throw PlanningErrors.translate(e);
     }
   }
 
@@ -253,7 +254,7 @@ public final class CalcitePlanner implements StatementPlanner {
           explain.options().format() == ExplainOptions.Format.JSON,
           explain.options().verbose());
     }
-    StatementScope scope = new StatementScope(context, graphs);
+    StatementScope scope = new StatementScope(context, graphs, constants);
     tables.forEach((name, row) -> {
       SqlIdentifier table = new SqlIdentifier(name, SqlParserPos.ZERO);
       SqlWithItem item =

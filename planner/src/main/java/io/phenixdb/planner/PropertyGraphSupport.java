@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlOperatorTable;
-import org.apache.calcite.sql.util.ListSqlOperatorTable;
 
 /** Wires the graph packages, changes and files into planning. */
 final class PropertyGraphSupport implements GraphSupport {
@@ -30,11 +28,6 @@ final class PropertyGraphSupport implements GraphSupport {
     SqlNode withFiles = FileRewriter.rewrite(statement, context, files, queries::type);
     return GraphTableRewriter.rewrite(
         ChangesRewriter.rewrite(withFiles, context), context, queries);
-  }
-
-  @Override
-  public SqlOperatorTable operators(PlanningContext context) {
-    return new ListSqlOperatorTable(List.of());
   }
 
   @Override

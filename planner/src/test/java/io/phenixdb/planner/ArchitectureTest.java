@@ -42,10 +42,6 @@ class ArchitectureTest {
           List.of("function"),
           List.of("resolve"),
           List.of("routine"),
-          List.of("parameter"),
-          List.of("validate"),
-          List.of("rewrite.call"),
-          List.of("rewrite"),
           List.of("time"),
           List.of("selectivity"),
           List.of("adapter.segment"),
@@ -58,8 +54,15 @@ class ArchitectureTest {
           List.of("adapter.pgm"),
           List.of("joinorder"),
           List.of("optimize"),
-          List.of("fallback"),
           List.of("lowering"),
+          List.of("bind.scope"),
+          List.of("bind.value"),
+          List.of("bind.expression"),
+          List.of("bind.macro"),
+          List.of("bind.time"),
+          List.of("bind.search"),
+          List.of("bind.query"),
+          List.of("parameter"),
           List.of("convert"),
           List.of("dml"),
           List.of("postgres"),
@@ -130,6 +133,16 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.calcite..")
+        .check(classes);
+  }
+
+  @Test
+  void nothingUsesCalcitesValidatorOrItsRowByRowEngine() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "org\\.apache\\.calcite\\.(sql\\.validate\\.SqlValidator|sql2rel\\.SqlToRelConverter|adapter\\.enumerable\\.).*")
         .check(classes);
   }
 

@@ -6,6 +6,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
+import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.file.FileTables;
 import io.phenixdb.planner.graph.GraphTableRewriter;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -71,12 +72,13 @@ public final class CatalogFixture {
   }
 
   public StatementScope scope() {
-    return new StatementScope(context(), new PropertyGraphSupport(FileTables.NONE));
+    return new StatementScope(
+        context(), new PropertyGraphSupport(FileTables.NONE), ConstantEvaluation.NONE);
   }
 
   /** Plans a statement. */
   public PlannedStatement command(String sql) {
-    return new CalcitePlanner().plan(sql, context());
+    return new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE).plan(sql, context());
   }
 
   /** The changes of a definition. */

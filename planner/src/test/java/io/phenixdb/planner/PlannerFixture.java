@@ -4,6 +4,8 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
+import io.phenixdb.planner.expression.ConstantEvaluation;
+import io.phenixdb.planner.file.FileTables;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** A catalog made by DDL statements, and a planner over it with row counts as a test sets them. */
 final class PlannerFixture implements AutoCloseable {
   private final StorageEngine engine = DatabaseFiles.open(StorageOptions.inMemory());
-  private final CalcitePlanner planner = new CalcitePlanner();
+  private final CalcitePlanner planner =
+      new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE);
   private final Map<String, Double> rows = new HashMap<>();
   private final Map<String, ColumnStatistics> columns = new HashMap<>();
 

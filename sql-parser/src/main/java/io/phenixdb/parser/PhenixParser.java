@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 
@@ -110,6 +112,11 @@ public final class PhenixParser {
     StatementScanner.check(sql);
     requireText(sql, "an expression");
     return parse(sql, Goal.EXPRESSION, SqlNode.class::cast);
+  }
+
+  /** Parses the name of a type. */
+  public static SqlDataTypeSpec parseType(String sql) {
+    return ((SqlCall) parseExpression("CAST(NULL AS " + sql + ")")).operand(1);
   }
 
   /** Parses a query, for example the text of a view. */

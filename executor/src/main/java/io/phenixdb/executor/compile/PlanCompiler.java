@@ -34,7 +34,7 @@ import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.UnionAllOperator;
 import io.phenixdb.executor.operator.ValuesOperator;
-import io.phenixdb.executor.program.RowProgramOperator;
+import io.phenixdb.executor.program.ApplyOperator;
 import io.phenixdb.executor.program.TableFunctionOperator;
 import io.phenixdb.executor.scan.KeyLookupOperator;
 import io.phenixdb.executor.scan.SegmentScanOperator;
@@ -271,11 +271,13 @@ public final class PlanCompiler implements PlanRunner {
               operation.intersect(),
               operation.all(),
               types(operation));
-      case PhysicalPlan.RowProgram program ->
-          new RowProgramOperator(
-              program.body(),
-              program.inputs().stream().map(this::operator).toList(),
-              types(program));
+      case PhysicalPlan.Apply apply ->
+          new ApplyOperator(
+              operator(apply.left()),
+              operator(apply.right()),
+              apply.kind(),
+              apply.enclosingValues(),
+              types(apply.right()));
       case ModifyPlan modify ->
           throw Errors.notSupported("a modification cannot be the input of another operator");
     };

@@ -157,7 +157,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       case PhysicalPlan.WithQueries with -> of("With", named(with.queries()));
       case PhysicalPlan.SetOperation operation ->
           of(operation.intersect() ? "Intersect" : "Except", operation.all() ? "ALL" : "DISTINCT");
-      case PhysicalPlan.RowProgram program -> of("RowProgram", program.body().description());
+      case PhysicalPlan.Apply apply -> of("Apply", apply.kind().name());
       case ModifyPlan.Insert insert -> insert(insert);
       case ModifyPlan.Update update -> modify("Update", update);
       case ModifyPlan.Lock lock -> modify("Lock", lock);

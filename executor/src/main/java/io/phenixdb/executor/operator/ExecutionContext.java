@@ -153,6 +153,13 @@ public final class ExecutionContext implements EvaluationContext {
     return now == session ? this : with(parameters, now);
   }
 
+  /** A context with other parameters for one run of the right side of a lateral join. */
+  public ExecutionContext withOuterRow(@Nullable Object[] values) {
+    ExecutionContext inner = with(values);
+    inner.workingTables.putAll(workingTables);
+    return inner;
+  }
+
   /** A context in which CURRENT_USER is another user. */
   public ExecutionContext asUser(String user) {
     return with(parameters, session.withUser(user));
@@ -310,7 +317,7 @@ public final class ExecutionContext implements EvaluationContext {
           SqlState.UNDEFINED_PARAMETER,
           "parameter " + (index + 1) + " has no value; " + parameters.length + " were given");
     }
-    return parameters[index];
+    return parameters[index < 0 ? parameters.length + index : index];
   }
 
   @Override

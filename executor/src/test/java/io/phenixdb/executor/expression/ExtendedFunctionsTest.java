@@ -100,9 +100,10 @@ class ExtendedFunctionsTest {
     for (ScalarFunction function : ExtendedFunction.all()) {
       for (Declaration declaration : ((ExtendedFunction) function).overloads()) {
         if (declaration.names().contains(name.toUpperCase(Locale.ROOT))
-            && takes(declaration.parameters(), types)) {
+            && !declaration.variants().isEmpty()
+            && takes(declaration.variants().getFirst().parameters(), types)) {
           DataType result =
-              declaration.result() instanceof ResultType.Fixed fixed
+              declaration.variants().getFirst().result() instanceof ResultType.Fixed fixed
                   ? fixed.type()
                   : types.getFirst();
           return new Expression.Call(function, arguments, result);

@@ -21,7 +21,6 @@ import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.RowProgramBody;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -29,10 +28,8 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -250,32 +247,6 @@ class OperatorsTest {
     assertFails(
         SqlState.CARDINALITY_VIOLATION,
         project(series(number(1), number(1)), new Expression.ScalarSubquery(two, DataType.BIGINT)));
-  }
-
-  @Test
-  void aRowProgramMayReadItsInputTwice() {
-    RowProgramBody twice =
-        new RowProgramBody() {
-          @Override
-          public String description() {
-            return "twice";
-          }
-
-          @Override
-          public Iterator<Object[]> run(
-              List<? extends Iterable<Object[]>> inputs,
-              Object[] parameters,
-              BooleanSupplier cancelled) {
-            List<Object[]> rows = new ArrayList<>();
-            inputs.getFirst().forEach(rows::add);
-            inputs.getFirst().forEach(rows::add);
-            return rows.iterator();
-          }
-        };
-    PhysicalPlan plan =
-        new PhysicalPlan.RowProgram(
-            twice, List.of(series(number(1), number(3000))), columns(ONE), NOTES);
-    assertEquals(6000, database.query(plan).size());
   }
 
   @Test

@@ -1,7 +1,11 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
+import static io.phenixdb.planner.builtin.Declaration.bound;
 import static io.phenixdb.planner.builtin.Declaration.operator;
+import static io.phenixdb.planner.builtin.Parameters.ANY_INTERVAL;
+import static io.phenixdb.planner.builtin.Parameters.NUMBER;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.planner.builtin.ResultType.typeOf;
 
 /**
  * Arithmetic of numbers and intervals. Decimal operands keep their own scales; the result's is in
@@ -13,9 +17,10 @@ public enum ArithmeticOperator implements ScalarFunction {
   MULTIPLY(operator()),
   /** 22012 for a zero divisor; integers truncate. */
   DIVIDE(operator()),
-  MODULO(lowered("MOD")),
-  NEGATE(operator()),
-  ABS(lowered());
+  MODULO(bound().written("MOD")),
+  NEGATE(
+      takes(NUMBER).gives(typeOf(0)).or(takes(ANY_INTERVAL).gives(typeOf(0))).named("-").hidden()),
+  ABS(takes(NUMBER).gives(typeOf(0)).or(takes(ANY_INTERVAL).gives(typeOf(0))));
 
   private final Declaration declaration;
 

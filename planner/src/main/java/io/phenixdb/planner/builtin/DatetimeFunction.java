@@ -1,33 +1,46 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
 import static io.phenixdb.planner.builtin.Declaration.operator;
-import static io.phenixdb.planner.builtin.Declaration.standard;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
+import static io.phenixdb.planner.builtin.Parameters.ANY_INTERVAL;
+import static io.phenixdb.planner.builtin.Parameters.MOMENT;
+import static io.phenixdb.planner.builtin.Parameters.NUMBER;
+import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.planner.builtin.ResultType.Derived.OTHER_TIMESTAMP;
+import static io.phenixdb.planner.builtin.ResultType.typeOf;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.DATE;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
 import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.INTERVAL_MICROS;
 import static io.phenixdb.storage.type.DataType.TIME;
 import static io.phenixdb.storage.type.DataType.TIMESTAMP;
 import static io.phenixdb.storage.type.DataType.TIMESTAMP_TZ;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.storage.type.DataType.decimal;
 
+import java.util.stream.Stream;
+
 /** Functions of dates, times and intervals. */
 public enum DatetimeFunction implements ScalarFunction {
   /** Arguments: the name of a {@link io.phenixdb.planner.type.DatetimeField}, value. */
-  EXTRACT(lowered()),
+  EXTRACT(
+      takes(VARCHAR, MOMENT)
+          .gives(decimal(18, 6))
+          .or(takes(VARCHAR, TIME).gives(decimal(18, 6)))
+          .or(takes(VARCHAR, ANY_INTERVAL).gives(decimal(18, 6)))
+          .nullable()),
   /** DATE_TRUNC; arguments: field name, DATE or TIMESTAMP. */
-  DATE_TRUNC(lowered()),
+  DATE_TRUNC(
+      takes(VARCHAR, MOMENT)
+          .gives(typeOf(1))
+          .or(takes(VARCHAR, TIME).gives(TIME))
+          .or(takes(VARCHAR, ANY_INTERVAL).gives(typeOf(1)))),
   /** Arguments: field name, TIMESTAMP_TZ, the zone in which it is truncated. */
-  DATE_TRUNC_IN_ZONE(takes(VARCHAR, TIMESTAMP_TZ, VARCHAR).gives(TIMESTAMP_TZ).hidden()),
+  DATE_TRUNC_IN_ZONE(
+      takes(VARCHAR, TIMESTAMP_TZ, VARCHAR).gives(TIMESTAMP_TZ).named("DATE_TRUNC").hidden()),
   /** Argument: a date, timestamp or interval; whether it is neither infinity nor -infinity. */
-  ISFINITE(takes(ANY).gives(BOOLEAN)),
+  ISFINITE(takes(MOMENT).gives(BOOLEAN).or(takes(ANY_INTERVAL).gives(BOOLEAN))),
   /**
    * Arguments: DATE, TIME, TIMESTAMP or TIMESTAMP_TZ; interval of months or microseconds. Result
    * type as the first.
@@ -35,11 +48,6 @@ public enum DatetimeFunction implements ScalarFunction {
   DATETIME_PLUS(operator()),
   /** The same for a TIMESTAMP_TZ and an interval whose days keep the time that clocks show. */
   DAYS_PLUS(operator()),
-  /**
-   * Arguments: a timestamp, the text of an interval, 1 to add it or -1 to subtract it. The text may
-   * have months and days together, which no interval value has.
-   */
-  INTERVAL_TEXT_PLUS(operator()),
   DATETIME_MINUS(operator()),
   /** As {@link #DAYS_PLUS}. */
   DAYS_MINUS(operator()),
@@ -49,8 +57,9 @@ public enum DatetimeFunction implements ScalarFunction {
    */
   DATETIME_DIFFERENCE(operator()),
   /** Arguments: field name, from, to; the number of full units between them, BIGINT. */
-  TIMESTAMPDIFF(lowered()),
-  LAST_DAY(standard()),
+  TIMESTAMPDIFF(
+      takes(VARCHAR, MOMENT, MOMENT).gives(BIGINT).or(takes(VARCHAR, TIME, TIME).gives(BIGINT))),
+  LAST_DAY(takes(DATE).gives(DATE).or(takes(MOMENT).gives(DATE))),
   /** Arguments: year, month, day. */
   MAKE_DATE(takes(INTEGER, INTEGER, INTEGER).gives(DATE)),
   /** Arguments: hour, minute, second with its fraction. */
@@ -60,28 +69,17 @@ public enum DatetimeFunction implements ScalarFunction {
   /** Arguments: text, format of PostgreSQL. */
   TO_DATE(takes(VARCHAR, VARCHAR).gives(DATE)),
   /** Arguments: text, format of PostgreSQL; or seconds since 1970. */
-  TO_TIMESTAMP(takes(ANY, VARCHAR).requiring(1).gives(TIMESTAMP_TZ)),
+  TO_TIMESTAMP(takes(VARCHAR, VARCHAR).gives(TIMESTAMP_TZ).or(takes(NUMBER).gives(TIMESTAMP_TZ))),
   /** Arguments: zone, TIMESTAMP or TIMESTAMP_TZ; the other of the two. */
-  TIMEZONE(takes(ANY, ANY).gives(OTHER_TIMESTAMP)),
+  TIMEZONE(takes(ANY, TIMESTAMP_TZ).gives(TIMESTAMP).or(takes(ANY, TIMESTAMP).gives(TIMESTAMP_TZ))),
   /** Arguments: interval, timestamp, origin. */
-  DATE_BIN(takes(INTERVAL_MICROS, TIMESTAMP, TIMESTAMP).gives(ResultType.Derived.COMMON_TIMESTAMP)),
-  /** Arguments: timestamp [, earlier timestamp]; years, months and days in words. */
-  AGE(takes(TIMESTAMP, TIMESTAMP).requiring(1).gives(VARCHAR).varying(Stability.STATEMENT)),
-  /** Arguments: those of AGE; microseconds, a month being 30 days. */
-  AGE_LENGTH(
-      takes(TIMESTAMP, TIMESTAMP).requiring(1).gives(BIGINT).varying(Stability.STATEMENT).hidden()),
-  /** Argument: an interval; microseconds, a month being 30 days. */
-  INTERVAL_LENGTH(takes(ANY).gives(BIGINT).hidden()),
-  /** Arguments: the name of a part, then those of AGE; the part as a number. */
-  AGE_PART(
-      takes(VARCHAR, TIMESTAMP, TIMESTAMP)
-          .requiring(2)
-          .gives(decimal(18, 6))
-          .varying(Stability.STATEMENT)
-          .hidden()),
+  DATE_BIN(
+      takes(ANY_INTERVAL, TIMESTAMP, TIMESTAMP)
+          .gives(TIMESTAMP)
+          .or(takes(ANY_INTERVAL, TIMESTAMP_TZ, TIMESTAMP_TZ).gives(TIMESTAMP_TZ))),
   /** Arguments: interval, timestamp [, zone] [, origin] [, offset]; or two or three integers. */
   TIME_BUCKET(
-      standard()
+      buckets()
           .signatures(
               Signature.of("bucket_width", "ts").optional("origin", null).optional("offset", null),
               Signature.of("bucket_width", "ts", "timezone")
@@ -91,16 +89,12 @@ public enum DatetimeFunction implements ScalarFunction {
    * Arguments: first moment, last moment, interval [, zone]; the starts of their buckets and of
    * those between.
    */
-  TIME_BUCKETS(
-      takes(ANY, ANY, ANY, VARCHAR)
-          .requiring(3)
-          .gives(ResultType.Derived.VALUES_BETWEEN)
-          .nullable()
-          .hidden()),
-  CURRENT_DATE(standard().varying(Stability.STATEMENT)),
-  CURRENT_TIME(standard("LOCALTIME").varying(Stability.STATEMENT)),
-  LOCALTIMESTAMP(standard().varying(Stability.STATEMENT)),
-  CURRENT_TIMESTAMP(standard("NOW").varying(Stability.STATEMENT)),
+  TIME_BUCKETS(operator()),
+  CURRENT_DATE(takes().gives(DATE).varying(Stability.STATEMENT)),
+  CURRENT_TIME(takes().gives(TIME).named("CURRENT_TIME", "LOCALTIME").varying(Stability.STATEMENT)),
+  LOCALTIMESTAMP(takes().gives(TIMESTAMP).varying(Stability.STATEMENT)),
+  CURRENT_TIMESTAMP(
+      takes().gives(TIMESTAMP_TZ).named("CURRENT_TIMESTAMP", "NOW").varying(Stability.STATEMENT)),
   /** The moment at which the statement began, as a function with parentheses. */
   STATEMENT_TIMESTAMP(
       takes()
@@ -117,5 +111,18 @@ public enum DatetimeFunction implements ScalarFunction {
   @Override
   public Declaration declaration() {
     return declaration;
+  }
+
+  private static Declaration buckets() {
+    return Stream.of(
+            takes(ANY_INTERVAL, MOMENT, MOMENT, ANY_INTERVAL).requiring(2),
+            takes(ANY_INTERVAL, MOMENT, ANY_INTERVAL),
+            takes(ANY_INTERVAL, MOMENT, VARCHAR, MOMENT, ANY_INTERVAL).requiring(3),
+            takes(ANY_INTERVAL, MOMENT, VARCHAR, ANY_INTERVAL),
+            takes(ANY_INTERVAL, TIME),
+            takes(WHOLE, WHOLE, WHOLE).requiring(2))
+        .map(parameters -> parameters.gives(typeOf(1)))
+        .reduce(Declaration::or)
+        .orElseThrow();
   }
 }

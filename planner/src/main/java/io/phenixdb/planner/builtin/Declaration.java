@@ -1,12 +1,10 @@
 package io.phenixdb.planner.builtin;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * All that is known of a function but how it is computed. Validation, planning and what drivers are
+ * All that is known of a function but how it is computed. Binding, planning and what drivers are
  * told follow from it. Immutable.
  *
  * <pre>{@code
@@ -16,9 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names what calls of it are named; its own name unless said otherwise
  * @param written the names that users know; without those that the planner alone writes
- * @param parameters its arguments; null where Calcite or an operator of {@code planner.function}
- *     validates the calls
- * @param result null as the parameters are
+ * @param variants what it takes and gives; none if the binder decides the types of its calls
  * @param strict whether it is NULL when an argument is, and never computed for one
  * @param signatures the names of its parameters, one list for each overload; empty if calls cannot
  *     name their arguments
@@ -26,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 public record Declaration(
     List<String> names,
     List<String> written,
-    @Nullable Parameters parameters,
-    @Nullable ResultType result,
+    List<Variant> variants,
     Nulls nulls,
     boolean strict,
     Stability stability,
     List<Signature> signatures) {
-
   private static final String OWN_NAME = "";
+
+  /** One list of parameters and the result for it. */
+  public record Variant(Parameters parameters, ResultType result) {}
 
   /** Whether a result may be NULL. */
   public enum Nulls {
@@ -49,42 +46,39 @@ public record Declaration(
   public Declaration {
     names = List.copyOf(names);
     written = List.copyOf(written);
+    variants = List.copyOf(variants);
     signatures = List.copyOf(signatures);
   }
 
   static Declaration of(Parameters parameters, ResultType result) {
-    List<String> name = List.of(OWN_NAME);
+    return of(List.of(OWN_NAME), List.of(OWN_NAME), List.of(new Variant(parameters, result)));
+  }
+
+  private static Declaration of(List<String> names, List<String> written, List<Variant> variants) {
     return new Declaration(
-        name, name, parameters, result, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE, List.of());
+        names, written, variants, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE, List.of());
   }
 
-  private static Declaration of(List<String> names, List<String> written) {
+  /** What users write with signs or keywords, and whose types the binder decides. */
+  static Declaration operator() {
+    return of(List.of(), List.of(), List.of());
+  }
+
+  /** A function that users call by its own name, and whose types the binder decides. */
+  static Declaration bound() {
+    return of(List.of(), List.of(OWN_NAME), List.of());
+  }
+
+  /** The same with the parameters and results of another declaration as further overloads. */
+  public Declaration or(Declaration other) {
     return new Declaration(
-        names, written, null, null, Nulls.OF_ARGUMENTS, true, Stability.IMMUTABLE, List.of());
-  }
-
-  /**
-   * A function that Calcite, or an operator of {@code planner.function}, validates under its own
-   * name and others. It gets the arguments as they are; a {@link MathFunction} gets DOUBLEs.
-   */
-  static Declaration standard(String... others) {
-    List<String> names = Stream.concat(Stream.of(OWN_NAME), Arrays.stream(others)).toList();
-    return of(names, names);
-  }
-
-  /** What users write with signs or words, and the names that Calcite has for it if any. */
-  static Declaration operator(String... names) {
-    return of(List.of(names), List.of());
-  }
-
-  /**
-   * A function whose calls a class of {@code planner.lowering} makes, since they need more than
-   * their arguments.
-   *
-   * @param written what users write; its own name where this is empty
-   */
-  static Declaration lowered(String... written) {
-    return of(List.of(), written.length == 0 ? List.of(OWN_NAME) : List.of(written));
+        names,
+        written,
+        Stream.concat(variants.stream(), other.variants.stream()).toList(),
+        nulls,
+        strict,
+        stability,
+        signatures);
   }
 
   /** The same under these names instead of its own. */
@@ -104,35 +98,32 @@ public record Declaration(
 
   private Declaration with(List<String> otherNames, List<String> otherWritten) {
     return new Declaration(
-        otherNames, otherWritten, parameters, result, nulls, strict, stability, signatures);
+        otherNames, otherWritten, variants, nulls, strict, stability, signatures);
   }
 
   /** The same with a result that may be NULL whatever the arguments are. */
-  Declaration nullable() {
-    return new Declaration(
-        names, written, parameters, result, Nulls.POSSIBLE, strict, stability, signatures);
+  public Declaration nullable() {
+    return new Declaration(names, written, variants, Nulls.POSSIBLE, strict, stability, signatures);
   }
 
   /** The same with a result that is never NULL. */
   Declaration neverNull() {
-    return new Declaration(
-        names, written, parameters, result, Nulls.NONE, strict, stability, signatures);
+    return new Declaration(names, written, variants, Nulls.NONE, strict, stability, signatures);
   }
 
   /** The same computed for arguments that are NULL too. */
   Declaration seesNulls() {
-    return new Declaration(names, written, parameters, result, nulls, false, stability, signatures);
+    return new Declaration(names, written, variants, nulls, false, stability, signatures);
   }
 
   /** The same with results that do not stay equal. */
   Declaration varying(Stability other) {
-    return new Declaration(names, written, parameters, result, nulls, strict, other, signatures);
+    return new Declaration(names, written, variants, nulls, strict, other, signatures);
   }
 
   /** The same with named parameters; a call uses the first signature that fits it. */
   Declaration signatures(Signature... overloads) {
-    return new Declaration(
-        names, written, parameters, result, nulls, strict, stability, List.of(overloads));
+    return new Declaration(names, written, variants, nulls, strict, stability, List.of(overloads));
   }
 
   /** The same as that of a function with this name. */

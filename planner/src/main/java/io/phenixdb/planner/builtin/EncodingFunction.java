@@ -1,6 +1,6 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.standard;
+import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
@@ -10,13 +10,13 @@ import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Digests, encodings and quotations. */
 public enum EncodingFunction implements ScalarFunction {
-  MD5(standard()),
+  MD5(takes(VARCHAR).gives(VARCHAR).or(takes(VARBINARY).gives(VARCHAR))),
   /** Arguments: binary; binary. */
   SHA224(takes(VARBINARY).gives(VARBINARY)),
   SHA256(takes(VARBINARY).gives(VARBINARY)),
   SHA384(takes(VARBINARY).gives(VARBINARY)),
   SHA512(takes(VARBINARY).gives(VARBINARY)),
-  TO_HEX(standard()),
+  TO_HEX(takes(WHOLE).gives(VARCHAR)),
   /** Arguments: binary, 'hex', 'base64' or 'escape'. */
   ENCODE(takes(VARBINARY, VARCHAR).gives(VARCHAR)),
   /** Arguments: text, 'hex', 'base64' or 'escape'. */

@@ -1,10 +1,11 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
+import static io.phenixdb.planner.builtin.Declaration.bound;
 import static io.phenixdb.planner.builtin.Declaration.operator;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_ARRAY;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
@@ -27,7 +28,8 @@ public enum JsonFunction implements ScalarFunction {
   /** The same as text. */
   JSON_PATH_TEXT(takes(JSON, TEXTS).gives(VARCHAR).nullable().hidden()),
   /** Whether the first value holds the second, as PostgreSQL's {@code @>} says. */
-  JSON_CONTAINS(takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINS")),
+  JSON_CONTAINS(
+      takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINS", "@>").written("JSONB_CONTAINS")),
   /** The same with the arguments exchanged. */
   JSON_CONTAINED(takes(JSON, JSON).gives(BOOLEAN).named("JSONB_CONTAINED")),
   /** {@code json[key]}; a text that is a number is a position in an array. */
@@ -78,7 +80,7 @@ public enum JsonFunction implements ScalarFunction {
   /** Arguments: JSON, path; what the path leads to as ARRAY of JSON. */
   JSON_PATH_ROWS(takes(JSON, VARCHAR).gives(array(JSON)).hidden()),
   /** Arguments: two JSON values; {@code ||} of PostgreSQL. */
-  JSON_MERGE(takes(JSON, JSON).gives(JSON).named("JSONB_CONCAT")),
+  JSON_MERGE(takes(JSON, JSON).gives(JSON).named("JSONB_CONCAT", "||").written("JSONB_CONCAT")),
   /** Arguments: JSON, path as ARRAY of text, the new value, whether it is made where missing. */
   JSON_SET(
       takes(JSON, TEXTS, JSON, BOOLEAN)
@@ -96,7 +98,13 @@ public enum JsonFunction implements ScalarFunction {
           .signatures(
               Signature.of("jsonb_in", "path", "replacement").optional("insert_after", false))),
   /** Arguments: JSON, name, position or ARRAY of names that are taken out. */
-  JSON_REMOVE(takes(JSON, ANY).gives(JSON).named("JSONB_DELETE")),
+  JSON_REMOVE(
+      takes(JSON, VARCHAR)
+          .gives(JSON)
+          .or(takes(JSON, WHOLE).gives(JSON))
+          .or(takes(JSON, TEXTS).gives(JSON))
+          .named("JSONB_DELETE", "-")
+          .written("JSONB_DELETE")),
   /** Arguments: JSON, path as ARRAY of text. */
   JSON_REMOVE_PATH(
       takes(JSON, TEXTS)
@@ -168,7 +176,7 @@ public enum JsonFunction implements ScalarFunction {
           .written("JSON_VALUE")),
   JSON_QUERY(
       takes(JSON, VARCHAR).gives(JSON).nullable().named("JSON_PATH_VALUE").written("JSON_QUERY")),
-  JSON_EXISTS(lowered());
+  JSON_EXISTS(bound());
 
   private final Declaration declaration;
 

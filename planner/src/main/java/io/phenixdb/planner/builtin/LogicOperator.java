@@ -1,6 +1,6 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
+import static io.phenixdb.planner.builtin.Declaration.bound;
 import static io.phenixdb.planner.builtin.Declaration.operator;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.takes;
@@ -33,9 +33,9 @@ public enum LogicOperator implements ScalarFunction {
   IS_DISTINCT_FROM(operator().seesNulls()),
   /** NULL equals NULL. */
   IS_NOT_DISTINCT_FROM(operator().seesNulls()),
-  COALESCE(lowered().seesNulls()),
+  COALESCE(bound().seesNulls()),
   /** NULL when the arguments are equal, else the first. */
-  NULLIF(lowered().seesNulls()),
+  NULLIF(bound().seesNulls()),
   /**
    * Arguments: what a subquery gave, of how many rows it is one, anything; 21000 where there were
    * several.

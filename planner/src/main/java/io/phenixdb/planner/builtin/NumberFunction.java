@@ -1,12 +1,11 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
-import static io.phenixdb.planner.builtin.Declaration.operator;
-import static io.phenixdb.planner.builtin.Declaration.standard;
-import static io.phenixdb.planner.builtin.Parameters.ANY;
+import static io.phenixdb.planner.builtin.Parameters.NUMBER;
+import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.planner.builtin.ResultType.Derived.QUOTIENT;
 import static io.phenixdb.planner.builtin.ResultType.Derived.WIDEST;
+import static io.phenixdb.planner.builtin.ResultType.typeOf;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.DOUBLE;
 import static io.phenixdb.storage.type.DataType.INTEGER;
@@ -15,29 +14,33 @@ import static io.phenixdb.storage.type.DataType.decimal;
 
 /** Functions of numbers that are not of DOUBLE alone. */
 public enum NumberFunction implements ScalarFunction {
-  SIGN(standard()),
+  SIGN(takes(NUMBER).gives(typeOf(0))),
   /** Arguments: number [, digits as INTEGER]. */
-  ROUND(lowered()),
+  ROUND(takes(NUMBER, INTEGER).requiring(1).gives(ResultType.Derived.ROUNDED)),
   /** Arguments: number [, digits as INTEGER]. */
-  TRUNCATE(lowered("TRUNCATE", "TRUNC")),
-  FLOOR(lowered()),
-  CEIL(lowered("CEIL", "CEILING")),
-  PI(standard()),
-  BIT_AND(takes(BIGINT, BIGINT).gives(WIDEST).named("BITAND").hidden()),
-  BIT_OR(takes(BIGINT, BIGINT).gives(WIDEST).named("BITOR").hidden()),
-  BIT_XOR(takes(BIGINT, BIGINT).gives(WIDEST).named("BITXOR").hidden()),
-  BIT_NOT(operator()),
-  SHIFT_LEFT(operator()),
-  SHIFT_RIGHT(takes(BIGINT, BIGINT).gives(WIDEST).named("RIGHTSHIFT").hidden()),
+  TRUNCATE(
+      takes(NUMBER, INTEGER)
+          .requiring(1)
+          .gives(ResultType.Derived.ROUNDED)
+          .named("TRUNCATE", "TRUNC")),
+  FLOOR(takes(NUMBER).gives(ResultType.Derived.ROUNDED)),
+  CEIL(takes(NUMBER).gives(ResultType.Derived.ROUNDED).named("CEIL", "CEILING")),
+  PI(takes().gives(DOUBLE)),
+  BIT_AND(takes(WHOLE, WHOLE).gives(WIDEST).named("BITAND").hidden()),
+  BIT_OR(takes(WHOLE, WHOLE).gives(WIDEST).named("BITOR").hidden()),
+  BIT_XOR(takes(WHOLE, WHOLE).gives(WIDEST).named("BITXOR").hidden()),
+  BIT_NOT(takes(WHOLE).gives(typeOf(0)).named("BITNOT").hidden()),
+  SHIFT_LEFT(takes(WHOLE, WHOLE).gives(typeOf(0)).named("LEFTSHIFT").hidden()),
+  SHIFT_RIGHT(takes(WHOLE, WHOLE).gives(WIDEST).named("RIGHTSHIFT").hidden()),
   /** The quotient without its fraction. */
-  INTEGER_QUOTIENT(takes(ANY, ANY).gives(QUOTIENT).named("DIV")),
+  INTEGER_QUOTIENT(takes(NUMBER, NUMBER).gives(QUOTIENT).named("DIV")),
   GCD(takes(BIGINT, BIGINT).gives(BIGINT)),
   LCM(takes(BIGINT, BIGINT).gives(BIGINT)),
   FACTORIAL(takes(BIGINT).gives(decimal(MAX_DECIMAL_PRECISION, 0))),
   /** Arguments: value, lower bound, upper bound, number of buckets. */
   WIDTH_BUCKET(takes(DOUBLE, DOUBLE, DOUBLE, INTEGER).gives(INTEGER)),
   /** Between 0 (inclusive) and 1; a new value for each row. */
-  RANDOM(standard().varying(Stability.CALL)),
+  RANDOM(takes().gives(DOUBLE).varying(Stability.CALL)),
   /** Arguments: a number, a seed; between 0 (inclusive) and 1, always the same for the same. */
   SEEDED_RANDOM(takes(BIGINT, BIGINT).gives(DOUBLE).named("$SEEDED_RANDOM").hidden());
 

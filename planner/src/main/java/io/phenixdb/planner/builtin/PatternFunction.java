@@ -1,7 +1,5 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.operator;
-import static io.phenixdb.planner.builtin.Declaration.standard;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
@@ -13,9 +11,10 @@ import static io.phenixdb.storage.type.DataType.array;
 /** Texts against patterns: LIKE, regular expressions, and what splits a text by them. */
 public enum PatternFunction implements ScalarFunction {
   /** Arguments: text, pattern [, escape]. */
-  LIKE(operator()),
-  ILIKE(operator()),
-  SIMILAR_TO(operator()),
+  LIKE(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(BOOLEAN).hidden()),
+  ILIKE(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(BOOLEAN).hidden()),
+  SIMILAR_TO(
+      takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(BOOLEAN).named("SIMILAR TO").hidden()),
   /** Arguments: text, pattern of SIMILAR TO, escape; the part that the pattern marks. */
   SUBSTRING_SIMILAR(takes(VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
   /**
@@ -24,7 +23,7 @@ public enum PatternFunction implements ScalarFunction {
    */
   MATCHES_PATTERNS(takes(VARCHAR, TEXTS, VARCHAR, BOOLEAN).gives(BOOLEAN).nullable().hidden()),
   /** POSIX regular expression match. */
-  REGEXP_LIKE(standard()),
+  REGEXP_LIKE(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(BOOLEAN)),
   /** Arguments: text, pattern, replacement, then flags, or start [, occurrence [, flags]]. */
   REGEXP_REPLACE(
       takes(VARCHAR, VARCHAR, VARCHAR, ANY, INTEGER, VARCHAR).requiring(3).gives(VARCHAR)),

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.builtin;
 
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.VectorElement;
 
 /** Where the type of a function's result comes from. */
 public sealed interface ResultType {
@@ -11,23 +12,25 @@ public sealed interface ResultType {
   /** The type of an argument, counted from 0. */
   record OfArgument(int index) implements ResultType {}
 
+  /** A vector with so many components more than the first argument has. */
+  record Vector(int addedComponents, VectorElement element) implements ResultType {}
+
   /** What follows from the types of several arguments, or of parts of them. */
   enum Derived implements ResultType {
     /** The type that all arguments fit in. */
     WIDEST,
-    /** BIGINT of whole numbers, else a DECIMAL without digits behind the point. */
+    /** The sum of many values of the first argument. */
+    SUM,
+    /** Their mean. */
+    AVERAGE,
+    /** The first argument with the fractional digits that the second asks for. */
+    ROUNDED,
+    /** BIGINT of whole numbers, else a DECIMAL without fractional digits. */
     QUOTIENT,
-    /** TIMESTAMP for a TIMESTAMP_TZ as second argument, and the other way round. */
-    OTHER_TIMESTAMP,
-
-    /** TIMESTAMP_TZ if an argument is one, else TIMESTAMP. */
-    COMMON_TIMESTAMP,
-    /** The array that the first argument is, with elements that may be NULL. */
-    WITH_NULLS,
+    /** What is computed from vectors component by component. */
+    COMPUTED_VECTOR,
     /** An array of the first argument's type. */
     ARRAY_OF_FIRST,
-    /** An array of what the first two arguments have in common. */
-    VALUES_BETWEEN,
     /** The enumeration that an argument is of. */
     LABEL,
     /** An array of it. */

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.lowered;
-import static io.phenixdb.planner.builtin.Declaration.standard;
+import static io.phenixdb.planner.builtin.Declaration.bound;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
@@ -12,11 +11,20 @@ import io.phenixdb.storage.type.DataType;
 
 /** What the session and the database know: functions that need the statement that runs. */
 public enum SessionFunction implements ScalarFunction {
-  CURRENT_USER(standard("USER", "CURRENT_ROLE").varying(Stability.SESSION)),
-  SESSION_USER(standard("SYSTEM_USER").varying(Stability.SESSION)),
-  CURRENT_SCHEMA(standard().varying(Stability.SESSION)),
-  CURRENT_CATALOG(standard("CURRENT_DATABASE").varying(Stability.SESSION)),
-  VERSION(standard().varying(Stability.SESSION)),
+  CURRENT_USER(
+      takes()
+          .gives(VARCHAR)
+          .named("CURRENT_USER", "USER", "CURRENT_ROLE")
+          .varying(Stability.SESSION)),
+  SESSION_USER(
+      takes().gives(VARCHAR).named("SESSION_USER", "SYSTEM_USER").varying(Stability.SESSION)),
+  CURRENT_SCHEMA(takes().gives(VARCHAR).varying(Stability.SESSION)),
+  CURRENT_CATALOG(
+      takes()
+          .gives(VARCHAR)
+          .named("CURRENT_CATALOG", "CURRENT_DATABASE")
+          .varying(Stability.SESSION)),
+  VERSION(takes().gives(VARCHAR).varying(Stability.SESSION)),
   /** Argument: name of a setting [, whether NULL stands for one that is unknown]. */
   CURRENT_SETTING(
       takes(VARCHAR, BOOLEAN).requiring(1).gives(VARCHAR).nullable().varying(Stability.SESSION)),
@@ -54,14 +62,14 @@ public enum SessionFunction implements ScalarFunction {
   NOTIFICATIONS_TAKEN(
       takes(BIGINT).gives(DataType.array(DataType.JSON)).varying(Stability.EFFECT).hidden()),
   /** A random UUID (version 4). */
-  GEN_RANDOM_UUID(standard().varying(Stability.CALL)),
+  GEN_RANDOM_UUID(takes().gives(UUID).varying(Stability.CALL)),
   /** A UUID that begins with the time (version 7), so that keys made one after another are near. */
   UUIDV7(takes().gives(UUID).varying(Stability.CALL)),
   /**
    * Arguments: the id of a property graph, the position of an edge table in it, the id of a row of
    * that table; how likely the edge is to lead on from the vertex that it leaves.
    */
-  EDGE_PROBABILITY(lowered().varying(Stability.STATEMENT));
+  EDGE_PROBABILITY(bound().varying(Stability.STATEMENT));
 
   private final Declaration declaration;
 

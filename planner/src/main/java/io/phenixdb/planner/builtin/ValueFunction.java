@@ -1,6 +1,6 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Declaration.standard;
+import static io.phenixdb.planner.builtin.Declaration.bound;
 import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.planner.builtin.ResultType.typeOf;
@@ -10,8 +10,8 @@ import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions of values of any type. */
 public enum ValueFunction implements ScalarFunction {
-  GREATEST(standard()),
-  LEAST(standard()),
+  GREATEST(bound().seesNulls()),
+  LEAST(bound().seesNulls()),
   /** The name of the argument's type. */
   PG_TYPEOF(takes(ANY).gives(VARCHAR).seesNulls()),
   /** How many arguments are NULL. */
@@ -24,9 +24,6 @@ public enum ValueFunction implements ScalarFunction {
   MIN_SCALE(takes(ANY).gives(INTEGER)),
   /** Argument: a number of bytes. */
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
-  /** Arguments: the fields of a row; (a,"b c",) as PostgreSQL writes it. */
-  RECORD_TEXT(takes(ANY).repeating().gives(VARCHAR).neverNull().seesNulls().hidden()),
-
   /**
    * Arguments: a value, the name of its domain, then conditions, each followed by the name of its
    * check or by an empty text for NOT NULL; the value, 23514 or 23502.

@@ -9,32 +9,22 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.plan.RelOptTable;
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.schema.Statistic;
 import org.apache.calcite.schema.Statistics;
-import org.apache.calcite.schema.TranslatableTable;
 import org.apache.calcite.schema.impl.AbstractTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** A base table: its columns in order of their ordinals, then the {@link HiddenColumns}. */
-public final class BaseTable extends AbstractTable implements TranslatableTable {
+public final class BaseTable extends AbstractTable {
   private final TableDefinition definition;
   private final double rows;
   private final ColumnSource columns;
-  private final ReadGuard guard;
 
-  /**
-   * A table.
-   *
-   * @param guard asked before it is read
-   */
-  public BaseTable(TableDefinition definition, TableStatistics statistics, ReadGuard guard) {
-    this.guard = guard;
+  /** A table. */
+  public BaseTable(TableDefinition definition, TableStatistics statistics) {
     this.definition = definition;
     this.rows = statistics.rows(definition.id());
     this.columns =
@@ -72,14 +62,6 @@ public final class BaseTable extends AbstractTable implements TranslatableTable 
     }
     keys.add(ImmutableBitSet.of(definition.columns().size()));
     return Statistics.of(Math.max(1, rows), keys);
-  }
-
-  @Override
-  public RelNode toRel(RelOptTable.ToRelContext context, RelOptTable table) {
-    guard.read(definition);
-    LogicalTableScan scan =
-        LogicalTableScan.create(context.getCluster(), table, context.getTableHints());
-    return guard.visible(definition, scan);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.SystemVersioning;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of base tables that {@code *} leaves out: the pseudo-columns that every table has
@@ -55,5 +56,15 @@ public final class HiddenColumns {
   /** Whether a column name is one of them. */
   public static boolean isHidden(String name) {
     return name.startsWith("$") && NAMES.matcher(name).matches();
+  }
+
+  /** The hidden column that a name stands for if no other column has it; else null. */
+  public static @Nullable String calledBy(String name) {
+    return switch (name) {
+      case "tableoid" -> SystemTable.TABLE_OID;
+      case "row_start" -> SystemVersioning.START;
+      case "row_end" -> SystemVersioning.END;
+      default -> null;
+    };
   }
 }

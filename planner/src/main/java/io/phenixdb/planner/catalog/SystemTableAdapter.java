@@ -3,23 +3,17 @@ package io.phenixdb.planner.catalog;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.type.PhenixTypeFactory;
-import org.apache.calcite.plan.RelOptTable;
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.schema.Schema;
-import org.apache.calcite.schema.TranslatableTable;
 import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 
 /** A table of information_schema or sys. */
-public final class SystemTableAdapter extends AbstractTable implements TranslatableTable {
+public final class SystemTableAdapter extends AbstractTable {
   private final SystemTable table;
-  private final ReadGuard guard;
 
-  SystemTableAdapter(SystemTable table, ReadGuard guard) {
-    this.guard = guard;
+  /** The adapter of a table. */
+  public SystemTableAdapter(SystemTable table) {
     this.table = table;
   }
 
@@ -36,17 +30,6 @@ public final class SystemTableAdapter extends AbstractTable implements Translata
               : types.of(column.type(), true));
     }
     return builder.build();
-  }
-
-  @Override
-  public Schema.TableType getJdbcTableType() {
-    return Schema.TableType.SYSTEM_TABLE;
-  }
-
-  @Override
-  public RelNode toRel(RelOptTable.ToRelContext context, RelOptTable relTable) {
-    guard.read(table);
-    return LogicalTableScan.create(context.getCluster(), relTable, context.getTableHints());
   }
 
   @Override

@@ -5,9 +5,9 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.rewrite.call.FunctionSpellings;
 import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -109,7 +109,7 @@ public final class ChangesRewriter {
     if (consumer != null) {
       given.put("AFTER", Consumers.of(name, context).position(consumer));
     }
-    given.computeIfPresent("WAIT", (key, wait) -> FunctionSpellings.interval(wait));
+    given.computeIfPresent("WAIT", (key, wait) -> TimeBucketCalls.interval(wait));
     List<SqlNode> operands =
         List.of(
             typed(given.get("SINCE"), "TIMESTAMP '1970-01-01 00:00:00'", DataType.TIMESTAMP),

@@ -41,6 +41,8 @@ final class ActingUser {
   /** How many more scans of {@link #known} are those rows. Later ones belong to subqueries. */
   private int knownScans;
 
+  private boolean describing;
+
   /**
    * The user of a statement.
    *
@@ -82,6 +84,21 @@ final class ActingUser {
     return own.withUser(own.catalog().access().owner(SecuredObject.of(kind, id)));
   }
 
+  /** Binds something only to learn its types: no privilege is checked, and no policy applied. */
+  <T> T describing(Supplier<T> binding) {
+    boolean outer = describing;
+    describing = true;
+    try {
+      return binding.get();
+    } finally {
+      describing = outer;
+    }
+  }
+
+  boolean isDescribing() {
+    return describing;
+  }
+
   /** Plans in another context. */
   <T> T as(PlanningContext context, Supplier<T> planning) {
     PlanningContext outer = acting;
@@ -114,7 +131,7 @@ final class ActingUser {
 
   /** The rows of a continuous aggregate that its policies show to the user. */
   RelNode visible(TableDefinition view, Supplier<RelNode> rows) {
-    if (takesKnown(view)) {
+    if (describing || takesKnown(view)) {
       return rows.get();
     }
     new AccessCheck(acting).require(Privilege.SELECT, view);
@@ -190,7 +207,9 @@ final class ActingUser {
     return new Guard() {
       @Override
       public void read(TableDefinition part) {
-        check.run();
+        if (!describing) {
+          check.run();
+        }
       }
 
       @Override
@@ -212,18 +231,21 @@ final class ActingUser {
   private class Guard implements ReadGuard {
     @Override
     public void read(TableDefinition table) {
-      if (!isKnown(table)) {
+      if (!describing && !isKnown(table)) {
         new AccessCheck(acting).require(Privilege.SELECT, table);
       }
     }
 
     @Override
     public RelNode visible(TableDefinition table, LogicalTableScan scan) {
-      return takesKnown(table) ? scan : policies.apply(table, scan);
+      return describing || takesKnown(table) ? scan : policies.apply(table, scan);
     }
 
     @Override
     public void read(ViewDefinition view) {
+      if (describing) {
+        return;
+      }
       SequenceDefinition sequence = own.catalog().sequence(view.id());
       if (sequence == null) {
         new AccessCheck(acting).requireView(view);
@@ -234,7 +256,9 @@ final class ActingUser {
 
     @Override
     public void read(SystemTable table) {
-      new AccessCheck(acting).requireSystemTable(table.schema(), table.name());
+      if (!describing) {
+        new AccessCheck(acting).requireSystemTable(table.schema(), table.name());
+      }
     }
   }
 }

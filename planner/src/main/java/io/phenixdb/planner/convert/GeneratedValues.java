@@ -3,8 +3,8 @@ package io.phenixdb.planner.convert;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -45,8 +45,7 @@ final class GeneratedValues {
             terms(planning.storedExpression(PhenixParser.parseExpression(sql), table), column));
       } else if (sql != null && SystemVersioning.words(table, column) == null) {
         SqlNode parsed = PhenixParser.parseExpression(sql);
-        SqlNode converted =
-            ConversionCall.assignment(column.type()).createCall(parsed.getParserPosition(), parsed);
+        SqlNode converted = Assigned.to(column.type(), parsed);
         Expression value = planning.storedExpression(converted, table);
         expressions.put(ordinal, column.isIndexCondition() ? trueOrNull(value) : value);
       }

@@ -4,10 +4,10 @@ import io.phenixdb.planner.command.PlannedStatement.Query;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWithItem;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans a query whose WITH names {@linkplain ChangingQueries changing queries}: these are computed
@@ -21,25 +21,29 @@ final class KeptQueries {
     this.scope = scope;
   }
 
-  /** The plan of such a query, null for any other one. */
-  static @Nullable Query plan(SqlNode query, StatementScope scope) {
+  /**
+   * The plan of any query.
+   *
+   * @param planning plans what follows such a WITH, or the whole of another query
+   */
+  static Query plan(SqlNode query, StatementScope scope, Function<SqlNode, Query> planning) {
     WithClause with = WithClause.of(query);
     return with != null && with.items().stream().anyMatch(KeptQueries::isChanging)
-        ? new KeptQueries(scope).plan(with)
-        : null;
+        ? new KeptQueries(scope).plan(with, planning)
+        : planning.apply(query);
   }
 
   private static boolean isChanging(SqlNode item) {
     return ChangingQueries.isOne(((SqlWithItem) item).query);
   }
 
-  private Query plan(WithClause with) {
+  private Query plan(WithClause with, Function<SqlNode, Query> planning) {
     SqlNodeList outer = scope.named();
     try {
       for (SqlNode item : with.items()) {
         scope.addNamed(isChanging(item) ? kept((SqlWithItem) item) : (SqlWithItem) item);
       }
-      Query last = scope.query(with.body());
+      Query last = plan(with.body(), scope, planning);
       return new Query(
           new PhysicalPlan.WithQueries(kept, last.plan()), last.columns(), last.parameters());
     } finally {

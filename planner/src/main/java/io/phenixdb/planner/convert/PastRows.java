@@ -4,14 +4,12 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.catalog.PlannedTable;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.resolve.TableNameShuttle;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -22,8 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -52,14 +48,14 @@ final class PastRows extends SqlShuttle {
   private static final SqlParserPos ZERO = SqlParserPos.ZERO;
   private static final String ROWS = "v";
 
-  private final StatementScope scope;
+  private final CatalogRelations relations;
   private final PlanningContext context;
   private final CatalogNames names;
   private final Set<String> defined = new HashSet<>();
 
-  PastRows(StatementScope scope, PlanningContext context) {
-    this.scope = scope;
-    this.context = context;
+  PastRows(CatalogRelations relations) {
+    this.relations = relations;
+    this.context = relations.context();
     this.names = new CatalogNames(context);
   }
 
@@ -116,8 +112,7 @@ final class PastRows extends SqlShuttle {
           "ALTER TABLE ... ADD SYSTEM VERSIONING lets it do so from now on");
     }
     SqlNode query = query(table, view, past);
-    return scope.planned(
-        new PlannedTable(types -> rowType(table, types), () -> scope.planned(query)));
+    return relations.define(() -> relations.typed(relations.bind(query), shown(table)));
   }
 
   /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
@@ -132,7 +127,7 @@ final class PastRows extends SqlShuttle {
             moment, call -> call.isA(SqlKind.QUERY) || names.findFunction(call) != null)) {
       return moment;
     }
-    SqlNode value = scope.plannedAsNow(Selects.of(ZERO, SqlNodeList.of(moment), null, null));
+    SqlNode value = relations.defineAsNow(Selects.of(ZERO, SqlNodeList.of(moment), null, null));
     return SqlStdOperatorTable.SCALAR_QUERY.createCall(ZERO, Selects.all(value));
   }
 
@@ -168,7 +163,7 @@ final class PastRows extends SqlShuttle {
           SqlState.WRONG_OBJECT_TYPE,
           "no table of view " + view.name() + " keeps its history");
     }
-    return scope.planned(view, Objects.requireNonNull(query));
+    return relations.defineAs(view, Objects.requireNonNull(query));
   }
 
   /**
@@ -183,14 +178,6 @@ final class PastRows extends SqlShuttle {
     TableDefinition table =
         view == null ? names.findTable(name) : context.catalog().partitioned(view.id());
     return table == null ? view != null : table.versioning() != null;
-  }
-
-  private static RelDataType rowType(TableDefinition table, PhenixTypeFactory types) {
-    RelDataTypeFactory.Builder builder = types.builder();
-    for (ColumnDefinition column : shown(table)) {
-      builder.add(column.name(), types.of(column.type(), true));
-    }
-    return builder.build();
   }
 
   /** The columns that users know, and the hidden times. */
@@ -222,7 +209,7 @@ final class PastRows extends SqlShuttle {
             table,
             StatementScope.source(partition == null ? table.name() : partition.name(), ROWS),
             moments.condition(present)),
-        select(table, scope.history(table, partition, ROWS), moments.condition(old)));
+        select(table, relations.history(table, partition, ROWS), moments.condition(old)));
   }
 
   private static SqlNode select(TableDefinition table, SqlNode from, SqlNode condition) {

@@ -1,11 +1,14 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.lowering.ShownValues;
+import io.phenixdb.planner.bind.expression.ExpressionBinder;
+import io.phenixdb.planner.bind.scope.BoundQuery;
+import io.phenixdb.planner.bind.scope.Origin;
+import io.phenixdb.planner.bind.scope.Relation;
+import io.phenixdb.planner.bind.value.ObjectNames;
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.syntax.ColumnNames;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -15,74 +18,72 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.validate.SqlValidator;
+import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a result with the tables that they come from. */
+/** The columns of a result with the tables that they come from. Stateless. */
 final class ResultColumns {
   private ResultColumns() {}
 
+  /** A query whose values have the form in which they leave it: objects by their names. */
+  static BoundQuery shown(BoundQuery query, ExpressionBinder binder) {
+    if (query.rel().getRowType().getFieldList().stream()
+        .noneMatch(field -> ObjectNames.isShownAsText(field.getType()))) {
+      return query;
+    }
+    Relation rows = binder.algebra().relation(query.rel());
+    List<RexNode> values =
+        rows.columns().stream()
+            .map(column ->
+                ObjectNames.isShownAsText(column.getType())
+                    ? binder.coercion().convert(column, DataType.VARCHAR)
+                    : column)
+            .toList();
+    return new BoundQuery(binder.algebra().project(rows, values, query.names()), query.columns());
+  }
+
   /**
-   * The columns of a validated query.
+   * The columns of a query.
    *
    * @param plan its plan, whose types count, or null
    */
-  static List<ResultColumn> of(
-      SqlNode valid, SqlValidator validator, @Nullable PhysicalPlan plan, PlanningContext context) {
-    List<RelDataTypeField> fields = validator.getValidatedNodeType(valid).getFieldList();
-    List<@Nullable List<String>> origins = validator.getFieldOrigins(valid);
-    List<ResultColumn> columns = new ArrayList<>();
-    for (int i = 0; i < fields.size(); i++) {
-      RelDataTypeField field = fields.get(i);
-      DataType type = plan != null ? plan.columns().get(i).type() : shown(field.getType());
-      String label = ColumnNames.visible(field.getName(), i);
-      columns.add(
-          column(
-              label,
-              type,
-              field.getType().isNullable(),
-              i < origins.size() ? origins.get(i) : null,
-              context));
+  static List<PlannedStatement.ResultColumn> of(
+      BoundQuery query, @Nullable PhysicalPlan plan, Catalog catalog) {
+    List<PlannedStatement.ResultColumn> columns = new ArrayList<>();
+    for (int i = 0; i < query.columns().size(); i++) {
+      RelDataType declared = query.type(i);
+      DataType type =
+          plan != null
+              ? plan.columns().get(i).type()
+              : ObjectNames.isShownAsText(declared)
+                  ? DataType.VARCHAR
+                  : TypeMapping.expressionType(declared);
+      columns.add(column(query.columns().get(i), type, declared.isNullable(), catalog));
     }
     return columns;
   }
 
-  private static DataType shown(RelDataType type) {
-    return ShownValues.isText(type) ? DataType.VARCHAR : TypeMapping.expressionType(type);
-  }
-
-  private static ResultColumn column(
-      String label,
-      DataType type,
-      boolean nullable,
-      @Nullable List<String> origin,
-      PlanningContext context) {
-    if (origin == null || origin.size() < 3) {
-      return new ResultColumn(label, type, nullable, "", "", "", false);
+  private static PlannedStatement.ResultColumn column(
+      BoundQuery.Output output, DataType type, boolean nullable, Catalog catalog) {
+    Origin origin = output.origin();
+    if (origin == null) {
+      return new PlannedStatement.ResultColumn(output.name(), type, nullable, "", "", "", false);
     }
-    String schema = origin.get(origin.size() - 3);
-    String tableName = origin.get(origin.size() - 2);
-    String name = origin.get(origin.size() - 1);
-    TableDefinition table = context.catalog().table(new QualifiedName(schema, tableName));
-    int ordinal = table == null ? -1 : table.columnOrdinal(name);
-    if (table == null || ordinal < 0) {
-      return new ResultColumn(label, type, nullable, schema, tableName, name, false);
-    }
-    ColumnDefinition column = table.columns().get(ordinal);
-    boolean same =
-        type.kind() == column.type().kind()
-            || column.type().kind() == TypeKind.JSON
-            // Expressions are plain texts: the blanks belong to the column.
-            || (column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR);
-    return new ResultColumn(
-        label,
-        same ? column.type() : type,
+    TableDefinition table = catalog.table(new QualifiedName(origin.schema(), origin.table()));
+    int ordinal = table == null ? -1 : table.columnOrdinal(origin.column());
+    ColumnDefinition column = table == null || ordinal < 0 ? null : table.columns().get(ordinal);
+    /* Expressions are plain texts: the blanks of a CHAR belong to its column. */
+    boolean declared =
+        column != null
+            && (type.kind() == column.type().kind()
+                || (column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR));
+    return new PlannedStatement.ResultColumn(
+        output.name(),
+        column != null && declared ? column.type() : type,
         nullable,
-        schema,
-        tableName,
-        name,
-        column.identity() != IdentityKind.NONE);
+        origin.schema(),
+        origin.table(),
+        origin.column(),
+        column != null && column.identity() != IdentityKind.NONE);
   }
 }

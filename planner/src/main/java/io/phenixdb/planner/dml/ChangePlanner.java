@@ -8,10 +8,10 @@ import io.phenixdb.planner.command.PlannedStatement.Query;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RowPolicy.Command;
@@ -226,9 +226,7 @@ final class ChangePlanner {
 
   static SqlNode assigned(TargetTable target, int ordinal, SqlNode value) {
     return named(
-        ConversionCall.assignment(target.definition().columns().get(ordinal).type())
-            .createCall(value.getParserPosition(), value),
-        "c" + ordinal);
+        Assigned.to(target.definition().columns().get(ordinal).type(), value), "c" + ordinal);
   }
 
   static SqlNode named(SqlNode expression, String name) {

@@ -8,10 +8,10 @@ import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -69,9 +69,7 @@ final class ConflictPlanner {
       }
       target.requireWritable(ordinal, node);
       ordinals.add(ordinal);
-      items.add(
-          ConversionCall.assignment(target.definition().columns().get(ordinal).type())
-              .createCall(assignment.value().getParserPosition(), assignment.value()));
+      items.add(Assigned.to(target.definition().columns().get(ordinal).type(), assignment.value()));
     }
     SqlNode where = clause.where();
     if (where != null) {

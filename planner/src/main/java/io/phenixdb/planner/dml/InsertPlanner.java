@@ -3,15 +3,12 @@ package io.phenixdb.planner.dml;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
-import io.phenixdb.planner.convert.WithClause;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.PlanNotes;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -26,10 +23,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * converted.
  */
 final class InsertPlanner {
-  private static final String SOURCE = "$source";
 
   private final StatementScope scope;
   private final InsertStatement statement;
@@ -224,34 +216,18 @@ final class InsertPlanner {
   }
 
   private PhysicalPlan query(SqlNode source) {
-    int width = scope.columns(source).size();
-    checkCount(width, source);
-    List<SqlNode> names = new ArrayList<>();
-    List<SqlNode> items = new ArrayList<>();
-    SqlParserPos position = source.getParserPosition();
-    for (int i = 0; i < width; i++) {
-      ColumnDefinition column = target.definition().columns().get(columns.get(i));
-      rejectAlways(columns.get(i), source);
-      names.add(new SqlIdentifier("c" + i, position));
-      items.add(
-          ConversionCall.assignment(column.type())
-              .createCall(position, new SqlIdentifier(List.of(SOURCE, "c" + i), position)));
-    }
-    WithClause with = WithClause.of(source);
-    List<SqlNode> operands = new ArrayList<>();
-    operands.add(with == null ? source : with.body());
-    operands.add(new SqlIdentifier(SOURCE, position));
-    operands.addAll(names);
-    SqlSelect select =
-        Selects.of(
-            position,
-            new SqlNodeList(items, position),
-            SqlStdOperatorTable.AS.createCall(position, operands),
-            null);
-    SqlNode query = with == null ? select : new SqlWith(position, with.items(), select);
-    PhysicalPlan plan = scope.query(query).plan();
+    PhysicalPlan plan =
+        scope
+            .query(
+                source,
+                columns.stream()
+                    .map(ordinal -> target.definition().columns().get(ordinal).type())
+                    .toList())
+            .plan();
+    checkCount(plan.columns().size(), source);
     List<Expression> row = new ArrayList<>();
-    for (int i = 0; i < width; i++) {
+    for (int i = 0; i < plan.columns().size(); i++) {
+      rejectAlways(columns.get(i), source);
       row.add(new Expression.Column(i, plan.columns().get(i).type()));
     }
     return new PhysicalPlan.Project(plan, typed(fullRow(row)), tableColumns(), plan.notes());

@@ -9,10 +9,10 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -265,11 +265,8 @@ final class MergePlanner {
       boolean isNew = action.match() == MergeAction.Match.NOT_MATCHED;
       results.add(
           value != null
-              ? ConversionCall.assignment(type).createCall(value.getParserPosition(), value)
-              : isNew
-                  ? ConversionCall.assignment(type)
-                      .createCall(POSITION, SqlLiteral.createNull(POSITION))
-                  : old);
+              ? Assigned.to(type, value)
+              : isNew ? Assigned.to(type, SqlLiteral.createNull(POSITION)) : old);
     }
     return ChangePlanner.named(choose(conditions, results, old), "c" + ordinal);
   }

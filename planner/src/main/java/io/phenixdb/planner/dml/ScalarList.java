@@ -2,7 +2,7 @@ package io.phenixdb.planner.dml;
 
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.ConversionCall;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -50,7 +50,7 @@ final class ScalarList {
     known.add(simple);
     if (simple == null) {
       openSlots.add(known.size() - 1);
-      open.add(ConversionCall.assignment(type).createCall(node.getParserPosition(), node));
+      open.add(Assigned.to(type, node));
     }
     return known.size() - 1;
   }

@@ -10,6 +10,7 @@ import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.Privilege;
@@ -215,9 +216,7 @@ record TargetTable(
       return new Expression.Constant(null, column.type());
     }
     SqlNode parsed = PhenixParser.parseExpression(sql);
-    SqlNode converted =
-        io.phenixdb.planner.function.ConversionCall.assignment(column.type())
-            .createCall(parsed.getParserPosition(), parsed);
+    SqlNode converted = Assigned.to(column.type(), parsed);
     return scope.defaultValue(converted, definition);
   }
 

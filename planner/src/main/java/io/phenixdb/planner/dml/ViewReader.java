@@ -7,7 +7,6 @@ import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.policy.RowConditions;
-import io.phenixdb.planner.rewrite.ChangeableQueries;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;

@@ -38,7 +38,7 @@ public sealed interface Expression {
     }
   }
 
-  /** A statement parameter, counted from 0. */
+  /** A statement parameter, counted from 0; a negative index counts from behind the last one. */
   record Parameter(int index, DataType type) implements Expression {}
 
   /**

@@ -103,10 +103,7 @@ public final class Immutability {
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
       // These use no zone.
       case DatetimeFunction.DATE_BIN, DatetimeFunction.ISFINITE -> true;
-      // Without a second moment it is the age of today.
-      case DatetimeFunction.AGE, DatetimeFunction.AGE_LENGTH ->
-          call.arguments().size() > 1 && !zoned;
-      case DatetimeFunction.AGE_PART -> call.arguments().size() > 2 && !zoned;
+
       default -> call.function().isSteadyFor(Stability.IMMUTABLE) && !zoned;
     };
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.function;
 
 import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.builtin.ExtendedFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.Signature;
 import io.phenixdb.planner.error.StatementErrors;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -33,7 +35,8 @@ public final class NamedNotation {
 
   private static Map<String, List<Signature>> signatures() {
     Map<String, List<Signature>> byName = new HashMap<>();
-    for (ScalarFunction function : ScalarFunction.all()) {
+    for (ScalarFunction function :
+        Stream.concat(ScalarFunction.all().stream(), ExtendedFunction.all().stream()).toList()) {
       Declaration declaration = function.declaration();
       for (String name : declaration.names()) {
         byName.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(declaration.signatures());

@@ -1,6 +1,8 @@
 /**
- * The functions and operators that SQL text may call, with the types that they take and give.
- * {@link io.phenixdb.planner.function.PhenixOperators} is the table of all for Calcite's validator.
+ * The operators of bound expressions: calls of built-in functions, conversions, constants,
+ * aggregates and window functions. The binder makes them, rules recognize them, and lowering turns
+ * them into physical expressions. Only comparisons, logic, CASE, COALESCE, LIKE and lossless casts
+ * use Calcite's own operators, so Calcite simplifies nothing else.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,5 +1,9 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.builtin.ArithmeticOperator;
+import io.phenixdb.planner.builtin.DatetimeFunction;
+import io.phenixdb.planner.function.BuiltinOperator;
+import io.phenixdb.planner.function.ConversionOperator;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
@@ -65,11 +69,17 @@ record AsofLimits(int leftWidth, RexNode moment, boolean before) {
       return Course.UNKNOWN; // days are added by the clock, which is set back now and then
     }
     List<RexNode> operands = call.getOperands();
-    return switch (call.getKind()) {
-      case PLUS -> course(operands.get(0)).plus(course(operands.get(1)));
-      case MINUS -> difference(operands);
-      case CAST -> widens(operands.get(0), call) ? course(operands.get(0)) : Course.UNKNOWN;
-      default -> Course.UNKNOWN;
+    return switch (BuiltinOperator.functionOf(call)) {
+      case ArithmeticOperator.ADD, DatetimeFunction.DATETIME_PLUS ->
+          course(operands.get(0)).plus(course(operands.get(1)));
+      case ArithmeticOperator.SUBTRACT,
+          DatetimeFunction.DATETIME_MINUS,
+          DatetimeFunction.DATETIME_DIFFERENCE ->
+          difference(operands);
+      case null, default ->
+          ConversionOperator.isConversion(call) && widens(operands.get(0), call)
+              ? course(operands.get(0))
+              : Course.UNKNOWN;
     };
   }
 

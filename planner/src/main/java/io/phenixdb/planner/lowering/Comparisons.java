@@ -62,7 +62,7 @@ final class Comparisons {
     }
     RelDataType least = types.leastRestrictive(List.of(leftRel, rightRel));
     if (least == null) {
-      throw new NotNativeException("a comparison of " + left + " and " + right);
+      throw new IllegalStateException("cannot compare " + left + " and " + right);
     }
     return TypeMapping.expressionType(least);
   }

@@ -104,7 +104,7 @@ final class JoinLowering {
       case FULL -> JoinKind.FULL;
       case SEMI -> JoinKind.SEMI;
       case ANTI -> JoinKind.ANTI;
-      default -> throw new NotNativeException(join.getJoinType() + " join");
+      default -> throw new IllegalStateException(join.getJoinType() + " join");
     };
   }
 

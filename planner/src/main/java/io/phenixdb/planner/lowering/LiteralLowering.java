@@ -68,7 +68,7 @@ final class LiteralLowering {
       case UUID -> uuid(Objects.requireNonNull(literal.getValueAs(UUID.class)));
       case ARRAY -> array(literal);
       case VECTOR, ENUM, EXTENDED ->
-          throw new NotNativeException("a literal of type " + literal.getType());
+          throw new IllegalStateException("a literal of type " + literal.getType());
     };
   }
 

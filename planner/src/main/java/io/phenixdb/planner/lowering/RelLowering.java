@@ -11,15 +11,12 @@ import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
-import io.phenixdb.planner.fallback.FallbackCompiler;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.PlanNotes;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -40,8 +37,6 @@ import org.apache.calcite.rel.core.Minus;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.RepeatUnion;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.core.Spool;
-import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Uncollect;
 import org.apache.calcite.rel.core.Union;
@@ -49,22 +44,18 @@ import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.schema.TransientTable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lowers a rewritten logical plan, operator by operator; what has no native form goes to the {@link
- * FallbackCompiler}.
- */
+/** Lowers a rewritten logical plan, operator by operator. Confined to one query. */
 public final class RelLowering implements PlanLowering {
   private final PlanningContext context;
   private final int accuracyPercent;
   private final RexLowering expressions;
-  private final FallbackCompiler fallback;
   private final ProjectionLowering projections;
+  private final LateralLowering laterals;
   private final Function<TableDefinition, Map<Integer, Expression>> generated;
 
   /**
@@ -86,8 +77,8 @@ public final class RelLowering implements PlanLowering {
     this.generated = generated;
     this.accuracyPercent = accuracyPercent;
     this.expressions = new RexLowering(rexBuilder, subqueries);
-    this.fallback = new FallbackCompiler(this);
-    this.projections = new ProjectionLowering(this, fallback);
+    this.laterals = new LateralLowering(this);
+    this.projections = new ProjectionLowering(this);
   }
 
   @Override
@@ -133,14 +124,7 @@ public final class RelLowering implements PlanLowering {
 
   @Override
   public PhysicalPlan lower(RelNode rel) {
-    try {
-      return nativePlan(rel);
-    } catch (NotNativeException e) {
-      return fallback.compile(rel, String.valueOf(e.getMessage()));
-    }
-  }
 
-  private PhysicalPlan nativePlan(RelNode rel) {
     return switch (rel) {
       case PhenixRel own -> own.lower(this);
       case Project project -> projections.project(project);
@@ -154,12 +138,12 @@ public final class RelLowering implements PlanLowering {
       case Minus minus -> setOperation(minus.getInputs(), rel, false, minus.all);
       case Values values -> values(values);
       case RepeatUnion union -> recursive(union);
-      case Spool spool -> lower(spool.getInput());
+
       case TableScan scan -> tableScan(scan);
-      case Uncollect uncollect -> uncollect(uncollect);
-      case Correlate correlate -> new DependentRows(this).lower(correlate);
-      case TableFunctionScan function -> tableFunction(function);
-      default -> throw new NotNativeException(rel.getRelTypeName());
+      case Uncollect uncollect -> laterals.function(uncollect);
+      case Correlate correlate -> laterals.join(correlate);
+
+      default -> throw new IllegalStateException("cannot lower " + rel);
     };
   }
 
@@ -337,7 +321,7 @@ public final class RelLowering implements PlanLowering {
   private PhysicalPlan systemScan(TableScan scan) {
     SystemTable table = scan.getTable().unwrap(SystemTable.class);
     if (table == null) {
-      throw new NotNativeException("a scan of " + scan.getTable().getQualifiedName());
+      throw new IllegalStateException("a scan of " + scan.getTable().getQualifiedName());
     }
     List<Integer> all = new ArrayList<>();
     for (int i = 0; i < table.columns().size(); i++) {
@@ -345,52 +329,6 @@ public final class RelLowering implements PlanLowering {
     }
     return new PhysicalPlan.SystemScan(
         table.schema(), table.name(), all, columns(scan.getRowType()), notes(scan));
-  }
-
-  private PhysicalPlan uncollect(Uncollect uncollect) {
-    PhysicalPlan input = lower(uncollect.getInput());
-    List<Expression> arrays = new ArrayList<>();
-    for (int i = 0; i < input.columns().size(); i++) {
-      arrays.add(new Expression.Column(i, input.columns().get(i).type()));
-    }
-    PhysicalPlan expanded =
-        new PhysicalPlan.TableFunction(
-            input,
-            "UNNEST",
-            arrays,
-            uncollect.withOrdinality,
-            false,
-            prefixed(input, columns(uncollect.getRowType())),
-            notes(uncollect));
-    List<Expression> kept = new ArrayList<>();
-    for (int i = arrays.size(); i < expanded.columns().size(); i++) {
-      kept.add(new Expression.Column(i, expanded.columns().get(i).type()));
-    }
-    return new PhysicalPlan.Project(
-        expanded, kept, columns(uncollect.getRowType()), notes(uncollect));
-  }
-
-  private static List<PlanColumn> prefixed(PhysicalPlan input, List<PlanColumn> columns) {
-    List<PlanColumn> all = new ArrayList<>(input.columns());
-    all.addAll(columns);
-    return all;
-  }
-
-  private PhysicalPlan tableFunction(TableFunctionScan function) {
-    RexCall call = (RexCall) function.getCall();
-    String name = call.getOperator().getName().toUpperCase(java.util.Locale.ROOT);
-    if (!name.equals("GENERATE_SERIES")) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED, "the table function " + name + " is not supported here");
-    }
-    List<Expression> arguments = new ArrayList<>();
-    for (RexNode operand : call.getOperands()) {
-      arguments.add(expression(operand));
-    }
-    PhysicalPlan oneRow =
-        new PhysicalPlan.Values(List.of(List.of()), List.of(), new PlanNotes(1, 0, List.of()));
-    return new PhysicalPlan.TableFunction(
-        oneRow, name, arguments, false, false, columns(function.getRowType()), notes(function));
   }
 
   /** For joins: an equality that hashing can use. */

@@ -4,18 +4,16 @@ import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.expression.AggregateCall;
-import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
-import io.phenixdb.planner.function.SeriesOperators;
+import io.phenixdb.planner.function.AggregateOperator;
+import io.phenixdb.planner.function.WindowOperator;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.WindowCall;
 import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.planner.physical.WindowFunction;
 import io.phenixdb.planner.type.TypeMapping;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
@@ -137,21 +135,13 @@ final class WindowLowering {
               || (descending && !key.right.contains(SqlKind.NULLS_LAST));
       orderBy.add(new SortKey(column(key.left), descending, nullsFirst));
     }
-    if (scoresAnomalies(over) && (orderBy.isEmpty() || orderBy.getFirst().descending())) {
-      throw new DatabaseException(
-          SqlState.WINDOWING_ERROR,
-          "ANOMALY_SCORE judges a value by those before it; write OVER (ORDER BY time), rising");
-    }
-    List<Integer> arguments = arguments(over);
-    WindowFunction function = function(over);
+    List<Integer> arguments = over.getOperands().stream().map(this::column).toList();
+    WindowFunction function = WindowOperator.functionOf(over);
     DataType type = TypeMapping.expressionType(over.getType());
-    boolean zero = over.getAggOperator().getKind() == SqlKind.SUM0;
     AggregateCall aggregate =
         function == WindowFunction.AGGREGATE
             ? new AggregateCall(
-                zero
-                    ? AggregateFunction.SUM
-                    : AggregateLowering.function(over.getAggOperator(), arguments.size()),
+                AggregateOperator.functionOf(over.getAggOperator(), arguments.size()),
                 arguments,
                 over.isDistinct(),
                 -1,
@@ -163,7 +153,7 @@ final class WindowLowering {
         new WindowCall(
             function,
             aggregate,
-            zero,
+            false,
             arguments,
             over.ignoreNulls(),
             frame(window, orderBy),
@@ -174,50 +164,6 @@ final class WindowLowering {
     windows
         .computeIfAbsent(new Specification(partitionBy, orderBy), key -> new ArrayList<>())
         .add(entry);
-  }
-
-  /** Argument columns; the default of LAG and LEAD has the type of the result. */
-  private List<Integer> arguments(RexOver over) {
-    List<Integer> arguments = new ArrayList<>();
-    boolean shifted =
-        over.getAggOperator().getKind() == SqlKind.LAG
-            || over.getAggOperator().getKind() == SqlKind.LEAD;
-    for (int i = 0; i < over.getOperands().size(); i++) {
-      Expression argument = lowering.expression(over.getOperands().get(i));
-      DataType type = TypeMapping.expressionType(over.getType());
-      if (shifted && i != 1) {
-        argument = RexLowering.cast(argument, type, false);
-      } else if (shifted
-          || (i == 0 && over.getAggOperator().getKind() == SqlKind.NTILE)
-          || (i == 1 && over.getAggOperator().getKind() == SqlKind.NTH_VALUE)) {
-        argument = RexLowering.cast(argument, DataType.BIGINT, false);
-      } else if (i == 0 && scoresAnomalies(over)) {
-        argument = RexLowering.cast(argument, DataType.DOUBLE, false);
-      }
-      arguments.add(column(argument));
-    }
-    return arguments;
-  }
-
-  private static WindowFunction function(RexOver over) {
-    return switch (over.getAggOperator().getKind()) {
-      case ROW_NUMBER -> WindowFunction.ROW_NUMBER;
-      case RANK -> WindowFunction.RANK;
-      case DENSE_RANK -> WindowFunction.DENSE_RANK;
-      case PERCENT_RANK -> WindowFunction.PERCENT_RANK;
-      case CUME_DIST -> WindowFunction.CUME_DIST;
-      case NTILE -> WindowFunction.NTILE;
-      case LAG -> WindowFunction.LAG;
-      case LEAD -> WindowFunction.LEAD;
-      case FIRST_VALUE -> WindowFunction.FIRST_VALUE;
-      case LAST_VALUE -> WindowFunction.LAST_VALUE;
-      case NTH_VALUE -> WindowFunction.NTH_VALUE;
-      default -> scoresAnomalies(over) ? WindowFunction.ANOMALY_SCORE : WindowFunction.AGGREGATE;
-    };
-  }
-
-  private static boolean scoresAnomalies(RexOver over) {
-    return over.getAggOperator().equals(SeriesOperators.ANOMALY_SCORE);
   }
 
   private WindowFrame frame(RexWindow window, List<SortKey> orderBy) {
@@ -270,11 +216,6 @@ final class WindowLowering {
     if (unit == WindowFrame.Unit.ROWS) {
       return new WindowFrame.Bound(
           kind, column(RexLowering.cast(offset, DataType.BIGINT, false)), -1);
-    }
-    if (orderBy.size() != 1) {
-      throw new DatabaseException(
-          SqlState.WINDOWING_ERROR,
-          "RANGE with an offset needs exactly one ORDER BY key, there are " + orderBy.size());
     }
     boolean minus = (kind == WindowFrame.Kind.PRECEDING) != orderBy.getFirst().descending();
     Expression key = computed.get(orderBy.getFirst().column());

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.function.WindowOperator;
+import io.phenixdb.planner.physical.WindowFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +21,6 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 
 /**
  * Gives places to the first rows alone where no others are wanted, so that a search can find them.
@@ -37,8 +38,8 @@ import org.apache.calcite.sql.SqlKind;
  * and scores are.
  */
 final class FirstPlacesRule extends RelOptRule {
-  private static final Set<SqlKind> PLACES =
-      Set.of(SqlKind.ROW_NUMBER, SqlKind.RANK, SqlKind.DENSE_RANK);
+  private static final Set<WindowFunction> PLACES =
+      Set.of(WindowFunction.ROW_NUMBER, WindowFunction.RANK, WindowFunction.DENSE_RANK);
 
   FirstPlacesRule() {
     super(operand(Sort.class, operand(Project.class, any())), "FirstPlacesRule");
@@ -78,7 +79,7 @@ final class FirstPlacesRule extends RelOptRule {
   }
 
   private static boolean givesPlacesAs(RexOver window, RexOver first) {
-    return PLACES.contains(window.getKind())
+    return PLACES.contains(WindowOperator.functionOf(window))
         && window.getWindow().partitionKeys.isEmpty()
         && window.getWindow().orderKeys.size() == 1
         && window.getWindow().orderKeys.equals(first.getWindow().orderKeys);

@@ -21,6 +21,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +65,9 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
       }
       return switch (call.getKind()) {
         case CASE -> choice(call);
-        case AND -> chain(call, SqlKind.IS_NOT_FALSE);
-        case OR -> chain(call, SqlKind.IS_NOT_TRUE);
+        case AND -> chain(call, SqlStdOperatorTable.IS_NOT_FALSE);
+        case OR -> chain(call, SqlStdOperatorTable.IS_NOT_TRUE);
+        case COALESCE -> chain(call, SqlStdOperatorTable.IS_NULL);
         default -> super.visitCall(call);
       };
     }
@@ -85,18 +87,13 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
       return call.clone(call.getType(), visited);
     }
 
-    /** Each operand of AND and OR counts only where those before it have not decided. */
-    private RexNode chain(RexCall call, SqlKind undecided) {
+    /** Each operand of AND, OR and COALESCE counts only where those before it have not decided. */
+    private RexNode chain(RexCall call, SqlOperator undecided) {
       List<RexNode> visited = new ArrayList<>();
       List<RexNode> guard = new ArrayList<>();
       for (RexNode operand : call.getOperands()) {
         visited.add(under(guard, operand));
-        guard.add(
-            builder.makeCall(
-                undecided == SqlKind.IS_NOT_FALSE
-                    ? SqlStdOperatorTable.IS_NOT_FALSE
-                    : SqlStdOperatorTable.IS_NOT_TRUE,
-                operand));
+        guard.add(builder.makeCall(undecided, operand));
       }
       return call.clone(call.getType(), visited);
     }

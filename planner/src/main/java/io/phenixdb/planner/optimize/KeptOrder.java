@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.expression.AggregateFunction;
+import io.phenixdb.planner.function.AggregateOperator;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -42,9 +44,8 @@ final class KeptOrder {
   private static boolean readsInOrder(Aggregate aggregate) {
     return aggregate.getAggCallList().stream()
         .anyMatch(call ->
-            switch (call.getAggregation().getKind()) {
-              case ARRAY_AGG, LISTAGG, STRING_AGG -> true;
-              default -> call.getAggregation().getName().equalsIgnoreCase("STRING_AGG");
-            });
+            call.getAggregation() instanceof AggregateOperator operator
+                && (operator.function() == AggregateFunction.ARRAY_AGG
+                    || operator.function() == AggregateFunction.LISTAGG));
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimize;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
 import org.apache.calcite.tools.RelBuilder;
@@ -35,7 +36,16 @@ final class LateralJoins extends RelHomogeneousShuttle {
             correlate.getCorrelationId(),
             correlate.getRequiredColumns(),
             correlate.getJoinType());
-    return TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
+    return hasDependentAsofJoin(correlate.getRight())
+        ? prepared
+        : TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
+  }
+
+  /** The decorrelator would take such a join for an ordinary one. */
+  private static boolean hasDependentAsofJoin(RelNode rel) {
+    return rel instanceof AsofJoin
+        ? !RelOptUtil.getVariablesUsed(rel).isEmpty()
+        : rel.getInputs().stream().anyMatch(LateralJoins::hasDependentAsofJoin);
   }
 
   /** Treats the parts of a right side that read nothing from outside. */

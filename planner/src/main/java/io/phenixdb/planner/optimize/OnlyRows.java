@@ -1,7 +1,8 @@
 package io.phenixdb.planner.optimize;
 
 import com.google.common.collect.ImmutableSet;
-import io.phenixdb.planner.function.PhenixOperators;
+import io.phenixdb.planner.builtin.LogicOperator;
+import io.phenixdb.planner.function.BuiltinOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -127,7 +128,7 @@ final class OnlyRows extends RelHomogeneousShuttle {
               joined, builder.build(), List.of(), variable, columns, JoinRelType.LEFT);
       return rex.makeCall(
           subquery.getType(),
-          PhenixOperators.ONLY_ROW,
+          new BuiltinOperator(LogicOperator.ONLY_ROW, subquery.getType()),
           List.of(
               rex.makeInputRef(joined, width),
               rex.makeInputRef(joined, width + 1),

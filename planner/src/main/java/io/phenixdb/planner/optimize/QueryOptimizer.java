@@ -135,7 +135,6 @@ public final class QueryOptimizer {
         .accept(new MatchedColumns(context.catalog()))
         .accept(new GuardedSubqueries())
         .accept(new SimplifiedConditions())
-        .accept(new SampledRows())
         .accept(new JoinSubqueries())
         .accept(new ConstantGroups(builder))
         .accept(new LateralAggregates())

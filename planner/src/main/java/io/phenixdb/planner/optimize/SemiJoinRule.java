@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.function.ExpressionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +69,7 @@ final class SemiJoinRule extends RelOptRule {
     }
     // A comparison with a NULL that only shows after folding must not become a filter.
     RexSimplify simplify =
-        new RexSimplify(builder, RelOptPredicateList.EMPTY, new ConstantFolding());
+        new RexSimplify(builder, RelOptPredicateList.EMPTY, ExpressionBuilder.NO_FOLDING);
     RelNode joined = filter.getInput();
     if (!plain.isEmpty()) {
       joined = LogicalFilter.create(joined, RexUtil.composeConjunction(builder, plain));

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.function.ExpressionBuilder;
 import java.util.List;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.plan.RelOptUtil;
@@ -53,7 +54,7 @@ final class SimplifiedConditions extends RelHomogeneousShuttle {
   private static RexNode simplified(RexNode condition, RelNode rel) {
     RexBuilder builder = rel.getCluster().getRexBuilder();
     RexSimplify simplify =
-        new RexSimplify(builder, RelOptPredicateList.EMPTY, new ConstantFolding());
+        new RexSimplify(builder, RelOptPredicateList.EMPTY, ExpressionBuilder.NO_FOLDING);
     List<RexNode> conjuncts =
         RelOptUtil.conjunctions(condition).stream()
             .map(each ->

@@ -5,7 +5,6 @@ import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -56,19 +55,14 @@ public final class SubqueryParameters {
 
   /** The plan with parameters in place of its uncorrelated scalar and EXISTS subqueries. */
   public RelNode extract(RelNode plan) {
-    return singles(
-        plan.accept(
-            new ArraySubqueries(RelFactories.LOGICAL_BUILDER.create(plan.getCluster(), null))));
-  }
 
-  private RelNode singles(RelNode plan) {
     RexBuilder builder = plan.getCluster().getRexBuilder();
     RexShuttle extractor =
         new RexShuttle() {
           @Override
           public RexNode visitSubQuery(RexSubQuery subquery) {
             if (!isSingle(subquery)) {
-              return subquery.clone(singles(subquery.rel)); // those within it may be
+              return subquery.clone(extract(subquery.rel)); // those within it may be
             }
             subqueries.add(subquery);
             return builder.makeDynamicParam(subquery.getType(), FIRST + subqueries.size() - 1);

@@ -5,7 +5,7 @@ import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.UpdateStatement;
-import io.phenixdb.planner.function.ConversionCall;
+import io.phenixdb.planner.bind.expression.TypeResolver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -109,7 +109,8 @@ public final class ParameterUses {
       case PLUS, MINUS, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->
           ParameterUse.OPERAND;
       case CAST, SAFE_CAST ->
-          call.operand(1) instanceof SqlDataTypeSpec type && ConversionCall.hasAnyDecimal(type)
+          call.operand(1) instanceof SqlDataTypeSpec type
+                  && TypeResolver.isAnyDecimal(type.getTypeNameSpec())
               ? ParameterUse.OPERAND
               : ParameterUse.ASSIGNED;
       default -> {

@@ -659,8 +659,18 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       PlanNotes notes)
       implements Binary {}
 
-  /** A relational operator that runs in Calcite's Enumerable convention: rows in, rows out. */
-  record RowProgram(
-      RowProgramBody body, List<PhysicalPlan> inputs, List<PlanColumn> columns, PlanNotes notes)
-      implements Relational {}
+  /**
+   * A lateral join that runs its right side once for each left row. The row's values are further
+   * parameters: they stand behind the statement's own and before those of enclosing joins.
+   *
+   * @param enclosingValues how many parameters enclosing joins of this kind have added
+   */
+  record Apply(
+      PhysicalPlan left,
+      PhysicalPlan right,
+      JoinKind kind,
+      int enclosingValues,
+      List<PlanColumn> columns,
+      PlanNotes notes)
+      implements Binary {}
 }

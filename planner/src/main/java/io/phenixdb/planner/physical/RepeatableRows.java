@@ -17,7 +17,7 @@ public final class RepeatableRows {
           case PhysicalPlan.KeyLookupJoin join -> join.tableColumns();
           default -> List.of();
         };
-    return !(plan instanceof PhysicalPlan.RowProgram || plan instanceof PhysicalPlan.TextSearch)
+    return !(plan instanceof PhysicalPlan.TextSearch)
         && read.stream().allMatch(column -> column >= 0)
         && SubqueryPlans.expressions(plan)
             .allMatch(expression -> expression == null || Immutability.isImmutable(expression))

@@ -81,7 +81,7 @@ public final class SubqueryPlans {
       case PhysicalPlan.WorkingTable table -> Stream.empty();
       case PhysicalPlan.WithQueries queries -> Stream.empty();
       case PhysicalPlan.SetOperation operation -> Stream.empty();
-      case PhysicalPlan.RowProgram program -> Stream.empty();
+      case PhysicalPlan.Apply apply -> Stream.empty();
       case ModifyPlan.Lock lock ->
           Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));
       case ModifyPlan.OfTable modify -> modify.returning().stream();

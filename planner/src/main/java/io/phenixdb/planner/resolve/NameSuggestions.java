@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -81,5 +82,11 @@ public final class NameSuggestions {
       }
     }
     return names;
+  }
+
+  /** The hint that names what is nearly a word, or null. */
+  public static @Nullable String hint(String word, Collection<String> names) {
+    String nearest = names.contains(word) ? null : Spelling.nearest(word, new TreeSet<>(names));
+    return nearest == null ? null : "did you mean " + nearest + "?";
   }
 }

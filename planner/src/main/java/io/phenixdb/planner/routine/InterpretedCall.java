@@ -22,7 +22,7 @@ public final class InterpretedCall extends SqlFunction {
     super(
         function.definition().name() + "#" + function.definition().id(),
         SqlKind.OTHER_FUNCTION,
-        binding -> ((PhenixTypeFactory) binding.getTypeFactory()).of(type, true),
+        null,
         null,
         OperandTypes.VARIADIC,
         SqlFunctionCategory.SYSTEM);
@@ -45,11 +45,5 @@ public final class InterpretedCall extends SqlFunction {
     return !function.hasEffect();
   }
 
-  @Override
-  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
-    call.getOperandList().forEach(operand -> validator.deriveType(scope, operand));
-    RelDataType result = ((PhenixTypeFactory) validator.getTypeFactory()).of(type, true);
-    validator.setValidatedNodeType(call, result);
-    return result;
-  }
+
 }

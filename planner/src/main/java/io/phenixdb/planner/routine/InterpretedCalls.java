@@ -102,7 +102,7 @@ public final class InterpretedCalls {
     return FunctionOperator.call("unnest", call.getParserPosition(), List.of(values));
   }
 
-  /** The rows of a call in FROM, as a lateral subquery under the function's name. */
+  /** The rows of a call in FROM, as a query. */
   public SqlNode rows(FunctionDefinition function, SqlCall call) {
     String name = function.name().name();
     DeclaredType result = result(function, call);
@@ -128,10 +128,7 @@ public final class InterpretedCalls {
     SqlNode packed =
         call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
     SqlNode from = named(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, ROW);
-    SqlNode rows =
-        SqlStdOperatorTable.LATERAL.createCall(
-            NOWHERE, Selects.of(NOWHERE, new SqlNodeList(items, NOWHERE), from, null));
-    return result instanceof DeclaredType.Scalar ? named(rows, name, name) : named(rows, name);
+    return Selects.of(NOWHERE, new SqlNodeList(items, NOWHERE), from, null);
   }
 
   private static SqlNode named(SqlNode node, String... names) {

@@ -1,13 +1,12 @@
 package io.phenixdb.planner.selectivity;
 
+import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.DateString;
@@ -16,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The approximate value of a constant in the layout of a column, for looking it up in statistics.
- * Sums of a date or time and an interval are folded; a month counts 30.44 days.
  */
 public final class ConstantValue {
-  private static final double MILLIS_PER_MONTH = 30.44 * 86_400_000;
   private static final long MILLIS_PER_DAY = 86_400_000;
   private static final long MICROS_PER_MILLI = 1_000;
 
@@ -59,19 +56,9 @@ public final class ConstantValue {
     };
   }
 
-  /** The value of a numeric literal, or of sums, differences and products of them; else null. */
+  /** The value of a numeric literal; else null. */
   public static @Nullable BigDecimal number(RexNode node) {
-    if (node instanceof RexCall call
-        && call.getOperands().size() == 2
-        && number(call.getOperands().getFirst()) instanceof BigDecimal left
-        && number(call.getOperands().getLast()) instanceof BigDecimal right) {
-      return switch (call.getKind()) {
-        case PLUS -> left.add(right);
-        case MINUS -> left.subtract(right);
-        case TIMES -> left.multiply(right);
-        default -> null;
-      };
-    }
+
     if (node instanceof RexLiteral literal
         && !literal.isNull()
         && SqlTypeFamily.NUMERIC.contains(literal.getType())) {
@@ -91,7 +78,7 @@ public final class ConstantValue {
   }
 
   private static boolean isCastOfLiteral(RexNode node) {
-    return node.getKind() == SqlKind.CAST && ((RexCall) node).getOperands().size() == 1;
+    return ConversionOperator.isConversion(node);
   }
 
   private static @Nullable Double millis(RexNode node) {
@@ -108,33 +95,6 @@ public final class ConstantValue {
         default -> null;
       };
     }
-    if (!(node instanceof RexCall call)) {
-      return null;
-    }
-    if (isCastOfLiteral(node)) {
-      return millis(call.getOperands().get(0));
-    }
-    boolean plus = call.getKind() == SqlKind.PLUS;
-    if ((!plus && call.getKind() != SqlKind.MINUS) || call.getOperands().size() != 2) {
-      return null;
-    }
-    Double base = millis(call.getOperands().get(0));
-    Double width = intervalMillis(call.getOperands().get(1));
-    return base == null || width == null ? null : (Double) (plus ? base + width : base - width);
-  }
-
-  private static @Nullable Double intervalMillis(RexNode node) {
-    RelDataType type = node.getType();
-    if (!(node instanceof RexLiteral literal) || literal.isNull()) {
-      return null;
-    }
-    BigDecimal value = literal.getValueAs(BigDecimal.class);
-    if (value == null) {
-      return null;
-    }
-    if (SqlTypeFamily.INTERVAL_YEAR_MONTH.contains(type)) {
-      return value.doubleValue() * MILLIS_PER_MONTH;
-    }
-    return SqlTypeFamily.INTERVAL_DAY_TIME.contains(type) ? (Double) value.doubleValue() : null;
+    return isCastOfLiteral(node) ? millis(((RexCall) node).getOperands().getFirst()) : null;
   }
 }

@@ -4,7 +4,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.IntervalLiterals;
-import io.phenixdb.planner.function.TimeBucketFunction;
+import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ record Buckets(
       return null;
     }
     String function = call.getOperator().getName().toUpperCase(Locale.ROOT);
-    SqlCall arranged = function.equals("TIME_BUCKET") ? TimeBucketFunction.arranged(call) : call;
+    SqlCall arranged = function.equals("TIME_BUCKET") ? TimeBucketCalls.arranged(call) : call;
     List<SqlNode> more = arranged.getOperandList().subList(2, arranged.operandCount());
     SqlNode width =
         switch (function) {
@@ -55,7 +55,7 @@ record Buckets(
       return null;
     }
     var length = literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
-    boolean zoned = TimeBucketFunction.hasZone(arranged);
+    boolean zoned = TimeBucketCalls.hasZone(arranged);
     if (length.getIntervalQualifier().isYearMonth()) {
       long months = SqlParserUtil.intervalToMonths(length);
       return new Buckets(call, time, months * 28 * DAY, months * 31 * DAY, zoned);

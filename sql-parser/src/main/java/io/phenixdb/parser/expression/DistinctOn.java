@@ -2,6 +2,7 @@ package io.phenixdb.parser.expression;
 
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -30,5 +31,22 @@ public final class DistinctOn {
     return condition == null
         ? first
         : SqlStdOperatorTable.AND.createCall(position, List.of(first, condition));
+  }
+
+  /** The expressions of DISTINCT ON in a condition of QUALIFY; none without it. */
+  public static List<SqlNode> keys(@Nullable SqlNode condition) {
+    if (!(condition instanceof SqlCall call)) {
+      return List.of();
+    }
+    return call.getOperator().getName().equals(FUNCTION)
+        ? call.getOperandList()
+        : call.getKind() == SqlKind.AND ? keys(call.operand(0)) : List.of();
+  }
+
+  /** What the text wrote after QUALIFY, or null. */
+  public static @Nullable SqlNode withoutKeys(@Nullable SqlNode condition) {
+    return condition == null || keys(condition).isEmpty()
+        ? condition
+        : condition.getKind() == SqlKind.AND ? ((SqlCall) condition).operand(1) : null;
   }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.parser.datetime.IntervalField;
 import io.phenixdb.parser.datetime.IntervalText;
 import java.util.EnumSet;
 import org.apache.calcite.avatica.util.TimeUnit;
+import org.apache.calcite.sql.SqlIntervalLiteral;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -187,5 +188,42 @@ public final class IntervalLiterals {
         new SqlIntervalQualifier(
             TimeUnit.HOUR, Math.max(2, hours.length()), TimeUnit.SECOND, FRACTION_DIGITS, position),
         position);
+  }
+
+  /**
+   * The fields of an interval in any form that PostgreSQL accepts.
+   *
+   * @throws ParseError 22007 when the text is no interval
+   */
+  public static IntervalText parse(SqlParserPos position, String text) {
+    try {
+      return IntervalText.parse(text);
+    } catch (DatetimeSyntaxException e) {
+      throw MomentTexts.invalid(position, text, "interval", e);
+    }
+  }
+
+  /** The fields of a literal. A sign in its text belongs to all of them, as the standard says. */
+  public static IntervalText value(SqlIntervalLiteral literal) {
+    SqlIntervalLiteral.IntervalValue value =
+        literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
+    SqlIntervalQualifier qualifier = value.getIntervalQualifier();
+    String text = value.getIntervalLiteral().strip();
+    String digits = text.replaceFirst("^[+-]", "");
+    try {
+      IntervalText size =
+          switch (qualifier.getStartUnit()) {
+            case WEEK -> IntervalText.parse(digits + " weeks");
+            case QUARTER -> IntervalText.parse(digits + " months");
+            default ->
+                IntervalText.parse(digits, field(qualifier.getStartUnit()), lastField(qualifier));
+          };
+      if (qualifier.getStartUnit() == TimeUnit.QUARTER) {
+        size = new IntervalText(Math.multiplyExact(size.months(), 3), 0, 0);
+      }
+      return text.startsWith("-") == (value.getSign() < 0) ? size : size.negated();
+    } catch (DatetimeSyntaxException e) {
+      throw MomentTexts.invalid(literal.getParserPosition(), text, "interval", e);
+    }
   }
 }

@@ -1,20 +1,15 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.validate.SqlValidator;
-import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interval of months and of days or time together. No value has such a type: the planner puts
- * one after the other where the interval is added to a moment, and refuses it elsewhere.
+ * An interval literal with months and with days or time, which no literal of Calcite has together.
  */
 public final class IntervalSum extends SqlSpecialOperator {
   private final @Nullable String text;
@@ -37,15 +32,6 @@ public final class IntervalSum extends SqlSpecialOperator {
   /** Returns whether a node is such a sum; its operands are the months and the days. */
   public static boolean is(SqlNode node) {
     return node instanceof SqlCall call && call.getOperator() instanceof IntervalSum;
-  }
-
-  @Override
-  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
-    throw ParseError.unsupported(
-        call.getParserPosition(),
-        "an interval of months and days together can only be added to a date or timestamp, or"
-            + " subtracted from it",
-        "use two intervals, one of years and months and one of days and time");
   }
 
   /** Writes the literal as it was, or the two with a plus between them. */

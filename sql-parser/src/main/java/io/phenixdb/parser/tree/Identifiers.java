@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Decides which names need quotes in canonical text, and lists the reserved words. */
 public final class Identifiers {
@@ -150,5 +151,19 @@ public final class Identifiers {
 
   private static boolean isLetter(char c) {
     return c == '_' || (c >= 'a' && c <= 'z');
+  }
+
+  /** The parts of a name as SQL writes it in a string: letters outside of quotes are folded. */
+  public static List<String> folded(String text) {
+    List<String> names =
+        Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^.\"]+")
+            .matcher(text)
+            .results()
+            .map(part ->
+                part.group(1) == null
+                    ? part.group().strip().toLowerCase(Locale.ROOT)
+                    : part.group(1).replace("\"\"", "\""))
+            .toList();
+    return names.isEmpty() ? List.of("") : names;
   }
 }

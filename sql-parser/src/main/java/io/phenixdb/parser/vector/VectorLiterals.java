@@ -95,7 +95,7 @@ public final class VectorLiterals {
 
   private static int dimensionOf(SqlNode operand) {
     if (operand instanceof SqlCharStringLiteral literal) {
-      return componentCount(literal.getValueAs(String.class), literal.getParserPosition());
+      return dimension(literal.getValueAs(String.class), literal.getParserPosition());
     }
     if (operand.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
       return ((SqlCall) operand).operandCount();
@@ -107,7 +107,7 @@ public final class VectorLiterals {
    * Counts the numbers of a text such as {@code [1, 2.5, -3e4]} and checks that each is a finite
    * number.
    */
-  private static int componentCount(String text, SqlParserPos position) {
+  public static int dimension(String text, SqlParserPos position) {
     String trimmed = text.strip();
     if (trimmed.length() < 2 || trimmed.charAt(0) != '[' || !trimmed.endsWith("]")) {
       throw malformed(text, position);

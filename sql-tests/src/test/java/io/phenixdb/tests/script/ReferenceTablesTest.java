@@ -95,33 +95,25 @@ class ReferenceTablesTest {
         .forEach(row -> missing.add(row.getFirst()));
     missing.removeAll(listed.keySet());
     assertEquals(Set.of(), missing);
+    List<String> wrong = new ArrayList<>();
     for (ScalarFunction function : ScalarFunction.all()) {
       Declaration declaration = function.declaration();
-      for (String written :
-          declaration.parameters() == null ? List.<String>of() : declaration.written()) {
+      /* A function with several signatures is described in words. */
+      for (String written : declaration.variants().size() == 1 ? declaration.written() : List.<String>of()) {
         String name = written.toLowerCase(Locale.ROOT);
-        assertEquals(
-            '`' + name + signature(declaration.parameters()) + '`', listed.get(name).get(0));
-        if (declaration.result() instanceof ResultType.Fixed fixed) {
-          assertEquals(type(fixed.type()), listed.get(name).get(1), name);
+        Declaration.Variant variant = declaration.variants().getFirst();
+        List<String> row = listed.get(name);
+        List<String> cells = List.of('`' + name + variant.parameters() + '`', variant.result() instanceof ResultType.Fixed fixed ? Parameters.nameOf(fixed.type()) : row.get(1));
+        if (!row.subList(0, 2).equals(cells)) {
+          wrong.add(String.join(" | ", cells));
         }
       }
     }
+    assertEquals("", String.join("
+", wrong));
   }
 
-  private static String signature(Parameters parameters) {
-    StringBuilder text = new StringBuilder("(");
-    for (int i = 0; i < parameters.types().size(); i++) {
-      text.append(i != parameters.required() ? "" : i == 0 ? "[" : " [")
-          .append(i == 0 ? "" : ", ")
-          .append(type(parameters.type(i)));
-    }
-    return text.append(parameters.variadic() ? " ..." : "")
-        .append(parameters.required() < parameters.types().size() ? "])" : ")")
-        .toString();
-  }
 
-  private static String type(DataType type) {
-    return type.toString().replace("NULL", "any").toLowerCase(Locale.ROOT);
-  }
+
+
 }

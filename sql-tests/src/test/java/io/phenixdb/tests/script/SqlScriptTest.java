@@ -1,5 +1,6 @@
 package io.phenixdb.tests.script;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.Executable;
 
 class SqlScriptTest {
 
@@ -60,9 +62,12 @@ class SqlScriptTest {
   private static void run(SqlScript script, Way way) throws Exception {
     try (Databases database = Databases.open(way, script.name());
         Connection connection = database.connect()) {
+      List<Executable> checks = new ArrayList<>();
       for (Block block : script.blocks()) {
-        check(script, block, Outcomes.run(connection, block.sql()));
+        Outcome outcome = Outcomes.run(connection, block.sql());
+        checks.add(() -> check(script, block, outcome));
       }
+      assertAll(checks);
     }
   }
 

@@ -26,7 +26,7 @@ public final class ArrayFunctions {
       case ARRAY_LOWER -> ArrayDimensions::lowerBound;
       case TRIM_ARRAY -> ArrayDimensions::trim;
       case ARRAY_FILL -> ArrayDimensions::fill;
-      case ARRAY_CONCAT, ARRAY_PADDED -> ArrayFunctions::concat;
+      case ARRAY_CONCAT -> ArrayFunctions::concat;
       case ARRAY_TO_STRING -> ArrayFunctions::toText;
       case ARRAY_OR_EMPTY -> ArrayFunctions::orEmpty;
       case ARRAY_SUBSCRIPTS -> ArrayDimensions::subscripts;

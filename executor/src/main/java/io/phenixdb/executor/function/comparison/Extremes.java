@@ -12,14 +12,23 @@ public final class Extremes {
   public static RowFunction of(Arguments args, int sign) {
     ValueOrder order = ValueOrder.of(args.type(0));
     return (row, out) -> {
-      int best = 0;
-      for (int i = 1; i < args.count(); i++) {
-        int comparison =
-            order.compare(
-                args.column(i), args.position(i, row), args.column(best), args.position(best, row));
-        if (comparison * sign > 0) {
+      int best = -1;
+      for (int i = 0; i < args.count(); i++) {
+        if (!args.isNull(i, row)
+            && (best < 0
+                || order.compare(
+                            args.column(i),
+                            args.position(i, row),
+                            args.column(best),
+                            args.position(best, row))
+                        * sign
+                    > 0)) {
           best = i;
         }
+      }
+      if (best < 0) {
+        out.appendNull();
+        return;
       }
       out.appendFrom(args.column(best), args.position(best, row));
     };

@@ -6,10 +6,8 @@ import io.phenixdb.executor.function.RowCall;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.number.ArithmeticOperation;
 import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -24,10 +22,8 @@ import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /** Functions of dates, times and intervals. */
 public final class DatetimeFunctions {
@@ -41,7 +37,6 @@ public final class DatetimeFunctions {
       case ISFINITE -> DatetimeFunctions::isFinite;
       case DATETIME_PLUS -> args -> shift(args, 1);
       case DAYS_PLUS -> args -> shiftDays(args, 1);
-      case INTERVAL_TEXT_PLUS -> DatetimeFunctions::shiftByText;
       case DATETIME_MINUS -> args -> shift(args, -1);
       case DAYS_MINUS -> args -> shiftDays(args, -1);
       case DATETIME_DIFFERENCE -> DatetimeFunctions::difference;
@@ -60,16 +55,6 @@ public final class DatetimeFunctions {
       case TIMEZONE -> TimestampFunctions::inZone;
       case DATE_BIN ->
           args -> (row, out) -> out.appendLong(TimestampFunctions.gridPoint(args, row));
-      case AGE -> args -> (row, out) -> out.appendString(Age.of(args, 0, row).text());
-      case AGE_LENGTH -> args -> (row, out) -> out.appendLong(Age.of(args, 0, row).length());
-      case INTERVAL_LENGTH ->
-          args ->
-              (row, out) ->
-                  out.appendLong(
-                      args.type(0).kind() == TypeKind.INTERVAL_MONTH
-                          ? monthsAsMicros(args.longAt(0, row))
-                          : args.longAt(0, row));
-      case AGE_PART -> TimestampFunctions::agePart;
       case TIME_BUCKET -> TimeBuckets::bucket;
       case TIME_BUCKETS -> TimeBuckets::between;
       case CURRENT_DATE ->
@@ -98,14 +83,6 @@ public final class DatetimeFunctions {
                               : DateTimes.micros(args.context().statementStart()),
                           out.type().precision()));
     };
-  }
-
-  private static long monthsAsMicros(long months) {
-    try {
-      return Math.multiplyExact(months, Age.MICROS_PER_MONTH);
-    } catch (ArithmeticException e) {
-      throw Errors.datetimeOverflow(DataType.INTERVAL_MICROS);
-    }
   }
 
   private static RowFunction isFinite(Arguments args) {
@@ -183,29 +160,6 @@ public final class DatetimeFunctions {
         out.appendLong(shifted);
       } catch (ArithmeticException e) {
         throw Errors.datetimeOverflow(type);
-      }
-    };
-  }
-
-  /** Adds the months and the days on the calendar of the session's zone, and then the time. */
-  private static RowFunction shiftByText(Arguments args) {
-    ZoneId zone =
-        args.type(0).kind() == TypeKind.TIMESTAMP_TZ ? args.context().zone() : ZoneOffset.UTC;
-    IntFunction<IntervalText> intervals = args.meaning(1, DatetimeInput::intervalFields);
-    return (row, out) -> {
-      IntervalText interval = intervals.apply(row);
-      long sign = args.longAt(2, row);
-      long value = args.longAt(0, row);
-      if (interval.months() != 0) {
-        long local = DateTimes.toLocal(value, zone);
-        value = DateTimes.toUtc(DateTimes.plusMonthsMicros(local, sign * interval.months()), zone);
-      }
-      try {
-        long days = Math.multiplyExact(interval.days(), sign * DateTimes.MICROS_PER_DAY);
-        long time = Math.multiplyExact(interval.micros(), sign);
-        out.appendLong(DateTimes.plus(DateTimes.plusDaysAndTime(value, days, zone), time));
-      } catch (ArithmeticException e) {
-        throw Errors.datetimeOverflow(out.type());
       }
     };
   }

@@ -7,7 +7,6 @@ import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.extended.IntervalCodec;
-import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.error.DatabaseException;
@@ -22,14 +21,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** Functions that make timestamps: of their parts, of another zone, of a grid; and AGE. */
+/** Functions that make timestamps: of their parts, of another zone, of a grid. */
 final class TimestampFunctions {
   private TimestampFunctions() {}
-
-  static RowFunction agePart(Arguments args) {
-    return (row, out) ->
-        Decimals.append(out, Age.of(args, 1, row).part(DatetimeField.of(args.string(0, row))));
-  }
 
   static RowFunction toDate(Arguments args) {
     return (row, out) ->

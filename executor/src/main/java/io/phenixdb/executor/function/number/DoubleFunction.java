@@ -31,7 +31,7 @@ public final class DoubleFunction implements Evaluator {
   public static Evaluator of(MathFunction function, List<Evaluator> arguments) {
     return switch (function) {
       case POWER -> binary(DoubleFunction::power, arguments);
-      case SQRT -> unary(x -> Math.sqrt(atLeast(x, 0, "SQRT")), arguments);
+      case SQRT -> unary(DoubleFunction::squareRoot, arguments);
       case CBRT -> unary(Math::cbrt, arguments);
       case EXP -> unary(x -> finite(Math.exp(x), x, "EXP"), arguments);
       case LN -> unary(x -> Math.log(above(x, "LN")), arguments);
@@ -102,6 +102,14 @@ public final class DoubleFunction implements Evaluator {
       throw Errors.resultOutOfRange(name + "(" + x + ")", DataType.DOUBLE);
     }
     return result;
+  }
+
+  private static double squareRoot(double x) {
+    if (x < 0) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT_FOR_POWER, "cannot take the square root of a negative number");
+    }
+    return Math.sqrt(x);
   }
 
   private static double atLeast(double x, double limit, String name) {

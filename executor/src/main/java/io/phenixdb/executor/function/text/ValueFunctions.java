@@ -8,7 +8,6 @@ import io.phenixdb.executor.value.CastText;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -34,24 +33,10 @@ public final class ValueFunctions {
       case SCALE -> args -> (row, out) -> out.appendLong(Math.max(0, args.type(0).scale()));
       case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
-      case RECORD_TEXT -> args -> (row, out) -> out.appendString(record(args, row));
-
       case DOMAIN_VALUE -> DomainValues::of;
     };
   }
 
-  private static String record(Arguments args, int row) {
-    StringBuilder text = new StringBuilder("(");
-    for (int i = 0; i < args.count(); i++) {
-      String field = EncodingFunctions.text(args, i, row);
-      text.append(i == 0 ? "" : ",");
-      if (field != null) {
-        boolean truth = args.type(i).kind() == TypeKind.BOOLEAN;
-        text.append(truth ? field.substring(0, 1) : quoted(field));
-      }
-    }
-    return text.append(')').toString();
-  }
 
   private static String quoted(String field) {
     boolean plain =

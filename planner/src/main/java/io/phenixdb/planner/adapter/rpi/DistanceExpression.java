@@ -1,15 +1,16 @@
 package io.phenixdb.planner.adapter.rpi;
 
-import io.phenixdb.planner.function.DistanceCall;
-import io.phenixdb.planner.function.PhenixOperators;
+import io.phenixdb.planner.builtin.ArithmeticOperator;
+import io.phenixdb.planner.builtin.MathFunction;
+import io.phenixdb.planner.builtin.VectorFunction;
+import io.phenixdb.planner.function.BuiltinOperator;
+import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.storage.vector.Distance;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.type.SqlTypeFamily;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,65 +23,55 @@ import org.jspecify.annotations.Nullable;
  */
 record DistanceExpression(Distance distance, RexNode left, RexNode right, boolean exact) {
 
+  private static final String SUFFIX = "_DISTANCE";
+
   /** The distance in an expression that grows with it, or null. */
   static @Nullable DistanceExpression of(RexNode node) {
     if (!(node instanceof RexCall call)) {
       return null;
     }
     List<RexNode> operands = call.getOperands();
-    if (call.getOperator() instanceof DistanceCall operator) {
-      return operator.negated()
-          ? null
-          : new DistanceExpression(operator.distance(), operands.get(0), operands.get(1), true);
-    }
-    if (call.getOperator() instanceof PhenixOperators.NamedDistance operator) {
-      return new DistanceExpression(operator.distance(), operands.get(0), operands.get(1), true);
-    }
-    return switch (call.getKind()) {
-      case CAST -> inexact(of(operands.get(0)));
-      case PLUS -> scaled(operands, false);
-      case TIMES -> scaled(operands, true);
-      case MINUS ->
-          operands.get(1) instanceof RexLiteral ? inexact(of(operands.get(0))) : negated(call);
-      case MINUS_PREFIX -> innerProduct(operands.get(0));
-      default -> power(call);
+    return switch (BuiltinOperator.functionOf(call)) {
+      case VectorFunction function when function.name().endsWith(SUFFIX) ->
+          new DistanceExpression(
+              Distance.valueOf(function.name().replace(SUFFIX, "")),
+              operands.get(0),
+              operands.get(1),
+              true);
+      case ArithmeticOperator.ADD -> scaled(operands, false);
+      case ArithmeticOperator.MULTIPLY -> scaled(operands, true);
+      case ArithmeticOperator.SUBTRACT ->
+          operands.get(1) instanceof RexLiteral
+              ? inexact(of(operands.get(0)))
+              : operands.get(0) instanceof RexLiteral ? innerProduct(operands.get(1)) : null;
+      case ArithmeticOperator.NEGATE -> innerProduct(operands.get(0));
+      case MathFunction.SQRT -> inexact(of(operands.get(0)));
+      case null, default ->
+          ConversionOperator.isConversion(call) && SqlTypeUtil.isNumeric(call.getType())
+              ? inexact(of(operands.get(0)))
+              : null;
     };
   }
 
-  /** {@code constant - inner product}. */
-  private static @Nullable DistanceExpression negated(RexCall minus) {
-    return minus.getOperands().get(0) instanceof RexLiteral
-        ? innerProduct(minus.getOperands().get(1))
-        : null;
-  }
-
   private static @Nullable DistanceExpression innerProduct(RexNode node) {
-    return node instanceof RexCall call
-            && call.getOperator() instanceof DistanceCall operator
-            && operator.negated()
+    return BuiltinOperator.functionOf(node) == VectorFunction.INNER_PRODUCT
         ? new DistanceExpression(
-            operator.distance(), call.getOperands().get(0), call.getOperands().get(1), false)
+            Distance.DOT,
+            ((RexCall) node).getOperands().get(0),
+            ((RexCall) node).getOperands().get(1),
+            false)
         : null;
   }
 
   private static @Nullable DistanceExpression scaled(List<RexNode> operands, boolean positive) {
     for (int i = 0; i < 2; i++) {
       if (operands.get(i) instanceof RexLiteral literal
-          && SqlTypeFamily.NUMERIC.contains(literal.getType())) {
-        java.math.BigDecimal value = literal.getValueAs(java.math.BigDecimal.class);
-        if (value != null && (!positive || value.signum() > 0)) {
-          return inexact(of(operands.get(1 - i)));
-        }
+          && literal.getValue() instanceof Number value
+          && (!positive || value.doubleValue() > 0)) {
+        return inexact(of(operands.get(1 - i)));
       }
     }
     return null;
-  }
-
-  /** A square root of a distance orders as the distance. */
-  private static @Nullable DistanceExpression power(RexCall call) {
-    return call.getOperator() == SqlStdOperatorTable.SQRT || call.getKind() == SqlKind.REINTERPRET
-        ? inexact(of(call.getOperands().get(0)))
-        : null;
   }
 
   private static @Nullable DistanceExpression inexact(@Nullable DistanceExpression inner) {

@@ -2,8 +2,7 @@ package io.phenixdb.planner.adapter.text;
 
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.builtin.SearchFunction;
-import io.phenixdb.planner.function.NativeFunction;
-import io.phenixdb.planner.function.OverloadedFunction;
+import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.text.QueryMode;
@@ -16,7 +15,6 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -64,14 +62,7 @@ record MatchCall(
   }
 
   private static boolean isCall(RexNode node, SearchFunction function) {
-    if (!(node instanceof RexCall call)) {
-      return false;
-    }
-    SqlOperator resolved =
-        call.getOperator() instanceof OverloadedFunction overloads
-            ? overloads.resolve(call)
-            : call.getOperator();
-    return resolved instanceof NativeFunction operator && operator.function() == function;
+    return BuiltinOperator.functionOf(node) == function;
   }
 
   /**

@@ -3,7 +3,7 @@ package io.phenixdb.planner.ddl.follow;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.validate.ValidationErrors;
+import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -78,7 +78,7 @@ public final class DependentTexts {
       var unused = text.scopeIn(catalog, scope).queries().columns(text.asQuery());
       return null;
     } catch (RuntimeException e) {
-      return String.valueOf(ValidationErrors.translate(e).getMessage());
+      return String.valueOf(PlanningErrors.translate(e).getMessage());
     }
   }
 

@@ -6,9 +6,10 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.function.ConversionCall;
 import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.routine.RowVariables;
+import io.phenixdb.planner.routine.TriggerBody;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -106,7 +107,7 @@ public record StoredText(
   }
 
   private SqlNode assigned(SqlNode value) {
-    return ConversionCall.assignment(requireNonNull(type)).createCall(NOWHERE, value);
+    return Assigned.to(requireNonNull(type), value);
   }
 
   private SqlNode row(String alias) {

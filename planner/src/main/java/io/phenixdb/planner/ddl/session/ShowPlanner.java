@@ -15,9 +15,9 @@ import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.scope.Options;
+import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.validate.ValidationErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -173,7 +173,7 @@ public final class ShowPlanner {
     try {
       columns = scope.queries().columns(PhenixParser.parseStatement("SELECT * FROM " + from));
     } catch (RuntimeException e) {
-      DatabaseException failure = ValidationErrors.translate(e);
+      DatabaseException failure = PlanningErrors.translate(e);
       if (failure.state() == SqlState.UNDEFINED_TABLE) {
         throw CatalogNames.undefinedTable(name);
       }

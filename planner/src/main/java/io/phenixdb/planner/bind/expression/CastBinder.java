@@ -1,0 +1,269 @@
+package io.phenixdb.planner.bind.expression;
+
+import static io.phenixdb.planner.bind.value.Expressions.typeOf;
+
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.type.IntervalTypeNameSpec;
+import io.phenixdb.parser.type.JsonTypeNameSpec;
+import io.phenixdb.parser.type.SearchTypeNameSpec;
+import io.phenixdb.parser.type.VectorTypeNameSpec;
+import io.phenixdb.planner.bind.scope.Scope;
+import io.phenixdb.planner.bind.value.Coercion;
+import io.phenixdb.planner.bind.value.CommonTypes;
+import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.bind.value.Untyped;
+import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.lowering.ConstantFolder;
+import io.phenixdb.planner.type.ArrayShapes;
+import io.phenixdb.planner.type.Casts;
+import io.phenixdb.planner.type.ReferenceSqlType;
+import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.avatica.util.TimeUnitRange;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlIntervalQualifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/**
+ * Binds casts. The operand completes a type name that leaves something open. Confined to one
+ * statement.
+ */
+final class CastBinder {
+  private final ExpressionBinder binder;
+  private final Coercion coercion;
+  private final Expressions make;
+
+  CastBinder(ExpressionBinder binder) {
+    this.binder = binder;
+    this.coercion = binder.coercion();
+    this.make = binder.make();
+  }
+
+  RexNode bind(SqlCall cast, Scope scope) {
+    if (cast.operandCount() > 2) {
+      throw StatementErrors.unsupported(
+          cast, "CAST with FORMAT is not supported", "use TO_CHAR, TO_DATE or TO_TIMESTAMP");
+    }
+    SqlNode target = cast.operand(1);
+    SqlTypeNameSpec name =
+        target instanceof SqlIntervalQualifier fields
+            ? new IntervalTypeNameSpec(fields, fields.getParserPosition())
+            : ((SqlDataTypeSpec) target).getTypeNameSpec();
+    return cast(cast.operand(0), name, cast.getKind() == SqlKind.SAFE_CAST, cast, scope);
+  }
+
+  private RexNode cast(
+      SqlNode operand, SqlTypeNameSpec name, boolean safe, SqlNode place, Scope scope) {
+    if (operand.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+        && name instanceof SqlCollectionTypeNameSpec array
+        && !safe) {
+      /* The type of the cast decides how the elements are read, also if there are none. */
+      List<RexNode> elements = new ArrayList<>();
+      for (SqlNode element : ((SqlCall) operand).getOperandList()) {
+        boolean nested =
+            element.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+                && !(array.getElementTypeName() instanceof VectorTypeNameSpec)
+                && !(array.getElementTypeName() instanceof SqlCollectionTypeNameSpec);
+        elements.add(
+            nested
+                ? cast(element, name, false, place, scope)
+                : element(binder.bind(element, scope), array, place));
+      }
+      return elements.isEmpty()
+          ? make.array(type(array.getElementTypeName()), elements)
+          : make.array(unified(elements, place).getFirst().getType(), unified(elements, place));
+    }
+    return cast(binder.bind(operand, scope), name, safe, place);
+  }
+
+  private RexNode element(RexNode value, SqlCollectionTypeNameSpec array, SqlNode place) {
+    boolean subarray =
+        typeOf(value).component() != null
+            && !(array.getElementTypeName() instanceof JsonTypeNameSpec)
+            && !(array.getElementTypeName() instanceof VectorTypeNameSpec);
+    return cast(value, subarray ? array : array.getElementTypeName(), false, place);
+  }
+
+  private List<RexNode> unified(List<RexNode> elements, SqlNode place) {
+    return new CommonTypes(coercion).unify(elements, "ARRAY", place);
+  }
+
+  /** A cast of a bound value. */
+  RexNode cast(RexNode value, SqlTypeNameSpec name, boolean safe, SqlNode place) {
+    if (name instanceof SearchTypeNameSpec search) {
+      return binder.call(search.isQuery() ? "$AS_TSQUERY" : "$AS_TSVECTOR", place, value);
+    }
+    if (name instanceof IntervalTypeNameSpec interval) {
+      return interval(value, interval.qualifier(), safe, place);
+    }
+    if (name instanceof VectorTypeNameSpec vector
+        && vector.dimension() == VectorTypeNameSpec.UNSPECIFIED_DIMENSION) {
+      return openVector(value, vector, place);
+    }
+    RelDataType type =
+        TypeResolver.isAnyDecimal(name) ? withScale(type(name), scaleOf(value)) : type(name);
+    String text = Untyped.textOf(value);
+    if (text != null
+        && ReferenceSqlType.reference(Objects.requireNonNullElse(type.getComponentType(), type))
+            != null
+        && type.getComponentType() != null) {
+      return objects(text, type.getComponentType(), place);
+    }
+    int depth =
+        text != null && text.strip().startsWith("{")
+            ? ArrayShapes.depthOfText(text)
+            : ArrayShapes.depth(value.getType());
+    RexNode result =
+        coercion.cast(value, ArrayShapes.deepened(make.types(), type, depth), safe, place);
+    TypeDefinition domain =
+        name instanceof SqlUserDefinedTypeNameSpec
+            ? binder.relations().context().findType(name.getTypeName().names)
+            : null;
+    return domain != null && domain.isDomain() ? checked(result, domain, place) : result;
+  }
+
+  /** A value that is stored in a column. */
+  RexNode assigned(SqlNode node, DataType type, Scope scope) {
+    RelDataType target = make.type(type, false);
+    RelDataType element = type.kind() == TypeKind.ARRAY ? target.getComponentType() : null;
+    if (element != null
+        && node.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+        && ((SqlCall) node).operandCount() == 0) {
+      return make.array(element, List.of());
+    }
+    return coercion.assign(binder.bind(node, scope), target, node);
+  }
+
+  private RelDataType type(SqlTypeNameSpec name) {
+    return TypeResolver.resolve(name, make, binder.relations().context());
+  }
+
+  /** An interval keeps its fields unless the cast is between intervals of one kind. */
+  private RexNode interval(
+      RexNode value, SqlIntervalQualifier fields, boolean safe, SqlNode place) {
+    DataType from = typeOf(value);
+    boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
+    if (from.isNumeric() && fields.isSingleDatetimeField()) {
+      return binder.call("INTERVAL", place, value, make.text(fields.getStartUnit().name()));
+    }
+    boolean interval = Casts.isInterval(from) || from.is(ExtendedKind.INTERVAL);
+    if (interval
+        && (anyFields
+            || ConstantFolder.isValue(value)
+            || fields.isYearMonth() == (from.kind() == TypeKind.INTERVAL_MONTH))) {
+      return value;
+    }
+    RelDataType type =
+        anyFields && Casts.isText(from)
+            ? make.type(DataType.INTERVAL, false)
+            : make.types().createSqlIntervalType(fields);
+    return coercion.cast(value, type, safe, place);
+  }
+
+  /** Without a dimension a parameter or a string stays untyped, for its context to complete. */
+  private RexNode openVector(RexNode value, VectorTypeNameSpec name, SqlNode place) {
+    if (Expressions.isFlexible(value)) {
+      return value;
+    }
+    if (typeOf(value).kind() != TypeKind.VECTOR) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INDETERMINATE_DATATYPE,
+          "the dimension of the vector is not known here; write CAST(... AS VECTOR(n))");
+    }
+    return coercion.convert(
+        value, make.types().createVectorType(typeOf(value).precision(), name.element()));
+  }
+
+  /** {@code '{int4,text}'::regtype[]}: each name is looked up. */
+  private RexNode objects(String text, RelDataType element, SqlNode place) {
+    String list = text.strip();
+    if (!list.matches("\\{[^{}\"\\\\]*}")) {
+      throw StatementErrors.at(
+          place, SqlState.INVALID_TEXT_REPRESENTATION, "malformed array of names; write '{a,b}'");
+    }
+    return make.array(
+        element,
+        Arrays.stream(list.substring(1, list.length() - 1).split(",", -1))
+            .filter(name -> !name.isBlank())
+            .map(name -> coercion.convert(make.text(name.strip()), element))
+            .toList());
+  }
+
+  /**
+   * The fractional digits that a value needs: those of its type or text, else those of a double.
+   */
+  private static int scaleOf(RexNode value) {
+    DataType type = typeOf(value);
+    while (type.component() != null) {
+      type = type.component();
+    }
+    String text = Untyped.textOf(value);
+    if (text == null) {
+      return Casts.isInteger(type)
+              || type.kind() == TypeKind.DECIMAL
+              || RexLiteral.isNullLiteral(value)
+          ? type.scale()
+          : TypeResolver.DOUBLE_DIGITS;
+    }
+    int scale = 0;
+    int digits = -1;
+    for (char c : text.toCharArray()) {
+      digits = c == '.' ? 0 : digits >= 0 && c >= '0' && c <= '9' ? digits + 1 : -1;
+      scale = Math.max(scale, c == 'e' || c == 'E' ? TypeResolver.DOUBLE_DIGITS : digits);
+    }
+    return Math.min(scale, DataType.MAX_DECIMAL_PRECISION);
+  }
+
+  private RelDataType withScale(RelDataType type, int scale) {
+    RelDataType element = type.getComponentType();
+    return element == null
+        ? make.type(DataType.decimal(DataType.MAX_DECIMAL_PRECISION, scale), false)
+        : make.arrayOf(withScale(element, scale));
+  }
+
+  /** A value of a domain's base type that fails unless it satisfies the domain's constraints. */
+  private RexNode checked(RexNode value, TypeDefinition domain, SqlNode place) {
+    if (domain.nullable() && domain.checks().isEmpty()) {
+      return value;
+    }
+    if (!RexUtil.isDeterministic(Expressions.repeatable(value, place))) {
+      throw StatementErrors.unsupported(
+          place,
+          "a volatile value cannot be cast to a domain",
+          "compute it in a subquery and cast its column");
+    }
+    List<RexNode> operands = new ArrayList<>(List.of(value, make.text(domain.name().name())));
+    if (!domain.nullable()) {
+      operands.addAll(List.of(make.test(SqlStdOperatorTable.IS_NOT_NULL, value), make.text("")));
+    }
+    Scope scope =
+        Scope.root()
+            .with((name, _) ->
+                name.isSimple() && name.getSimple().equals(TypeDefinition.VALUE) ? value : null);
+    for (CheckDefinition check : domain.checks()) {
+      operands.add(binder.condition(PhenixParser.parseExpression(check.sql()), scope, "CHECK"));
+      operands.add(make.text(check.name()));
+    }
+    return make.call(ValueFunction.DOMAIN_VALUE, make.type(value.getType(), true), operands);
+  }
+}

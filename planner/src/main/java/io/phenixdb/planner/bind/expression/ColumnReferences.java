@@ -1,0 +1,206 @@
+package io.phenixdb.planner.bind.expression;
+
+import io.phenixdb.planner.bind.scope.Clause;
+import io.phenixdb.planner.bind.scope.Column;
+import io.phenixdb.planner.bind.scope.Namespace;
+import io.phenixdb.planner.bind.scope.Scope;
+import io.phenixdb.planner.bind.scope.Source;
+import io.phenixdb.planner.bind.value.Call;
+import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.bind.value.Functions;
+import io.phenixdb.planner.bind.value.Rows;
+import io.phenixdb.planner.catalog.HiddenColumns;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.NameSuggestions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the names in expressions. Confined to one statement. */
+public final class ColumnReferences {
+  /** Functions that are called without parentheses. */
+  private static final Set<String> NILADIC =
+      Set.of(
+          "CURRENT_CATALOG",
+          "CURRENT_DATE",
+          "CURRENT_ROLE",
+          "CURRENT_SCHEMA",
+          "CURRENT_TIME",
+          "CURRENT_TIMESTAMP",
+          "CURRENT_USER",
+          "LOCALTIME",
+          "LOCALTIMESTAMP",
+          "SESSION_USER",
+          "SYSTEM_USER",
+          "USER");
+
+  /** A database, a schema and a table. */
+  private static final int MAX_QUALIFIER_PARTS = 3;
+
+  private final Functions functions;
+  private final Expressions make;
+  private final Rows rows;
+
+  ColumnReferences(Functions functions) {
+    this.functions = functions;
+    this.make = functions.make();
+    this.rows = new Rows(functions.coercion());
+  }
+
+  /** The value of a name: a column, a field of one, a whole row or a function without arguments. */
+  RexNode resolve(SqlIdentifier name, Scope scope) {
+    return column(name, scope).value();
+  }
+
+  /** The same with its origin. */
+  public Column column(SqlIdentifier name, Scope scope) {
+    if (name.isStar()) {
+      return new Column("", wholeRow(source(name, scope)));
+    }
+    Column column = name.isSimple() ? simple(name, scope) : qualified(name, scope);
+    if (column.constant() != null) {
+      return new Column(column.name(), column.constant());
+    }
+    scope.noteUse(column.value(), name);
+    return column;
+  }
+
+  private Column simple(SqlIdentifier name, Scope scope) {
+    String text = name.getSimple();
+    String function = text.toUpperCase(Locale.ROOT);
+    if (NILADIC.contains(function) && !name.isComponentQuoted(0)) {
+      return new Column(text, functions.call(new Call(function, List.of(), name)));
+    }
+    Column column = unqualified(name, scope);
+    if (column != null) {
+      return column;
+    }
+    Source source = scope.source(name.names, name);
+    if (source != null) {
+      return source.scalar() ? source.columns().getFirst() : new Column(text, wholeRow(source));
+    }
+    if (text.matches("\\$\\d+")) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_PARAMETER,
+          "there is no parameter " + text + " outside of PREPARE; write ?");
+    }
+    throw undefined(name, "\"" + text + "\"", scope.visibleColumns());
+  }
+
+  private static @Nullable Column unqualified(SqlIdentifier name, Scope start) {
+    for (Scope scope = start; scope != null; scope = scope.parent()) {
+      Column column =
+          name.isSimple() ? Namespace.find(scope.names().columns(), name.getSimple(), name) : null;
+      RexNode other =
+          column != null && scope.clause() == Clause.AGGREGATE
+              ? null
+              : scope.fallback().find(name, column);
+      if (other != null || column != null) {
+        return other == null ? column : new Column(name.names.getLast(), other);
+      }
+    }
+    return null;
+  }
+
+  private Column qualified(SqlIdentifier name, Scope scope) {
+    List<String> parts = name.names;
+    for (int length = Math.min(MAX_QUALIFIER_PARTS, parts.size() - 1); length > 0; length--) {
+      Source source = scope.source(parts.subList(0, length), name);
+      if (source != null) {
+        Column column = Namespace.find(source.columns(), parts.get(length), name);
+        if (column == null) {
+          throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
+        }
+        return field(column, parts.subList(length + 1, parts.size()), name);
+      }
+    }
+    Column parameter = unqualified(name, scope);
+    if (parameter != null) {
+      return parameter;
+    }
+    Column row = unqualified(name.getComponent(0), scope);
+    if (row == null || Rows.names(row.value()).isEmpty()) {
+      throw missingTable(name);
+    }
+    return field(row, parts.subList(1, parts.size()), name);
+  }
+
+  private Column field(Column column, List<String> path, SqlNode place) {
+    Column value = column;
+    for (String field : path) {
+      value = new Column(field, rows.field(value.value(), field, place));
+    }
+    return value;
+  }
+
+  private static DatabaseException undefined(
+      SqlIdentifier name, String shown, List<Column> candidates) {
+    return StatementErrors.at(
+        name,
+        SqlState.UNDEFINED_COLUMN,
+        "column " + shown + " does not exist",
+        NameSuggestions.hint(
+            name.names.getLast(),
+            candidates.stream().filter(column -> !column.isHidden()).map(Column::name).toList()));
+  }
+
+  private static DatabaseException missingTable(SqlIdentifier name) {
+    return StatementErrors.at(
+        name,
+        SqlState.UNDEFINED_TABLE,
+        "missing FROM-clause entry for table \"" + name.names.get(name.names.size() - 2) + "\"");
+  }
+
+  /** The columns of {@code *} or {@code t.*}. */
+  public List<Column> star(SqlIdentifier name, Scope scope) {
+    List<Column> columns =
+        name.names.size() > 1
+            ? source(name, scope).visible()
+            : scope.names().columns().stream().filter(column -> !column.isHidden()).toList();
+    if (name.names.size() == 1 && scope.names().sources().isEmpty()) {
+      throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "SELECT * needs a FROM clause");
+    }
+    columns.forEach(column -> scope.noteUse(column.value(), name));
+    return columns;
+  }
+
+  private static Source source(SqlIdentifier star, Scope scope) {
+    if (star.names.size() == 1) {
+      throw StatementErrors.at(star, SqlState.SYNTAX_ERROR, "* is not allowed here");
+    }
+    Source source = scope.source(star.names.subList(0, star.names.size() - 1), star);
+    if (source == null) {
+      throw missingTable(star);
+    }
+    return source;
+  }
+
+  /** The row is NULL where an outer join found none. */
+  private RexNode wholeRow(Source source) {
+    List<Column> columns = source.visible();
+    RexNode row =
+        rows.row(
+            columns.stream().map(Column::name).toList(),
+            columns.stream().map(Column::value).toList());
+    return source.optional() ? make.when(isPresent(source), row) : row;
+  }
+
+  private RexNode isPresent(Source source) {
+    List<Column> witnesses =
+        source.columns().stream()
+            .filter(column -> source.table() == null || column.name().equals(HiddenColumns.ROW_ID))
+            .toList();
+    return make.or(
+        witnesses.stream()
+            .map(column -> make.test(SqlStdOperatorTable.IS_NOT_NULL, column.value()))
+            .toList());
+  }
+}

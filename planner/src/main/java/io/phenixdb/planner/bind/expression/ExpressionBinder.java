@@ -1,0 +1,253 @@
+package io.phenixdb.planner.bind.expression;
+
+import io.phenixdb.parser.CancelPoint;
+import io.phenixdb.parser.expression.IntervalSum;
+import io.phenixdb.planner.bind.scope.Algebra;
+import io.phenixdb.planner.bind.scope.BoundQuery;
+import io.phenixdb.planner.bind.scope.Relations;
+import io.phenixdb.planner.bind.scope.Scope;
+import io.phenixdb.planner.bind.value.Call;
+import io.phenixdb.planner.bind.value.CatalogForms;
+import io.phenixdb.planner.bind.value.Coercion;
+import io.phenixdb.planner.bind.value.CommonTypes;
+import io.phenixdb.planner.bind.value.Comparisons;
+import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.bind.value.Functions;
+import io.phenixdb.planner.bind.value.Rows;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlIntervalQualifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlCase;
+import org.apache.calcite.sql.fun.SqlLiteralChainOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+
+/** Turns the syntax of an expression into a typed expression. Confined to one statement. */
+public final class ExpressionBinder {
+  private final Coercion coercion;
+  private final Expressions make;
+  private final Functions functions;
+  private final Algebra algebra;
+  private final Relations relations;
+  private final BiFunction<SqlNode, Scope, BoundQuery> queries;
+  private final ColumnReferences columns;
+  private final LiteralBinder literals;
+  private final CastBinder casts;
+  private final Predicates predicates;
+  private final Subqueries subqueries;
+  private final CallBinder calls;
+  private final InlinedFunctions inlined;
+
+  /**
+   * A binder for one statement.
+   *
+   * @param queries binds a subquery in a scope; all of its columns have types
+   */
+  @SuppressWarnings({"NullAway", "this-escape"}) // the parts keep the binder and call it later
+  public ExpressionBinder(
+      Coercion coercion,
+      Algebra algebra,
+      Relations relations,
+      BiFunction<SqlNode, Scope, BoundQuery> queries) {
+    this.coercion = coercion;
+    this.make = coercion.make();
+    this.functions = new Functions(coercion, relations::context);
+    this.algebra = algebra;
+    this.relations = relations;
+    this.queries = queries;
+    this.literals = new LiteralBinder(coercion);
+    this.columns = new ColumnReferences(functions);
+    this.casts = new CastBinder(this);
+    this.subqueries = new Subqueries(this);
+    this.predicates = new Predicates(this, subqueries);
+    this.inlined = new InlinedFunctions(this);
+    this.calls = new CallBinder(this);
+  }
+
+  /** An expression; a string literal or a parameter is still {@link Untyped}. */
+  public RexNode bind(SqlNode node, Scope scope) {
+    CancelPoint.check();
+    return switch (node) {
+      case SqlIdentifier name -> columns.resolve(name, scope);
+      case SqlLiteral literal -> literals.bind(literal);
+      case SqlDynamicParam parameter -> coercion.parameter(parameter);
+      case SqlIntervalQualifier unit -> literals.unit(unit);
+      case SqlCase choice -> choice(choice, scope);
+      case SqlCall call -> call(call, scope);
+      default ->
+          throw StatementErrors.at(node, SqlState.SYNTAX_ERROR, "an expression is expected here");
+    };
+  }
+
+  /** Expressions in order. */
+  public List<RexNode> bind(List<SqlNode> nodes, Scope scope) {
+    return nodes.stream().map(node -> bind(node, scope)).toList();
+  }
+
+  /** An expression whose context does not suggest a type. */
+  public RexNode value(SqlNode node, Scope scope) {
+    return coercion.resolved(bind(node, scope));
+  }
+
+  /** A condition; 42804 for a value of another type. */
+  public RexNode condition(SqlNode node, Scope scope, String construct) {
+    return coercion.condition(bind(node, scope), construct, node);
+  }
+
+  private RexNode call(SqlCall call, Scope scope) {
+    if (call.getOperator() instanceof Assigned assigned) {
+      return casts.assigned(call.operand(0), assigned.type(), scope);
+    }
+    if (IntervalSum.is(call)) {
+      return literals.sum(call);
+    }
+    if (call.isA(SqlKind.QUERY)) {
+      return subqueries.scalar(call, scope);
+    }
+    RexNode predicate = predicates.bind(call, scope);
+    if (predicate != null) {
+      return predicate;
+    }
+    return switch (call.getKind()) {
+      case SCALAR_QUERY -> subqueries.scalar(call.operand(0), scope);
+      case ARRAY_QUERY_CONSTRUCTOR -> subqueries.array(call.operand(0), scope);
+      case CAST, SAFE_CAST -> casts.bind(call, scope);
+      case ROW -> rows().row(fields(call, scope));
+      case ARRAY_VALUE_CONSTRUCTOR -> array(call, scope);
+      case DOT ->
+          rows()
+              .field(
+                  value(call.operand(0), scope),
+                  call.<SqlIdentifier>operand(1).names.getLast(),
+                  call);
+      case LITERAL_CHAIN -> literals.bind(SqlLiteralChainOperator.concatenateOperands(call));
+      case NEXT_VALUE -> CatalogForms.nextValue(functions, call.operand(0));
+      case JSON_VALUE_EXPRESSION ->
+          coercion.cast(
+              bind(call.<SqlNode>operand(0), scope), make.type(DataType.JSON, false), false, call);
+      case DEFAULT ->
+          throw StatementErrors.at(call, SqlState.SYNTAX_ERROR, "DEFAULT is not allowed here");
+      default -> calls.bind(call, scope);
+    };
+  }
+
+  private RexNode choice(SqlCase choice, Scope scope) {
+    List<RexNode> conditions = new ArrayList<>();
+    List<RexNode> results = new ArrayList<>();
+    SqlNode subject = choice.getValueOperand();
+    for (int i = 0; i < choice.getWhenOperands().size(); i++) {
+      SqlNode when = choice.getWhenOperands().get(i);
+      conditions.add(
+          condition(
+              subject == null
+                  ? when
+                  : SqlStdOperatorTable.EQUALS.createCall(when.getParserPosition(), subject, when),
+              scope,
+              "CASE"));
+      results.add(bind(choice.getThenOperands().get(i), scope.conditional()));
+    }
+    SqlNode otherwise = choice.getElseOperand();
+    results.add(
+        otherwise == null ? make.nullOf(DataType.NULL) : bind(otherwise, scope.conditional()));
+    return make.choice(conditions, new CommonTypes(coercion).unify(results, "CASE", choice));
+  }
+
+  /** The values of a row constructor, in which {@code t.*} stands for the columns of t. */
+  public List<RexNode> fields(SqlCall row, Scope scope) {
+    List<RexNode> fields = new ArrayList<>();
+    for (SqlNode field : row.getOperandList()) {
+      if (field instanceof SqlIdentifier name && name.isStar()) {
+        columns.star(name, scope).forEach(column -> fields.add(column.value()));
+      } else {
+        fields.add(bind(field, scope));
+      }
+    }
+    return fields;
+  }
+
+  private RexNode array(SqlCall call, Scope scope) {
+    if (call.operandCount() == 0) {
+      throw StatementErrors.at(
+          call,
+          SqlState.INDETERMINATE_DATATYPE,
+          "cannot determine the type of an empty array",
+          "cast it, as in ARRAY[]::INTEGER[]");
+    }
+    List<RexNode> elements =
+        new CommonTypes(coercion)
+            .unify(bind(call.getOperandList(), scope), "ARRAY", call).stream()
+                .map(coercion::typed)
+                .toList();
+    return make.array(elements.getFirst().getType(), elements);
+  }
+
+  /** Calls a built-in function with bound arguments. */
+  public RexNode call(String name, SqlNode place, RexNode... arguments) {
+    return functions.call(new Call(name, List.of(arguments), place));
+  }
+
+  /** A subquery; all of its columns have types. */
+  public BoundQuery query(SqlNode query, Scope scope) {
+    return queries.apply(query, scope);
+  }
+
+  /** Converts values. */
+  public Coercion coercion() {
+    return coercion;
+  }
+
+  /** Makes expressions. */
+  public Expressions make() {
+    return make;
+  }
+
+  /** Calls built-in scalar functions. */
+  public Functions functions() {
+    return functions;
+  }
+
+  /** Makes relational operators. */
+  public Algebra algebra() {
+    return algebra;
+  }
+
+  /** The tables and the user of the statement. */
+  public Relations relations() {
+    return relations;
+  }
+
+  /** Resolves the names of columns. */
+  public ColumnReferences columns() {
+    return columns;
+  }
+
+  /** Inlines functions that users have written in SQL. */
+  public InlinedFunctions inlined() {
+    return inlined;
+  }
+
+  /** Makes rows and takes them apart. */
+  public Rows rows() {
+    return new Rows(coercion);
+  }
+
+  /** Compares values. */
+  public Comparisons comparisons() {
+    return new Comparisons(coercion);
+  }
+
+  CastBinder casts() {
+    return casts;
+  }
+}

@@ -1,0 +1,300 @@
+package io.phenixdb.planner.bind.expression;
+
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.bind.scope.Algebra;
+import io.phenixdb.planner.bind.scope.BoundQuery;
+import io.phenixdb.planner.bind.scope.Relation;
+import io.phenixdb.planner.bind.scope.Scope;
+import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.routine.FunctionBody;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds the calls of user-defined functions. One that is a single SQL query is inlined. The body has a
+ * scope of its own, in which the parameters stand for the bound arguments. Confined to one
+ * statement.
+ */
+public final class InlinedFunctions {
+  private static final int MAX_DEPTH = 40;
+
+  /** The calls that one call in the statement may lead to. */
+  private static final int MAX_EXPANSIONS = 1_000;
+
+  /** A larger argument is computed once, however often the body names it. */
+  private static final int MAX_REPEATED_NODES = 30;
+
+  private final ExpressionBinder binder;
+  private final Expressions make;
+  private final Algebra algebra;
+  private int depth;
+  private int expansions;
+
+  InlinedFunctions(ExpressionBinder binder) {
+    this.binder = binder;
+    this.make = binder.make();
+    this.algebra = binder.algebra();
+  }
+
+  /** The user-defined function that a call means, or null. */
+  public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
+    List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, binder.relations().context());
+    return candidates.isEmpty() ? null : binder.relations().interpreted().choose(candidates, call, argument -> candidates.size() == 1 ? null : typeOf(argument, scope));
+  }
+
+  private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
+    RexNode value = binder.relations().describing(() -> binder.bind(argument, scope));
+    return Expressions.isFlexible(value) ? null : Expressions.typeOf(value);
+  }
+
+  /** The value of a call in an expression. */
+  RexNode value(FunctionDefinition function, SqlCall call, Scope scope) {
+    String result = function.result();
+    if (function.rows() || result == null || !InterpretedCalls.isInlined(function)) {
+      return binder.bind(binder.relations().interpreted().value(function, call), scope);
+    }
+    List<RexNode> arguments = arguments(function, call, scope);
+    return inside(
+        function,
+        () -> {
+          if (arguments.stream().allMatch(InlinedFunctions::mayRepeat)) {
+            return valueOf(function, result, arguments, call);
+          }
+          Relation computed = algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
+          return RexSubQuery.scalar(
+              algebra.project(
+                  computed, List.of(valueOf(function, result, computed.columns(), call)), null));
+        });
+  }
+
+  private RexNode valueOf(
+      FunctionDefinition function, String type, List<RexNode> arguments, SqlCall call) {
+    SqlNode body = body(function);
+    Scope scope = parameters(function, arguments);
+    SqlNode expression = onlyExpression(body);
+    RexNode value =
+        expression != null
+            ? binder.bind(expression, scope)
+            : binder.bind((SqlNode) firstRow(body), scope);
+    RexNode typed = cast(value, type, call);
+    return function.strict() && !arguments.isEmpty()
+        ? make.when(areKnown(arguments), typed)
+        : typed;
+  }
+
+  /** The rows of a call in FROM. */
+  public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
+if (!InterpretedCalls.isInlined(function)) { return binder.query(binder.relations().interpreted().rows(function, call), scope); }
+    List<RexNode> arguments = arguments(function, call, scope);
+    return inside(
+        function,
+        () -> {
+          boolean repeats = arguments.stream().allMatch(InlinedFunctions::mayRepeat);
+          Relation computed =
+              repeats ? null : algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
+          List<RexNode> values = computed == null ? arguments : computed.columns();
+          SqlNode body = body(function);
+          BoundQuery query =
+              binder.query(function.rows() ? body : firstRow(body), parameters(function, values));
+          Relation rows = algebra.relation(query.rel());
+          List<RexNode> columns = new ArrayList<>(rows.columns());
+          List<String> names = new ArrayList<>(query.names());
+          if (!function.columns().isEmpty() && function.columns().size() != columns.size()) {
+            throw StatementErrors.at(
+                call,
+                SqlState.INVALID_OBJECT_DEFINITION,
+                "function "
+                    + function.name().name()
+                    + " declares "
+                    + function.columns().size()
+                    + " columns, but its query has "
+                    + columns.size());
+          }
+          for (int i = 0; i < function.columns().size(); i++) {
+            columns.set(i, cast(columns.get(i), function.columns().get(i).type(), call));
+            names.set(i, function.columns().get(i).name());
+          }
+          if (function.result() != null && !isRelation(function.result())) {
+            columns.set(0, cast(columns.getFirst(), function.result(), call));
+            names.set(0, function.name().name());
+          }
+          Relation all =
+              computed == null
+                  ? rows
+                  : algebra.join(computed, rows, JoinRelType.INNER, make.truth(true));
+          return new BoundQuery(
+              algebra.project(
+                  function.strict() ? algebra.filter(all, areKnown(values)) : all, columns, names),
+              names.stream().map(BoundQuery.Output::new).toList());
+        });
+  }
+
+  private boolean isRelation(String type) {
+    PlanningContext context = binder.relations().context();
+    List<String> names = Identifiers.folded(type);
+    return context.find(names, context.catalog()::table) != null
+        || context.find(names, context.catalog()::view) != null;
+  }
+
+  private <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    expansions = depth == 0 ? 1 : expansions + 1;
+    if (depth == MAX_DEPTH || expansions > MAX_EXPANSIONS) {
+      throw new DatabaseException(
+          SqlState.STATEMENT_TOO_COMPLEX,
+          depth == MAX_DEPTH
+              ? "function " + function.name().name() + " calls itself: write WITH RECURSIVE"
+              : "a call of a function expands to more than the limit of "
+                  + MAX_EXPANSIONS
+                  + " nested calls");
+    }
+    depth++;
+    try {
+      return binder.relations().inside(function, binding);
+    } finally {
+      depth--;
+    }
+  }
+
+  private SqlNode body(FunctionDefinition function) {
+    return binder.relations().prepared(FunctionBody.query(function));
+  }
+
+  /** The item of a body that is {@code SELECT item}, if it needs no query around it. */
+  private static @Nullable SqlNode onlyExpression(SqlNode body) {
+    if (!(body instanceof SqlSelect select)
+        || select.getFrom() != null
+        || select.getWhere() != null
+        || select.getSelectList().size() != 1) {
+      return null;
+    }
+    SqlNode item = SqlUtil.stripAs(select.getSelectList().getFirst());
+    return Calls.anyIn(
+            item,
+            call ->
+                call.getKind() == SqlKind.OVER
+                    || AggregateSyntax.isAggregate(call)
+                    || SetFunctions.has(CallBinder.nameOf(call)))
+        ? null
+        : item;
+  }
+
+  private static SqlNode firstRow(SqlNode query) {
+    SqlParserPos position = query.getParserPosition();
+    SqlNode one = SqlLiteral.createExactNumeric("1", position);
+    return query instanceof SqlOrderBy ordered && ordered.fetch == null
+        ? new SqlOrderBy(position, ordered.query, ordered.orderList, ordered.offset, one)
+        : new SqlOrderBy(position, query, SqlNodeList.EMPTY, null, one);
+  }
+
+  private static Scope parameters(FunctionDefinition function, List<RexNode> arguments) {
+    Map<String, RexNode> byName = new HashMap<>();
+    for (int i = 0; i < arguments.size(); i++) {
+      byName.put(function.parameters().get(i).name(), arguments.get(i));
+      byName.put("$" + (i + 1), arguments.get(i));
+    }
+    return Scope.root()
+        .with((name, _) ->
+            name.isSimple()
+                    || (name.names.size() == 2
+                        && name.names.getFirst().equals(function.name().name()))
+                ? byName.get(name.names.getLast())
+                : null);
+  }
+
+  private static boolean mayRepeat(RexNode argument) {
+    return argument.nodeCount() <= MAX_REPEATED_NODES
+        && RexUtil.isDeterministic(argument)
+        && RexUtil.SubQueryFinder.find(argument) == null;
+  }
+
+  private RexNode areKnown(List<RexNode> values) {
+    return make.and(
+        values.stream().map(value -> make.test(SqlStdOperatorTable.IS_NOT_NULL, value)).toList());
+  }
+
+  /** The arguments in the order and the types of the parameters. */
+  private List<RexNode> arguments(FunctionDefinition function, SqlCall call, Scope scope) {
+    List<FunctionDefinition.Parameter> parameters = function.parameters();
+    Map<Integer, RexNode> given = new HashMap<>();
+    for (int i = 0; i < call.operandCount(); i++) {
+      SqlNode operand = call.operand(i);
+      boolean named = operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
+      int index =
+          named
+              ? parameters.stream()
+                  .map(FunctionDefinition.Parameter::name)
+                  .toList()
+                  .indexOf(((SqlCall) operand).<SqlIdentifier>operand(1).getSimple())
+              : i;
+      if (index < 0
+          || index >= parameters.size()
+          || given.put(
+                  index,
+                  binder.bind(named ? ((SqlCall) operand).<SqlNode>operand(0) : operand, scope))
+              != null) {
+        throw wrongArguments(function, call);
+      }
+    }
+    return binder
+        .relations()
+        .inside(
+            function,
+            () ->
+                IntStream.range(0, parameters.size())
+                    .mapToObj(i -> {
+                      String otherwise = parameters.get(i).defaultSql();
+                      if (!given.containsKey(i) && otherwise == null) {
+                        throw wrongArguments(function, call);
+                      }
+                      RexNode value =
+                          given.containsKey(i)
+                              ? given.get(i)
+                              : binder.bind(PhenixParser.parseExpression(otherwise), Scope.root());
+                      return cast(value, parameters.get(i).type(), call);
+                    })
+                    .toList());
+  }
+
+  private RexNode cast(RexNode value, String type, SqlNode place) {
+    return binder.casts().cast(value, PhenixParser.parseType(type).getTypeNameSpec(), false, place);
+  }
+
+  private static DatabaseException wrongArguments(FunctionDefinition function, SqlCall call) {
+    return StatementErrors.at(
+        call,
+        SqlState.UNDEFINED_FUNCTION,
+        "the arguments do not fit "
+            + function.name().name()
+            + function.parameters().stream()
+                .map(parameter -> (parameter.name() + " " + parameter.type()).strip())
+                .collect(Collectors.joining(", ", "(", ")")));
+  }
+}

@@ -1,0 +1,232 @@
+package io.phenixdb.planner.bind.query;
+
+import io.phenixdb.planner.bind.scope.BoundQuery;
+import io.phenixdb.planner.bind.scope.Clause;
+import io.phenixdb.planner.bind.scope.Scope;
+import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.catalog.WorkingTable;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.type.Casts;
+import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalRepeatUnion;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSetOperator;
+import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.SqlWithItem;
+
+/**
+ * Binds WITH. A named query is bound anew for each reference to it, as a view is. Confined to one
+ * statement.
+ */
+final class CommonTables {
+  /** How often the types of a recursive query may widen before they settle. */
+  private static final int MAX_WIDENINGS = 4;
+
+  private final QueryBinder queries;
+  private final Map<String, Integer> workingTables = new HashMap<>();
+
+  CommonTables(QueryBinder queries) {
+    this.queries = queries;
+  }
+
+  /** A query behind a WITH clause. */
+  BoundQuery bind(SqlWith with, Scope scope, Function<Scope, BoundQuery> body) {
+    List<Named> named = new ArrayList<>();
+    BoundQuery query = body.apply(define(with.withList, scope, named));
+    /* What nothing reads must be valid too, and its parameters need types. */
+    named.reversed().stream()
+        .filter(table -> !table.read)
+        .forEach(table ->
+            queries.expressions().relations().describing(() -> table.read(table.item.name, scope)));
+    return query;
+  }
+
+  /** The scope in which the names of a WITH clause are known. */
+  Scope define(SqlNodeList items, Scope outer, List<Named> named) {
+    Map<String, Scope.CommonTable> tables = new HashMap<>();
+    for (SqlNode node : items) {
+      SqlWithItem item = (SqlWithItem) node;
+      Named table = new Named(item, outer.with(tables));
+      if (tables.put(item.name.getSimple(), table) != null) {
+        throw StatementErrors.at(
+            item.name,
+            SqlState.DUPLICATE_ALIAS,
+            "WITH query name \"" + item.name + "\" is specified more than once");
+      }
+      named.add(table);
+    }
+    Scope all = outer.with(tables);
+    named.stream()
+        .filter(table -> table.item.recursive.booleanValue())
+        .forEach(table -> table.scope = all);
+    return all;
+  }
+
+  /** One item of WITH. */
+  final class Named implements Scope.CommonTable {
+    private final SqlWithItem item;
+    private Scope scope;
+    private boolean read;
+    private boolean binding;
+
+    private Named(SqlWithItem item, Scope scope) {
+      this.item = item;
+      this.scope = scope;
+    }
+
+    @Override
+    public BoundQuery read(SqlIdentifier reference, Scope place) {
+      if (binding) {
+        throw StatementErrors.at(
+            reference,
+            SqlState.INVALID_RECURSION,
+            "the recursive query "
+                + item.name
+                + " must have the form: first part UNION [ALL] recursive part");
+      }
+      read = true;
+      binding = true;
+      try {
+        boolean recursive =
+            item.recursive.booleanValue()
+                && RelationNames.in(item.query).stream()
+                    .anyMatch(name -> name.names.equals(item.name.names));
+        return renamed(recursive ? recursion(item.query, scope) : queries.bind(item.query, scope));
+      } finally {
+        binding = false;
+      }
+    }
+
+    private BoundQuery renamed(BoundQuery query) {
+      List<String> names =
+          item.columnList == null ? List.of() : SqlIdentifier.simpleNames(item.columnList);
+      if (names.size() > query.columns().size()) {
+        throw StatementErrors.at(
+            item.name,
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "WITH query \""
+                + item.name
+                + "\" has "
+                + query.columns().size()
+                + " columns, but "
+                + names.size()
+                + " are named");
+      }
+      return query.renamed(names);
+    }
+
+    private BoundQuery recursion(SqlNode query, Scope around) {
+      if (query instanceof SqlWith with) {
+        return bind(with, around, inner -> recursion(with.body, inner));
+      }
+      if (query instanceof SqlOrderBy ordered && ordered.query.getKind() == SqlKind.UNION) {
+        throw StatementErrors.unsupported(
+            query,
+            "ORDER BY, LIMIT and OFFSET are not supported in a recursive query",
+            "put them into the query that reads it");
+      }
+      return query.getKind() == SqlKind.UNION
+          ? repeated((SqlCall) query, around)
+          : queries.bind(query, around);
+    }
+
+    /** The recursive part is bound again while its columns are wider than those that it reads. */
+    private BoundQuery repeated(SqlCall union, Scope around) {
+      BoundQuery first = renamed(queries.bind(union.operand(0), around));
+      int number = workingTables.merge(item.name.getSimple(), 1, Integer::sum);
+      String name = item.name.getSimple() + (number == 1 ? "" : "#" + number);
+      List<RelDataType> types = typesOf(first.rel());
+      for (int round = 0; round < MAX_WIDENINGS; round++) {
+        RelNode previous =
+            WorkingTable.scan(
+                queries.expressions().algebra().cluster(), name, types, first.names());
+        List<BoundQuery.Output> outputs =
+            first.names().stream().map(BoundQuery.Output::new).toList();
+        Scope step =
+            around.with(
+                Map.of(
+                    item.name.getSimple(),
+                    (reference, place) -> {
+                      requireInFrom(reference, place, around);
+                      return new BoundQuery(previous, outputs);
+                    }));
+        List<RelNode> parts =
+            new SetOperations(queries)
+                .unified(
+                    List.of(
+                        first,
+                        queries.bind(union.operand(1), step, true),
+                        new BoundQuery(previous, outputs)),
+                    union);
+        List<RelDataType> wider = typesOf(parts.getLast());
+        if (wider.equals(types)) {
+          return new BoundQuery(
+              LogicalRepeatUnion.create(
+                  nullable(parts.get(0), previous),
+                  nullable(parts.get(1), previous),
+                  ((SqlSetOperator) union.getOperator()).isAll(),
+                  previous.getTable()),
+              outputs);
+        }
+        types = wider;
+      }
+      throw StatementErrors.at(
+          union,
+          SqlState.DATATYPE_MISMATCH,
+          "the types of the recursive query " + item.name + " change with each step",
+          "cast the columns of its first part");
+    }
+
+    private static RelNode nullable(RelNode part, RelNode like) {
+      return RelOptUtil.createCastRel(part, like.getRowType(), true);
+    }
+
+    /** Texts and decimals may grow with each step, so they have no limit. */
+    private List<RelDataType> typesOf(RelNode rel) {
+      Expressions make = queries.expressions().make();
+      return rel.getRowType().getFieldList().stream()
+          .map(field -> {
+            DataType type = TypeMapping.dataType(field.getType());
+            return Casts.isText(type)
+                ? make.type(DataType.VARCHAR, true)
+                : type.kind() == TypeKind.DECIMAL
+                    ? make.type(DataType.NUMERIC, true)
+                    : make.type(field.getType(), true);
+          })
+          .toList();
+    }
+
+    /** A step sees the rows of the step before alone, which a subquery would mistake for all. */
+    private void requireInFrom(SqlIdentifier reference, Scope place, Scope around) {
+      for (Scope inner = place;
+          inner != null && !inner.level().equals(around.level());
+          inner = inner.parent()) {
+        if (inner.clause() != Clause.FROM) {
+          throw StatementErrors.at(
+              reference,
+              SqlState.INVALID_RECURSION,
+              "the recursive query "
+                  + item.name
+                  + " reads itself within a subquery; join it in FROM instead");
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.phenixdb.planner.bind.scope;
+
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** What the binder needs from the statement around it: tables, views and the acting user. */
+public interface Relations {
+  /**
+   * The rows that a name in FROM means.
+   *
+   * @param schema the schema that may qualify its columns
+   * @param table the base table whose rows these are, or null
+   */
+  record Named(BoundQuery rows, String schema, @Nullable TableDefinition table) {}
+
+  /** Where names are looked up at the moment, and for whom. */
+  PlanningContext context();
+
+  /** The rows of a table or view, with privileges checked and row policies applied; else 42P01. */
+  Named read(SqlIdentifier name, List<RelHint> hints);
+
+  /** A query whose graph patterns, files and history clauses have become tables and queries. */
+  SqlNode prepared(SqlNode query);
+
+  /** Makes the calls of functions that the executor interprets. */
+  InterpretedCalls interpreted();
+
+  /** Binds the body of a function. */
+  <T> T inside(FunctionDefinition function, Supplier<T> binding);
+
+  /** Binds something only to learn its types. The result needs no privileges and must not run. */
+  <T> T describing(Supplier<T> binding);
+}

@@ -1,0 +1,163 @@
+package io.phenixdb.planner.bind.search;
+
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.bind.macro.ItemNames;
+import io.phenixdb.planner.bind.macro.TableNames;
+import io.phenixdb.planner.catalog.HiddenColumns;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.UserFunctionNames;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.Placeholders;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.util.SqlShuttle;
+import org.apache.calcite.util.Litmus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code HYBRID_RANK} in the select list or the order of a query over one table: the table is
+ * joined with the {@link FusedRanks}, into which the condition goes. Used for one query.
+ *
+ * <pre>{@code
+ * SELECT t.*, HYBRID_RANK(a, b) FROM t WHERE p
+ *
+ * SELECT t.*, f.rank FROM t JOIN (fusion of a and b among the rows with p) AS f ON f.key = t.key
+ * }</pre>
+ */
+public final class HybridRanks extends SqlShuttle {
+  private final Predicate<SqlCall> isRank;
+
+  /** The calls that differ. */
+  private final List<SqlCall> calls = new ArrayList<>();
+
+  private HybridRanks(Predicate<SqlCall> isRank) {
+    this.isRank = isRank;
+  }
+
+  /** Whether a call has its name. */
+  static boolean isCalled(SqlCall call) {
+    return call.getOperator().getName().equalsIgnoreCase("HYBRID_RANK");
+  }
+
+  /** Replaces the calls in a query and in its ORDER BY. */
+  public static void resolve(SqlSelect select, SqlNodeList order, TableNames tables) {
+    Predicate<SqlCall> isRank =
+        call -> isCalled(call) && UserFunctionNames.find(call, tables.context()) == null;
+    if (!Calls.anyIn(select.getSelectList(), isRank) && !Calls.anyIn(order, isRank)) {
+      return;
+    }
+    ItemNames.resolve(select);
+    HybridRanks ranks = new HybridRanks(isRank);
+    ranks.replace(select.getSelectList());
+    ranks.replace(order);
+    if (!ranks.calls.isEmpty()) {
+      ranks.join(select, tables);
+    }
+  }
+
+  /** Leaves the lists alone that have no call: empty ones are shared. */
+  private void replace(List<SqlNode> items) {
+    for (int i = 0; i < items.size(); i++) {
+      SqlNode replaced = Objects.requireNonNull(items.get(i).accept(this));
+      if (!calls.isEmpty()) {
+        items.set(i, replaced);
+      }
+    }
+  }
+
+  @Override
+  public @Nullable SqlNode visit(SqlCall call) {
+    if (call.isA(SqlKind.QUERY)) {
+      return call;
+    } else if (!isRank.test(call)) {
+      return super.visit(call);
+    }
+    int number = 0;
+    while (number < calls.size() && !calls.get(number).equalsDeep(call, Litmus.IGNORE)) {
+      number++;
+    }
+    if (number == calls.size()) {
+      calls.add(call);
+    }
+    return new SqlIdentifier(List.of("$fused" + number, "$rank"), call.getParserPosition());
+  }
+
+  private void join(SqlSelect select, TableNames tables) {
+    SqlNode from = select.getFrom();
+    SqlIdentifier name = from == null ? null : tableName(from);
+    TableDefinition table = name == null ? null : tables.table(name);
+    if (from == null || name == null || table == null) {
+      throw StatementErrors.unsupported(
+          calls.getFirst(),
+          "HYBRID_RANK ranks the rows of one table, which FROM names alone",
+          "rank in a subquery and join that, or choose the rows by WHERE id IN (...)");
+    }
+    String alias =
+        from.getKind() == SqlKind.AS
+            ? ((SqlIdentifier) ((SqlCall) from).operand(1)).getSimple()
+            : name.names.getLast();
+    List<String> keys =
+        keyColumns(table).stream()
+            .map(column -> Identifiers.text(alias) + '.' + Identifiers.text(column))
+            .toList();
+    FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);
+    SqlNode joined = from;
+    for (int i = 0; i < calls.size(); i++) {
+      joined = joined(joined, new FusedRanks(calls.get(i)).query(rows), "\"$fused" + i + '"', keys);
+    }
+    select.setFrom(joined);
+    select.setWhere(null);
+    select
+        .getSelectList()
+        .replaceAll(item ->
+            item instanceof SqlIdentifier all && all.isStar() && all.names.size() == 1
+                ? new SqlIdentifier(List.of(alias, ""), all.getParserPosition())
+                : item);
+  }
+
+  private static @Nullable SqlIdentifier tableName(SqlNode from) {
+    return switch (from) {
+      case SqlIdentifier name -> name;
+      case TieredTable tiered -> tiered.table();
+      case SqlCall call when call.getKind() == SqlKind.AS && call.operandCount() == 2 ->
+          tableName(call.operand(0));
+      default -> null;
+    };
+  }
+
+  /** By a primary key the ranked rows are looked up; without one the table is read for them. */
+  private static List<String> keyColumns(TableDefinition table) {
+    KeyDefinition key = table.primaryKey();
+    return key == null
+        ? List.of(HiddenColumns.ROW_ID)
+        : key.columns().stream().map(column -> table.columns().get(column).name()).toList();
+  }
+
+  private static SqlNode joined(SqlNode from, SqlNode fusion, String alias, List<String> keys) {
+    String same =
+        IntStream.range(0, keys.size())
+            .mapToObj(i -> keys.get(i) + " = " + alias + ".\"$key" + i + '"')
+            .collect(Collectors.joining(" AND "));
+    SqlNode query =
+        Placeholders.filled(
+            PhenixParser.parseQuery(
+                "SELECT 1 FROM \"$from\" JOIN \"$fusion\" AS " + alias + " ON " + same),
+            Map.of("$from", from, "$fusion", fusion));
+    return Objects.requireNonNull(((SqlSelect) query).getFrom());
+  }
+}

@@ -1,0 +1,119 @@
+package io.phenixdb.planner.bind.value;
+
+import io.phenixdb.parser.datetime.IntervalText;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/** The values and types of numbers and intervals as they are written. Confined to one statement. */
+public final class Literals {
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
+
+  /** Longer texts are left to the executor, which limits their digits before it reads them. */
+  private static final int MAX_NUMBER_CHARACTERS = 100;
+
+  private final Expressions make;
+
+  Literals(Expressions make) {
+    this.make = make;
+  }
+
+  /**
+   * An exact number: an INTEGER or a BIGINT if it is written as one, else a DECIMAL or a NUMERIC.
+   */
+  public RexNode number(BigDecimal value, boolean integer) {
+    if (integer && value.scale() == 0 && value.unscaledValue().bitLength() < Long.SIZE) {
+      return make.integer(value.longValueExact());
+    }
+    DataType type = decimalType(value);
+    return type.kind() == TypeKind.DECIMAL
+        ? make.builder().makeExactLiteral(value.setScale(type.scale()), make.type(type, false))
+        : make.literal(make.text(value.toString()), make.type(type, false));
+  }
+
+  /** The smallest DECIMAL that holds a number; NUMERIC if there is none. */
+  static DataType decimalType(BigDecimal value) {
+    long scale = Math.max(0, value.scale());
+    long digits = Math.max(1, Math.max((long) value.precision() - value.scale(), 0) + scale);
+    return digits > DataType.MAX_DECIMAL_PRECISION
+        ? DataType.NUMERIC
+        : DataType.decimal((int) digits, (int) scale);
+  }
+
+  /** The type that holds the number in a text; NUMERIC for any other text, such as NaN. */
+  static DataType decimalType(String text) {
+    try {
+      return text.length() > MAX_NUMBER_CHARACTERS
+          ? DataType.NUMERIC
+          : decimalType(new BigDecimal(text.strip()));
+    } catch (NumberFormatException e) {
+      return DataType.NUMERIC;
+    }
+  }
+
+  /** A literal as one of another numeric type that holds exactly the same value; else null. */
+  @Nullable RexNode exactly(RexNode node, DataType type) {
+    if (!(node instanceof RexLiteral literal)
+        || !(literal.getValue() instanceof BigDecimal value)
+        || !Expressions.typeOf(node).isNumeric()) {
+      return null;
+    }
+    BigDecimal stripped = value.stripTrailingZeros();
+    boolean fits =
+        switch (type.kind()) {
+          case TINYINT, SMALLINT, INTEGER, BIGINT ->
+              stripped.scale() <= 0 && stripped.toBigInteger().bitLength() < bits(type);
+          case DECIMAL ->
+              stripped.scale() <= type.scale()
+                  && value.setScale(type.scale()).precision() <= type.precision();
+          default -> false;
+        };
+    return fits
+        ? make.builder().makeExactLiteral(value.setScale(type.scale()), make.type(type, false))
+        : null;
+  }
+
+  private static int bits(DataType integer) {
+    return switch (integer.kind()) {
+      case TINYINT -> Byte.SIZE;
+      case SMALLINT -> Short.SIZE;
+      case INTEGER -> Integer.SIZE;
+      default -> Long.SIZE;
+    };
+  }
+
+  /**
+   * An interval in the narrowest type that holds it: months, whole days, a time, days and a time,
+   * or all three fields.
+   *
+   * @param ofMonths whether an interval of no length counts months
+   */
+  public RexNode interval(IntervalText value, boolean ofMonths) {
+    boolean dayTime = value.days() != 0 || value.micros() != 0;
+    if (!dayTime && (value.months() != 0 || ofMonths)) {
+      return make.builder()
+          .makeConstant((long) value.months(), make.type(DataType.INTERVAL_MONTH, false));
+    }
+    // One number of microseconds cannot tell a day from 24 hours.
+    boolean oneNumber =
+        value.days() == 0
+            || (Math.abs(value.micros()) < MICROS_PER_DAY
+                && Long.signum(value.days()) * value.micros() >= 0);
+    if (value.months() != 0
+        || !oneNumber
+        || Math.abs(value.days()) >= Long.MAX_VALUE / MICROS_PER_DAY
+        || value.micros() == Long.MIN_VALUE) {
+      String text =
+          "%+d months %+d days %+d microseconds"
+              .formatted(value.months(), value.days(), value.micros());
+      return make.literal(make.text(text), make.type(DataType.INTERVAL, false));
+    }
+    return make.builder()
+        .makeConstant(
+            value.dayTimeMicros(),
+            IntervalTypes.of(make, value.days() != 0 || !dayTime, value.micros() != 0));
+  }
+}

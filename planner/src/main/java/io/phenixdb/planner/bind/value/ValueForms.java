@@ -1,0 +1,168 @@
+package io.phenixdb.planner.bind.value;
+
+import io.phenixdb.planner.builtin.ArrayFunction;
+import io.phenixdb.planner.builtin.LogicOperator;
+import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.planner.type.Casts;
+import io.phenixdb.planner.type.ZeroBasedSqlType;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
+/** Conditional functions, and functions of text and numbers that stand for others. Stateless. */
+final class ValueForms {
+  private ValueForms() {}
+
+  static void addTo(Map<String, Form> forms) {
+    forms.put(
+        "COALESCE",
+        (functions, call) ->
+            call.size() == 0 ? null : functions.make().coalesce(unified(functions, call)));
+    forms.put("GREATEST", (functions, call) -> extreme(functions, call, ValueFunction.GREATEST));
+    forms.put("LEAST", (functions, call) -> extreme(functions, call, ValueFunction.LEAST));
+    forms.put("NULLIF", Form.of(2, ValueForms::nullIf));
+    forms.put("TRIM", Form.of(3, ValueForms::trim));
+    forms.put(
+        "STRPOS",
+        Form.of(
+            2, (functions, call) -> functions.call(call.to("POSITION", call.get(1), call.get(0)))));
+    forms.put("SUBSTRING", ValueForms::substring);
+    forms.put(
+        "BIT_LENGTH",
+        Form.of(
+            1,
+            (functions, call) ->
+                functions.call(
+                    call.to(
+                        "*",
+                        functions.call(call.renamed("OCTET_LENGTH")),
+                        functions.make().integer(Byte.SIZE)))));
+    forms.put(
+        "QUOTE_NULLABLE",
+        Form.of(
+            1,
+            (functions, call) ->
+                functions
+                    .make()
+                    .coalesce(
+                        List.of(
+                            functions.call(call.renamed("QUOTE_LITERAL")),
+                            functions.make().text("NULL")))));
+
+    forms.put(
+        "ARRAY_SUBSCRIPTS",
+        Form.of(
+            2,
+            (functions, call) ->
+                call.get(0).getType() instanceof ZeroBasedSqlType
+                    ? functions.declared(
+                        call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
+                    : null));
+    forms.put("SERIES", ValueForms::series);
+  }
+
+  private static List<RexNode> unified(Functions functions, Call call) {
+    return new CommonTypes(functions.coercion()).unify(call.arguments(), call.name(), call.place());
+  }
+
+  private static @Nullable RexNode extreme(Functions functions, Call call, ValueFunction function) {
+    if (call.size() == 0) {
+      return null;
+    }
+    List<RexNode> values = unified(functions, call);
+    return functions
+        .make()
+        .call(
+            function,
+            functions.make().type(values.getFirst().getType(), Expressions.anyNullable(values)),
+            values);
+  }
+
+  private static RexNode nullIf(Functions functions, Call call) {
+    Expressions make = functions.make();
+    Comparisons.Pair pair =
+        new Comparisons(functions.coercion())
+            .comparable(SqlKind.EQUALS, call.get(0), call.get(1), call.place());
+    RexNode result =
+        make.call(
+            LogicOperator.NULLIF,
+            make.type(pair.left().getType(), true),
+            List.of(pair.left(), pair.right()));
+    return Expressions.isFlexible(call.get(0))
+        ? result
+        : functions.coercion().convert(result, call.get(0).getType());
+  }
+
+  /** Arguments: BOTH, LEADING or TRAILING; the characters; the text. */
+  private static @Nullable RexNode trim(Functions functions, Call call) {
+    String function =
+        switch (call.text(0)) {
+          case "LEADING" -> "LTRIM";
+          case "TRAILING" -> "RTRIM";
+          case null, default -> "BTRIM";
+        };
+    return functions.call(call.to(function, call.get(2), call.get(1)));
+  }
+
+  /** With text as its second argument it extracts what a pattern matches. */
+  private static @Nullable RexNode substring(Functions functions, Call call) {
+    boolean pattern =
+        call.size() > 1
+            && call.arguments().stream()
+                .skip(1)
+                .allMatch(
+                    each -> Untyped.textOf(each) != null || Casts.isText(Expressions.typeOf(each)));
+    if (!pattern) {
+      return null;
+    }
+    return call.size() == 2
+        ? functions.call(
+            call.to(
+                "ITEM", functions.call(call.renamed("REGEXP_MATCH")), functions.make().integer(1)))
+        : functions.call(call.renamed("SUBSTRING_SIMILAR"));
+  }
+
+  /** The values of GENERATE_SERIES as an array. Arguments: first, last [, step]. */
+  private static @Nullable RexNode series(Functions functions, Call call) {
+    if (call.size() < 2 || call.size() > 3) {
+      throw call.renamed("GENERATE_SERIES").undefined();
+    }
+    Coercion coercion = functions.coercion();
+    Expressions make = functions.make();
+    boolean ofTime =
+        call.size() == 3
+            && !call.type(2).isNumeric()
+            && !call.type(0).isNumeric()
+            && !call.type(1).isNumeric()
+            && call.arguments().stream().anyMatch(each -> !Expressions.isFlexible(each));
+    List<RexNode> values = new ArrayList<>(call.arguments().subList(0, ofTime ? 2 : call.size()));
+    if (values.stream().allMatch(Expressions::isFlexible)) {
+      values.replaceAll(
+          value -> coercion.convert(value, ofTime ? DataType.TIMESTAMP_TZ : DataType.INTEGER));
+    }
+    values =
+        new ArrayList<>(new CommonTypes(coercion).unify(values, "GENERATE_SERIES", call.place()));
+    DataType type = Expressions.typeOf(values.getFirst());
+    if (ofTime) {
+      RexNode step = coercion.like(call.get(2), make.type(DataType.INTERVAL_MICROS, false));
+      boolean narrow =
+          Casts.isInterval(Expressions.typeOf(step)) && !IntervalTypes.hasTime(step.getType());
+      if (type.kind() == TypeKind.DATE && (!narrow || functions.context().postgresNames())) {
+        values.replaceAll(value -> coercion.convert(value, DataType.TIMESTAMP_TZ));
+      }
+      values.add(Expressions.isFlexible(step) ? make.nullOf(DataType.INTERVAL_MICROS) : step);
+    } else if (type.isNumeric() && !Casts.isInteger(type)) {
+      values.replaceAll(value -> coercion.convert(value, DataType.NUMERIC));
+    }
+    if (!type.isNumeric() && !Casts.isMoment(type)) {
+      throw call.renamed("GENERATE_SERIES").undefined();
+    }
+    return make.call(
+        ArrayFunction.SERIES, make.type(make.arrayOf(values.getFirst().getType()), true), values);
+  }
+}
