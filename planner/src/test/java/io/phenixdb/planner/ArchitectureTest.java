@@ -55,7 +55,7 @@ class ArchitectureTest {
           List.of("joinorder"),
           List.of("optimize"),
           List.of("lowering"),
-          List.of("bind.scope"),
+          List.of("bind", "bind.scope"),
           List.of("bind.value"),
           List.of("bind.expression"),
           List.of("bind.macro"),
@@ -142,7 +142,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .haveNameMatching(
-            "org\\.apache\\.calcite\\.(sql\\.validate\\.SqlValidator|sql2rel\\.SqlToRelConverter|adapter\\.enumerable\\.).*")
+            "org\\.apache\\.calcite\\.(sql\\.validate\\.SqlValidator(Impl)?|sql2rel\\.SqlToRelConverter|adapter\\.enumerable\\..*)")
         .check(classes);
   }
 

@@ -109,8 +109,7 @@ class ReferenceTablesTest {
         }
       }
     }
-    assertEquals("", String.join("
-", wrong));
+    assertEquals("", String.join("\n", wrong));
   }
 
 

@@ -54,12 +54,15 @@ public final class Literals {
     }
   }
 
-  /** A literal as one of another numeric type that holds exactly the same value; else null. */
+  /** A literal as one of another numeric type that holds the same value, or as a DOUBLE; else null. */
   @Nullable RexNode exactly(RexNode node, DataType type) {
     if (!(node instanceof RexLiteral literal)
         || !(literal.getValue() instanceof BigDecimal value)
         || !Expressions.typeOf(node).isNumeric()) {
       return null;
+    }
+    if (type.kind() == TypeKind.DOUBLE) {
+      return make.builder().makeConstant(value.doubleValue(), make.type(type, false));
     }
     BigDecimal stripped = value.stripTrailingZeros();
     boolean fits =
