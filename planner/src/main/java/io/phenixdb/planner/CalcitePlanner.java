@@ -33,7 +33,6 @@ import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.routine.VariableBinder;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.selectivity.SampleValues;
-import io.phenixdb.planner.validate.PlanningErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;

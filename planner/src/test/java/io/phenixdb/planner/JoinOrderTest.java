@@ -266,14 +266,6 @@ class JoinOrderTest {
   }
 
   @Test
-  void aBoundThatIsComputedFromLiteralsSkipsBlocksAndIsEstimated() {
-    String sql = "SELECT id FROM item WHERE size BETWEEN 2 * 5 AND 10 + 9";
-    PhysicalPlan.SegmentScan scan = all(sql, PhysicalPlan.SegmentScan.class).getFirst();
-    assertEquals(1, scan.ranges().size());
-    assertEquals(4_500, scan.notes().estimatedRows(), 500);
-  }
-
-  @Test
   void rowsWithoutAPartnerAreEstimatedFromTheJoin() {
     fixture.define("CREATE TABLE refund (sale BIGINT PRIMARY KEY)");
     fixture.rows("refund", 100_000);

@@ -2,10 +2,10 @@ package io.phenixdb.planner;
 
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.literal.LiteralTemplate;
-import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.file.FileTables;
+import io.phenixdb.planner.literal.LiteralTemplate;
+import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.CatalogChange;

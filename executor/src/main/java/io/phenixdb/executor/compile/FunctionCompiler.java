@@ -1,6 +1,7 @@
 package io.phenixdb.executor.compile;
 
 import io.phenixdb.executor.expression.CoalesceEvaluator;
+import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.LogicEvaluator;
@@ -196,7 +197,13 @@ final class FunctionCompiler {
       case ONLY_ROW -> new OnlyRowEvaluator(arguments.get(0), arguments.get(1));
       case NULLIF ->
           new NullIfEvaluator(
-              arguments.get(0), compare(CompareEvaluator.Operator.EQUAL, arguments));
+              arguments.get(0),
+              arguments.get(1),
+              compare(
+                  CompareEvaluator.Operator.EQUAL,
+                  List.of(
+                      new ColumnEvaluator(0, arguments.get(0).type()),
+                      new ColumnEvaluator(1, arguments.get(1).type()))));
     };
   }
 

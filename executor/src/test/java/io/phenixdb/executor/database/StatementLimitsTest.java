@@ -79,9 +79,10 @@ class StatementLimitsTest {
   @Test
   void callsThatDoubleWithEachLevelAreLimited() {
     for (String form : List.of("NULLIF(%s, 2)", "COALESCE(%s, 2)", "GREATEST(%s, 2)")) {
-      assertLimit(SqlState.STATEMENT_TOO_COMPLEX, "limit of", nested(form, 40));
-      assertEquals(2, rows(session, nested(form, 4)).size());
+      assertEquals(2, rows(session, nested(form, 40)).size(), "each argument is computed once");
     }
+    assertLimit(
+        SqlState.STATEMENT_TOO_COMPLEX, "limit of", nested("CAST(%s BETWEEN 0 AND 2 AS INT)", 40));
     run(session, "CREATE FUNCTION f0(x INT) RETURNS INT RETURN 1");
     for (int i = 1; i <= 6; i++) {
       run(

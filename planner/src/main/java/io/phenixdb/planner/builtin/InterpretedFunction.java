@@ -38,7 +38,8 @@ public record InterpretedFunction(FunctionDefinition definition, Shape shape, @N
 
   @Override
   public Declaration declaration() {
-    return Declaration.lowered(name())
+    return Declaration.operator()
+        .written(name())
         .seesNulls()
         .varying(definition.isVolatile() ? Stability.EFFECT : Stability.STATEMENT);
   }

@@ -5,8 +5,8 @@ import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_INTERVAL;
 import static io.phenixdb.planner.builtin.Parameters.MOMENT;
 import static io.phenixdb.planner.builtin.Parameters.NUMBER;
+import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.MAX_DECIMAL_PRECISION;
@@ -38,10 +38,10 @@ public enum TextFunction implements ScalarFunction {
   OCTET_LENGTH(takes(VARCHAR).gives(INTEGER).or(takes(VARBINARY).gives(INTEGER))),
   /** Arguments: text, start (from 1) [, length]; binary too. */
   SUBSTRING(
-      takes(VARCHAR, BIGINT, BIGINT)
+      takes(VARCHAR, WHOLE, WHOLE)
           .requiring(2)
           .gives(VARCHAR)
-          .or(takes(VARBINARY, BIGINT, BIGINT).requiring(2).gives(VARBINARY))
+          .or(takes(VARBINARY, WHOLE, WHOLE).requiring(2).gives(VARBINARY))
           .named("SUBSTRING", "SUBSTR")),
   /** Arguments: text, characters. Removes any of the characters. */
   TRIM_BOTH(

@@ -13,6 +13,8 @@ import io.phenixdb.planner.catalog.SystemTableAdapter;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.ExpressionBuilder;
+import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -35,7 +37,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
@@ -58,7 +59,7 @@ final class CatalogRelations implements Relations {
   private final ActingUser user;
   private final Function<SqlNode, BoundQuery> queries;
   private final GraphSupport graphs;
- private final QueryPlanning planning;
+  private final QueryPlanning planning;
   private final ContinuousViews continuous;
   private final Map<String, Supplier<BoundQuery>> ownTables = new HashMap<>();
 
@@ -79,11 +80,13 @@ final class CatalogRelations implements Relations {
       RelOptCluster cluster,
       ActingUser user,
       Function<SqlNode, BoundQuery> queries,
-      GraphSupport graphs, QueryPlanning planning) {
+      GraphSupport graphs,
+      QueryPlanning planning) {
     this.cluster = cluster;
     this.user = user;
     this.queries = queries;
-    this.graphs = graphs; this.planning = planning;
+    this.graphs = graphs;
+    this.planning = planning;
     this.continuous = new ContinuousViews(user, this);
   }
 
@@ -93,7 +96,9 @@ final class CatalogRelations implements Relations {
   }
 
   @Override
- public InterpretedCalls interpreted() { return new InterpretedCalls(context(), planning); }
+  public InterpretedCalls interpreted() {
+    return new InterpretedCalls(context(), planning);
+  }
 
   @Override
   public SqlNode prepared(SqlNode query) {

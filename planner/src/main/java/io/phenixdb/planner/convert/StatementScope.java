@@ -38,7 +38,6 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,12 +94,7 @@ public final class StatementScope implements QueryPlanning {
     ExpressionBuilder builder = new ExpressionBuilder(new PhenixTypeFactory());
     this.cluster = Clusters.of(builder);
     this.user = new ActingUser(context, query -> bind(query).rel());
-    this.relations =
-        new CatalogRelations(
-            cluster,
-            user,
-            this::bindPrepared,
-            graphs, this);
+    this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
     this.coercion = new Coercion(new Expressions(builder, constants), parameterTypes);
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
@@ -374,10 +368,6 @@ public final class StatementScope implements QueryPlanning {
     int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
     return user.with(table, scans, () -> scalars(items, from));
   }
-
-
-
-
 
   /** A table under an alias, as a FROM clause. */
   public static SqlNode source(TableDefinition table, String alias) {

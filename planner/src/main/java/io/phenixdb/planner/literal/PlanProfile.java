@@ -43,7 +43,7 @@ record PlanProfile(List<ResultColumn> columns, int tableReads, int scans, int lo
         case PhysicalPlan.SegmentScan scan -> scans++;
         case PhysicalPlan.VectorSearch search when search.index() == null -> scans++;
         case PhysicalPlan.NestedLoopJoin join -> loops++;
-        case PhysicalPlan.RowProgram program -> loops++;
+        case PhysicalPlan.Apply apply -> loops++;
         default -> {}
       }
     }

@@ -58,7 +58,7 @@ final class Comparisons {
     if (left.kind() == right.kind()
         && left.layout() == Layout.LONG
         && left.kind() != TypeKind.DECIMAL) {
-      return left;
+      return left.precision() >= right.precision() ? left : right;
     }
     RelDataType least = types.leastRestrictive(List.of(leftRel, rightRel));
     if (least == null) {

@@ -11,6 +11,7 @@ import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConstantOperator;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.NextValueOperator;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -244,8 +245,13 @@ final class RexLowering {
       return new Expression.Constant(null, type);
     }
     DataType from = operand.type();
+    boolean morePrecise =
+        from.kind() == type.kind()
+            && from.precision() <= type.precision()
+            && (Casts.isMoment(from) || from.kind() == TypeKind.TIME);
     boolean same =
-        from.equals(type)
+        morePrecise
+            || from.equals(type)
             || (type.equals(DataType.JSON) && from.equals(DataType.JSONB))
             || (type.equals(DataType.VARCHAR) && from.kind() == TypeKind.VARCHAR);
     return same ? operand : new Expression.Cast(operand, type, safe);

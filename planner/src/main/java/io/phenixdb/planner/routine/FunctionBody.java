@@ -1,14 +1,11 @@
 package io.phenixdb.planner.routine;
 
 import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.routine.BlockParser;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 
 /** The text of a function in SQL as a syntax tree. Stateless. */
 public final class FunctionBody {
@@ -37,8 +34,8 @@ public final class FunctionBody {
   /** The query that computes the result of a function. */
   public static SqlNode query(FunctionDefinition function) {
 
-      return parse(
-          function.body(),
-          function.parameters().stream().map(FunctionDefinition.Parameter::name).toList());
+    return parse(
+        function.body(),
+        function.parameters().stream().map(FunctionDefinition.Parameter::name).toList());
   }
 }

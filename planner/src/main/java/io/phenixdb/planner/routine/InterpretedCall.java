@@ -1,16 +1,11 @@
 package io.phenixdb.planner.routine;
 
 import io.phenixdb.planner.builtin.InterpretedFunction;
-import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.type.DataType;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.OperandTypes;
-import org.apache.calcite.sql.validate.SqlValidator;
-import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /** The operator of a call of a function that the executor interprets. */
 public final class InterpretedCall extends SqlFunction {
@@ -44,6 +39,4 @@ public final class InterpretedCall extends SqlFunction {
   public boolean isDeterministic() {
     return !function.hasEffect();
   }
-
-
 }

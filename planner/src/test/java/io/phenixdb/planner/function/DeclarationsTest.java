@@ -3,7 +3,6 @@ package io.phenixdb.planner.function;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.planner.bind.value.Functions;
-import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +15,9 @@ class DeclarationsTest {
   void noSignatureIsDeclaredTwice() {
     for (String name : Registry.SCALARS.names()) {
       List<String> overloads =
-          Registry.SCALARS.named(name).stream().map(overload -> overload + " " + overload.result()).toList();
+          Registry.SCALARS.named(name).stream()
+              .map(overload -> overload + " " + overload.result())
+              .toList();
       assertEquals(overloads.stream().distinct().toList(), overloads, name);
     }
   }

@@ -8,7 +8,6 @@ import io.phenixdb.planner.builtin.ResultType;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -99,11 +98,17 @@ class ReferenceTablesTest {
     for (ScalarFunction function : ScalarFunction.all()) {
       Declaration declaration = function.declaration();
       /* A function with several signatures is described in words. */
-      for (String written : declaration.variants().size() == 1 ? declaration.written() : List.<String>of()) {
+      for (String written :
+          declaration.variants().size() == 1 ? declaration.written() : List.<String>of()) {
         String name = written.toLowerCase(Locale.ROOT);
         Declaration.Variant variant = declaration.variants().getFirst();
         List<String> row = listed.get(name);
-        List<String> cells = List.of('`' + name + variant.parameters() + '`', variant.result() instanceof ResultType.Fixed fixed ? Parameters.nameOf(fixed.type()) : row.get(1));
+        List<String> cells =
+            List.of(
+                '`' + name + variant.parameters() + '`',
+                variant.result() instanceof ResultType.Fixed fixed
+                    ? Parameters.nameOf(fixed.type())
+                    : row.get(1));
         if (!row.subList(0, 2).equals(cells)) {
           wrong.add(String.join(" | ", cells));
         }
@@ -111,8 +116,4 @@ class ReferenceTablesTest {
     }
     assertEquals("", String.join("\n", wrong));
   }
-
-
-
-
 }

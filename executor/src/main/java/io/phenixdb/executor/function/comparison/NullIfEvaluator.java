@@ -13,9 +13,10 @@ import io.phenixdb.storage.type.DataType;
  * NULLIF.
  *
  * @param value the first argument
- * @param equal whether it equals the second
+ * @param equal whether the two columns of a batch, the arguments, are equal
  */
-public record NullIfEvaluator(Evaluator value, Evaluator equal) implements Evaluator {
+public record NullIfEvaluator(Evaluator value, Evaluator other, Evaluator equal)
+    implements Evaluator {
   @Override
   public DataType type() {
     return value.type();
@@ -23,13 +24,15 @@ public record NullIfEvaluator(Evaluator value, Evaluator equal) implements Evalu
 
   @Override
   public boolean constant() {
-    return value.constant() && equal.constant();
+    return value.constant() && other.constant();
   }
 
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     ColumnVector column = value.evaluate(input, context);
-    LongColumn same = (LongColumn) equal.evaluate(input, context);
+    LongColumn same =
+        (LongColumn)
+            equal.evaluate(Batch.of(input.size(), column, other.evaluate(input, context)), context);
     long[] nulls = new long[NullBits.words(column.size())];
     for (int i = 0; i < column.size(); i++) {
       if (column.isNull(i) || (!same.isNull(i) && same.get(i) != 0)) {

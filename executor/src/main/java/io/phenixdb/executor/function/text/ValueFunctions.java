@@ -37,7 +37,6 @@ public final class ValueFunctions {
     };
   }
 
-
   private static String quoted(String field) {
     boolean plain =
         !field.isEmpty() && field.chars().noneMatch(c -> " \t\n\r,()\"\\".indexOf(c) >= 0);

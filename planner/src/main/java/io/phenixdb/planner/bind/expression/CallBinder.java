@@ -12,7 +12,6 @@ import io.phenixdb.planner.function.BuiltInNames;
 import io.phenixdb.planner.function.NamedNotation;
 import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.planner.resolve.NameSuggestions;
-import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -51,9 +50,9 @@ final class CallBinder {
   }
 
   RexNode bind(SqlCall call, Scope scope) {
-    FunctionDefinition own = binder.inlined().find(call, scope);
+    FunctionDefinition own = binder.userFunctions().find(call, scope);
     if (own != null) {
-      return binder.inlined().value(own, call, scope);
+      return binder.userFunctions().value(own, call, scope);
     }
     AggregateSyntax aggregate = AggregateSyntax.of(call);
     if (aggregate != null) {

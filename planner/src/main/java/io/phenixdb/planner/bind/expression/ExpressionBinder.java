@@ -47,7 +47,7 @@ public final class ExpressionBinder {
   private final Predicates predicates;
   private final Subqueries subqueries;
   private final CallBinder calls;
-  private final InlinedFunctions inlined;
+  private final UserFunctions userFunctions;
 
   /**
    * A binder for one statement.
@@ -71,7 +71,7 @@ public final class ExpressionBinder {
     this.casts = new CastBinder(this);
     this.subqueries = new Subqueries(this);
     this.predicates = new Predicates(this, subqueries);
-    this.inlined = new InlinedFunctions(this);
+    this.userFunctions = new UserFunctions(this);
     this.calls = new CallBinder(this);
   }
 
@@ -232,9 +232,9 @@ public final class ExpressionBinder {
     return columns;
   }
 
-  /** Inlines functions that users have written in SQL. */
-  public InlinedFunctions inlined() {
-    return inlined;
+  /** Binds the calls of user-defined functions. */
+  public UserFunctions userFunctions() {
+    return userFunctions;
   }
 
   /** Makes rows and takes them apart. */

@@ -12,6 +12,7 @@ import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ProbabilityCall;
+import io.phenixdb.planner.routine.InterpretedCall;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.text.QueryMode;
@@ -79,8 +80,9 @@ final class SpecialCalls {
                   bigint(edge.graphId()),
                   bigint(edge.edgeTable()),
                   binder.value(call.operand(0), scope)));
-      case InterpretedCall own -> make.call(own.function(), make.type(own.type(), true), arguments(call));
- case SqlJdbcFunctionCall escape -> jdbc(escape, call);
+      case InterpretedCall own ->
+          make.call(own.function(), make.type(own.type(), true), arguments(call));
+      case SqlJdbcFunctionCall escape -> jdbc(escape, call);
       case SqlDatetimeSubtractionOperator _ -> difference(call);
       default -> byName(call);
     };

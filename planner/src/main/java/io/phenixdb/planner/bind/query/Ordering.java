@@ -130,6 +130,12 @@ final class Ordering {
 
   /** A number of rows; null for none. */
   private @Nullable RexNode count(@Nullable SqlNode node, Scope scope) {
+    if (node instanceof SqlDynamicParam parameter
+        && !binder.relations().context().postgresNames()) {
+      return binder
+          .coercion()
+          .convert(binder.bind(parameter, scope), DataType.INTEGER); // as JDBC metadata says
+    }
     RexNode count =
         node == null
             ? null

@@ -21,7 +21,6 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.graph.TableOperator;
 import io.phenixdb.planner.physical.WindowFunction;
-import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -77,9 +76,9 @@ final class TableFunctions {
 
   private FromBinder.Bound function(SqlCall call, boolean ordinality) {
     String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    FunctionDefinition own = binder.inlined().find(call, scope);
+    FunctionDefinition own = binder.userFunctions().find(call, scope);
     if (own != null) {
-      return rows(name, binder.inlined().rows(own, call, scope), ordinality);
+      return rows(name, binder.userFunctions().rows(own, call, scope), ordinality);
     }
     if (call.getOperator() instanceof TableOperator operator) {
       RelDataType rowType = operator.rowType(binder.make().types());

@@ -3,9 +3,11 @@ package io.phenixdb.planner.bind.scope;
 import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.function.AggregateOperator;
+import io.phenixdb.planner.function.ConversionOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.Convention;
@@ -24,6 +26,7 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalTableFunctionScan;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -190,8 +193,25 @@ public final class Algebra {
 
   /** The elements of arrays side by side; shorter arrays are padded with NULL. */
   public RelNode unnest(List<RexNode> arrays, boolean ordinality) {
-    RelNode row = project(oneRow(), arrays, null);
+    RelNode row =
+        project(
+            oneRow(),
+            arrays.size() == 1 ? arrays : arrays.stream().map(this::padded).toList(),
+            null);
     return Uncollect.create(cluster.traitSetOf(Convention.NONE), row, ordinality, List.of());
+  }
+
+  private RexNode padded(RexNode array) {
+    RelDataTypeFactory types = cluster.getTypeFactory();
+    RelDataType element = Objects.requireNonNull(array.getType().getComponentType());
+    RelDataType type =
+        types.createTypeWithNullability(
+            types.createArrayType(types.createTypeWithNullability(element, true), -1), true);
+    return element.isNullable()
+        ? array
+        : cluster
+            .getRexBuilder()
+            .makeCall(type, new ConversionOperator(type, false), List.of(array));
   }
 
   /** The rows of a table function, whose arguments may read the columns of outer queries. */

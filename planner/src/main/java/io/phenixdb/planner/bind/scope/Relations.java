@@ -1,6 +1,7 @@
 package io.phenixdb.planner.bind.scope;
 
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;

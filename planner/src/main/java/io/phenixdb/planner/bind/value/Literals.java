@@ -54,7 +54,9 @@ public final class Literals {
     }
   }
 
-  /** A literal as one of another numeric type that holds the same value, or as a DOUBLE; else null. */
+  /**
+   * A literal as one of another numeric type that holds the same value, or as a DOUBLE; else null.
+   */
   @Nullable RexNode exactly(RexNode node, DataType type) {
     if (!(node instanceof RexLiteral literal)
         || !(literal.getValue() instanceof BigDecimal value)

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * least. Among equals it is the one declared first. Confined to one statement.
  */
 public final class OverloadResolver {
+  /** The distance from a string literal to an extended type: any other reading comes first. */
+  private static final int UNLIKELY = 100;
+
   private final Coercion coercion;
   private final CommonTypes commonTypes;
   private final Expressions make;
@@ -180,6 +183,9 @@ public final class OverloadResolver {
       return 1;
     }
     DataType type = Parameters.concrete(parameter);
+    if (type.kind() == TypeKind.EXTENDED) {
+      return UNLIKELY;
+    }
     return type.equals(DataType.VARCHAR)
             || type.equals(DataType.DOUBLE)
             || type.equals(DataType.TIMESTAMP_TZ)

@@ -163,6 +163,9 @@ final class ValueForms {
       throw call.renamed("GENERATE_SERIES").undefined();
     }
     return make.call(
-        ArrayFunction.SERIES, make.type(make.arrayOf(values.getFirst().getType()), true), values);
+        ArrayFunction.SERIES,
+        make.type(
+            make.types().createArrayType(make.type(values.getFirst().getType(), false), -1), true),
+        values);
   }
 }

@@ -8,7 +8,6 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.routine.RowVariables;
-import io.phenixdb.planner.routine.TriggerBody;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;

@@ -9,11 +9,14 @@ import io.phenixdb.planner.bind.scope.Relation;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.routine.FunctionBody;
+import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,11 +42,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds the calls of user-defined functions. One that is a single SQL query is inlined. The body has a
- * scope of its own, in which the parameters stand for the bound arguments. Confined to one
+ * Binds the calls of user-defined functions. One that is a single SQL query is inlined. The body
+ * has a scope of its own, in which the parameters stand for the bound arguments. Confined to one
  * statement.
  */
-public final class InlinedFunctions {
+public final class UserFunctions {
   private static final int MAX_DEPTH = 40;
 
   /** The calls that one call in the statement may lead to. */
@@ -58,7 +61,7 @@ public final class InlinedFunctions {
   private int depth;
   private int expansions;
 
-  InlinedFunctions(ExpressionBinder binder) {
+  UserFunctions(ExpressionBinder binder) {
     this.binder = binder;
     this.make = binder.make();
     this.algebra = binder.algebra();
@@ -66,8 +69,17 @@ public final class InlinedFunctions {
 
   /** The user-defined function that a call means, or null. */
   public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
-    List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, binder.relations().context());
-    return candidates.isEmpty() ? null : binder.relations().interpreted().choose(candidates, call, argument -> candidates.size() == 1 ? null : typeOf(argument, scope));
+    List<FunctionDefinition> candidates =
+        UserFunctionNames.candidates(call, binder.relations().context());
+    return candidates.isEmpty()
+        ? null
+        : binder
+            .relations()
+            .interpreted()
+            .choose(
+                candidates,
+                call,
+                argument -> candidates.size() == 1 ? null : typeOf(argument, scope));
   }
 
   private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
@@ -85,7 +97,7 @@ public final class InlinedFunctions {
     return inside(
         function,
         () -> {
-          if (arguments.stream().allMatch(InlinedFunctions::mayRepeat)) {
+          if (arguments.stream().allMatch(UserFunctions::mayRepeat)) {
             return valueOf(function, result, arguments, call);
           }
           Relation computed = algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
@@ -112,12 +124,14 @@ public final class InlinedFunctions {
 
   /** The rows of a call in FROM. */
   public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
-if (!InterpretedCalls.isInlined(function)) { return binder.query(binder.relations().interpreted().rows(function, call), scope); }
+    if (!InterpretedCalls.isInlined(function)) {
+      return binder.query(binder.relations().interpreted().rows(function, call), scope);
+    }
     List<RexNode> arguments = arguments(function, call, scope);
     return inside(
         function,
         () -> {
-          boolean repeats = arguments.stream().allMatch(InlinedFunctions::mayRepeat);
+          boolean repeats = arguments.stream().allMatch(UserFunctions::mayRepeat);
           Relation computed =
               repeats ? null : algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
           List<RexNode> values = computed == null ? arguments : computed.columns();
