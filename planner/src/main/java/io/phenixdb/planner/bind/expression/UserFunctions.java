@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -291,7 +292,9 @@ public final class UserFunctions {
                       RexNode value =
                           given.containsKey(i)
                               ? given.get(i)
-                              : binder.bind(PhenixParser.parseExpression(otherwise), Scope.root());
+                              : binder.bind(
+                                  PhenixParser.parseExpression(Objects.requireNonNull(otherwise)),
+                                  Scope.root());
                       return cast(value, parameters.get(i).type(), call);
                     })
                     .toList());

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -174,7 +175,9 @@ final class SelectBinder {
       Relation elements =
           new Relation(
               algebra.unnest(ready, false),
-              ready.stream().map(array -> pending.remove(array).getIndex()).toList());
+              ready.stream()
+                  .map(array -> Objects.requireNonNull(pending.remove(array)).getIndex())
+                  .toList());
       rows = algebra.join(rows, elements, JoinRelType.INNER, make.truth(true));
     }
     return rows;
