@@ -62,6 +62,8 @@ Statement CreateOtherStatement(Span s) :
     |
         statement = CreateSchemaStatement(s)
     |
+        statement = CreateDatabaseStatement(s)
+    |
         statement = CreateSequenceStatement(s)
     |
         statement = CreateTierStatement(s)

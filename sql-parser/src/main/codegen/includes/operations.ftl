@@ -69,3 +69,39 @@ Statement OperationStatement() :
     options = WithOptions()
     { return new RestoreDatabase(s.end(this), uri, directory, until, options); }
 }
+
+/** DATABASE [IF NOT EXISTS] name [WITH] [option [=] value] ... */
+Statement CreateDatabaseStatement(Span s) :
+{
+    final boolean ifNotExists;
+    final SqlIdentifier name;
+    final List<SqlNode> options = new ArrayList<SqlNode>();
+    SqlIdentifier option;
+    SqlNode value;
+}
+{
+    <DATABASE> ifNotExists = IfNotExists() name = SimpleIdentifier() [ <WITH> ]
+    (
+        option = SimpleIdentifier() [ <LIMIT> ] [ <EQ> ]
+        (
+            <DEFAULT_>
+        |
+            value = OptionValue() { options.add(new OptionEntry(Span.of(option).end(this), option, value)); }
+        )
+    )*
+    { return new DatabaseStatement(s.end(this), true, ifNotExists, name, new SqlNodeList(options, s.pos())); }
+}
+
+/** DROP DATABASE [IF EXISTS] name [[WITH] (FORCE)]. */
+Statement DropDatabaseStatement() :
+{
+    final Span s;
+    final boolean ifExists;
+    final SqlIdentifier name;
+    SqlNodeList options = SqlNodeList.EMPTY;
+}
+{
+    <DROP> { s = span(); } <DATABASE> ifExists = IfExists() name = SimpleIdentifier()
+    [ [ <WITH> ] options = OptionList() ]
+    { return new DatabaseStatement(s.end(this), false, ifExists, name, options); }
+}

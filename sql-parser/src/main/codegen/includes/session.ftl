@@ -102,20 +102,19 @@ Statement SetParameterTail(Span s) :
             <DEFAULT_>
         |
             value = ParameterValue()
-            ( <COMMA> next = ParameterValue() { value = firstSchema(name, value, next); } )*
+            ( <COMMA> next = ParameterValue() { value = listed(name, value, next); } )*
         )
         { return new SetParameter(s.end(this), name, value, local); }
     )
 }
 
-/** Of a list of schemas the first that is no user's own and not the system's: names are looked up in one. */
-JAVACODE SqlNode firstSchema(SqlIdentifier name, SqlNode first, SqlNode next) {
-    if (!name.isSimple() || !name.getSimple().equalsIgnoreCase("search_path")) {
-        throw ParseError.syntax(next.getParserPosition(), "only search_path takes a list", "give one value");
+/** The values of a list as one text, in which each is spelled as a name. */
+JAVACODE SqlNode listed(SqlIdentifier name, SqlNode before, SqlNode next) {
+    if (!name.isSimple() || !name.getSimple().matches("(?i)search_path|datestyle")) {
+        throw ParseError.syntax(next.getParserPosition(), "only search_path and datestyle take a list",
+            "give one value");
     }
-    final String text = first instanceof SqlIdentifier
-        ? ((SqlIdentifier) first).getSimple() : ((SqlLiteral) first).toValue();
-    return "$user".equals(text) || "pg_catalog".equals(text) ? next : first;
+    return SetParameter.list(name, before, next);
 }
 
 SqlNode ParameterValue() :

@@ -57,6 +57,9 @@ SqlNode SqlStmt() :
     |
         statement = GrantStatement()
     |
+        LOOKAHEAD(2)
+        statement = DropDatabaseStatement()
+    |
         statement = DropObjectStatement()
     |
         statement = TruncateStatement()

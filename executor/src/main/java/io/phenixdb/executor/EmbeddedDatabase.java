@@ -1,5 +1,12 @@
 package io.phenixdb.executor;
 
+import io.phenixdb.executor.server.DatabaseGroup;
+import io.phenixdb.executor.session.Databases;
+import io.phenixdb.storage.delta.HotShare;
+import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.engine.StorageOptions;
+import static java.util.Objects.requireNonNull;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -65,6 +72,11 @@ import java.util.function.Supplier;
  */
 public final class EmbeddedDatabase implements Database {
   private final StorageEngine engine;
+private final String name;
+private final Shared shared;
+
+/** Null unless this is the main database. */
+private final @Nullable DatabaseGroup group;
   private final CompositeMeterRegistry meters;
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
@@ -74,18 +86,25 @@ public final class EmbeddedDatabase implements Database {
   private final SessionServices services;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /**
+  /** What the databases of a server have from the main one. */
+private record Shared(Databases databases, SessionRegistry sessions, MemoryBudget memory, WorkerPool workers) {}
+
+/**
    * Opens or creates a database. The caller closes it.
    *
    * @throws DatabaseException 58P01, 55000, 55006, 0A000, XX001 or 58030 when the directory cannot
    *     be opened; nothing was changed then
    */
   public static Database open(DatabaseOptions options) {
-    return over(DatabaseFiles.open(options.storage()), options);
+    StorageOptions storage = options.storage().with(options.storage().hotMemory().sharedBy(new HotShare()));
+return over(DatabaseFiles.open(storage), new DatabaseOptions(storage, options.memoryBytes()));
   }
 
   /** The database of an engine that was opened with the same options; it closes the engine. */
-  public static Database over(StorageEngine engine, DatabaseOptions options) {
+  public static Database over(StorageEngine engine, DatabaseOptions options) { return over(engine, options, null, null); }
+
+/** The main database, or with a name and what is shared another one. */
+private static Database over(StorageEngine engine, DatabaseOptions options, @Nullable String name, @Nullable Shared shared) {
     try {
       StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
       if (options.storage().shared() != null) {
@@ -93,7 +112,7 @@ public final class EmbeddedDatabase implements Database {
       } else if (!options.storage().readOnly()) {
         TemporaryTables.dropAll(engine, planner, engine.catalog());
       }
-      return new EmbeddedDatabase(options, engine, planner, new PlanCompiler());
+      return new EmbeddedDatabase(options, engine, planner, name, shared);
     } catch (RuntimeException | Error failure) {
       engine.close();
       throw failure;
@@ -101,21 +120,23 @@ public final class EmbeddedDatabase implements Database {
   }
 
   private EmbeddedDatabase(
-      DatabaseOptions options, StorageEngine engine, StatementPlanner planner, PlanRunner runner) {
-    this.engine = engine;
+      DatabaseOptions options, StorageEngine engine, StatementPlanner planner, @Nullable String ownName, @Nullable Shared ofMain) {
+PlanRunner runner = new PlanCompiler();
+this.engine = engine;
+this.name = ownName == null ? Database.super.name() : ownName;
     this.meters = new CompositeMeterRegistry();
     meters.add(new SimpleMeterRegistry());
     Runnable countFailure = () -> engine.upkeep().countFailure();
-    SessionRegistry registry =
-        options.storage().shared() == null
+    SessionRegistry registry = ofMain != null ? ofMain.sessions().sibling(countFailure) : options.storage().shared() == null
             ? new SessionRegistry(countFailure)
             : SessionRegistry.ofNode(countFailure);
-    ValueConversion values = new JavaValues(ZoneId.systemDefault());
+    registry.publish(name);
+ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine);
     this.temporaryFolder =
         new TemporaryFolder(
             options.storage().readOnly() ? null : engine.directory(), engine.encryption() != null);
-    this.workers = WorkerPool.forAllCores();
+    this.workers = ofMain == null ? WorkerPool.forAllCores() : ofMain.workers();
     this.mirrors = new TierMirrors(engine, options.storage().clock(), options.storage().readOnly());
     BackgroundRefresh refreshes = new BackgroundRefresh(engine, options.storage().clock());
     this.embeddings =
@@ -123,12 +144,12 @@ public final class EmbeddedDatabase implements Database {
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
-    MemoryBudget memory =
-        new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory);
+    MemoryBudget memory = ofMain == null ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory) : ofMain.memory();
+this.group = ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;
+this.shared = ofMain == null ? new Shared(requireNonNull(group), registry, memory, workers) : ofMain;
     this.services =
         new SessionServices(
-            name(),
-            "PhenixDB " + version(),
+            name, shared.databases(), "PhenixDB " + version(),
             engine,
             options.storage().durability(),
             planner,
@@ -182,7 +203,13 @@ public final class EmbeddedDatabase implements Database {
     }
   }
 
-  private static String version() {
+  private Database openOther(String otherName, DatabaseOptions options) { return over(DatabaseFiles.open(options.storage()), options, otherName, shared); }
+
+@Override public String name() { return name; }
+
+@Override public Databases databases() { return shared.databases(); }
+
+private static String version() {
     String version = EmbeddedDatabase.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
   }
@@ -231,7 +258,8 @@ public final class EmbeddedDatabase implements Database {
 
   @Override
   public Session connect(String user) {
-    return new EmbeddedSession(services, user, () -> {});
+    if (closed.get()) { throw new DatabaseException(SqlState.CONNECTION_DOES_NOT_EXIST, "database \"" + name + "\" is closed"); }
+return new EmbeddedSession(services, user, () -> {});
   }
 
   @Override
@@ -272,12 +300,13 @@ public final class EmbeddedDatabase implements Database {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    embeddings.close();
+    if (group != null) { group.close(); }
+embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();
     services.writerTurns().close();
     mirrors.close();
-    workers.close();
+    if (group != null) { workers.close(); }
     temporaryFolder.close();
     engine.close();
     meters.close();

@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import java.util.stream.Stream;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param catalog the catalog of the transaction
  * @param schema the current schema, where unqualified names are looked up
+ * @param laterSchemas the rest of the search path
  * @param temporarySchema the schema of the session's temporary tables, which comes before the
  *     current one; it exists once there are any
  * @param user the session's user
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public record PlanningContext(
     Catalog catalog,
     String schema,
+    List<String> laterSchemas,
     String temporarySchema,
     String user,
     TableStatistics statistics,
@@ -69,7 +72,7 @@ public record PlanningContext(
     this(
         catalog,
         schema,
-        "",
+        List.of(), "",
         user,
         statistics,
         newObjectId,
@@ -87,9 +90,8 @@ public record PlanningContext(
     if (definition != null) {
       return definition.schemas();
     }
-    return catalog.schemas().contains(temporarySchema)
-        ? List.of(temporarySchema, schema)
-        : List.of(schema);
+    List<String> first = catalog.schemas().contains(temporarySchema) ? List.of(temporarySchema, schema) : List.of(schema);
+return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchemas.stream()).toList();
   }
 
   /**
@@ -143,7 +145,7 @@ public record PlanningContext(
     return new PlanningContext(
         other,
         schema,
-        temporarySchema,
+        laterSchemas, temporarySchema,
         user,
         known,
         newObjectId,
@@ -161,7 +163,7 @@ public record PlanningContext(
     return new PlanningContext(
         other,
         otherSchema,
-        "",
+        List.of(), "",
         AccessControl.NO_USER,
         statistics,
         newObjectId,
@@ -179,7 +181,7 @@ public record PlanningContext(
     return new PlanningContext(
         catalog,
         schema,
-        temporarySchema,
+        laterSchemas, temporarySchema,
         other,
         statistics,
         newObjectId,
@@ -212,7 +214,7 @@ public record PlanningContext(
     return new PlanningContext(
         catalog,
         schema,
-        temporarySchema,
+        laterSchemas, temporarySchema,
         user,
         statistics,
         newObjectId,

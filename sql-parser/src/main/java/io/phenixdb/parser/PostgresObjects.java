@@ -82,7 +82,8 @@ final class PostgresObjects {
     String name = head.group("name");
     String title = verb + " " + kind;
     boolean create = verb.equals("CREATE");
-    boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
+    if (kind.equals("DATABASE") && (create || verb.equals("DROP"))) { return null; }
+boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
     if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
       return RoutineParser.parse(sql);
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   private final Database database;
-  private final String catalog;
+  
   private final Runnable onConnectionClosed;
   private final LongSupplier nanoClock;
   private final Login login;
@@ -67,7 +67,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       LongSupplier nanoClock) {
     super(database.values());
     this.database = database;
-    this.catalog = database.name();
+    
     this.limits = limits;
     this.onConnectionClosed = onConnectionClosed;
     this.nanoClock = nanoClock;
@@ -164,9 +164,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     try {
       String user = info == null ? "" : info.getOrDefault("user", "");
       requirePlace();
-      checkLogin(user, info == null ? "" : info.getOrDefault("password", ""));
-      open(handle, user);
-    } catch (SQLException e) {
+      open(handle, user, admit(user, info == null ? Map.of() : info)); } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     } catch (RuntimeException e) {
       throw SqlFailures.avatica(e);
@@ -180,8 +178,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
    */
   public void openChecked(ConnectionHandle handle, String user) throws SQLException {
     try {
-      requirePlace();
-      open(handle, user);
+      requirePlace(); open(handle, user, database);
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     }
@@ -197,18 +194,17 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     }
   }
 
-  private void open(ConnectionHandle handle, String user) throws SQLException {
-    MetaConnection connection =
-        new MetaConnection(database.connect(user), catalog, limits, nanoClock);
+  private void open(ConnectionHandle handle, String user, Database chosen) throws SQLException {
+MetaConnection connection = new MetaConnection(chosen.connect(user), chosen.name(), limits, nanoClock);
     if (connections.putIfAbsent(handle.id, connection) != null) {
       connection.close();
       throw SqlErrors.of("08002", "connection '" + handle.id + "' is open already");
     }
   }
 
-  private void checkLogin(String user, String password) {
-    try {
-      login.check(user, password);
+  /** The database that a client names, once it has logged in. */
+private Database admit(String user, Map<String, String> info) { try { login.check(user, info.getOrDefault("password", ""));
+return database.sibling(info.getOrDefault("database", ""));
     } catch (DatabaseException refused) {
       onConnectionClosed.run();
       throw refused;
@@ -237,7 +233,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       MetaConnection connection = requireConnection(handle.id);
       connection.lock(0);
       try {
-        return SessionProperties.sync(connection.session(), catalog, change);
+        return SessionProperties.sync(connection.session(), connection.catalog(), change);
       } finally {
         connection.unlock();
       }

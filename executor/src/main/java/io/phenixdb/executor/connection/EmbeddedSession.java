@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Cancellation;
@@ -69,7 +71,10 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private SessionView view;
   private ValueConversion values;
   private volatile String schema = Catalog.DEFAULT_SCHEMA;
-  private volatile String searchPath = Catalog.DEFAULT_SCHEMA;
+  private volatile SearchPath searchPath = SearchPath.of(Catalog.DEFAULT_SCHEMA);
+
+/** The schemas of the search path that exist. */
+private volatile List<String> schemas = List.of(Catalog.DEFAULT_SCHEMA);
   private volatile String applicationName = "";
   private volatile boolean inTransaction;
   private volatile long transactionMillis;
@@ -300,6 +305,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
       }
       checkLeader();
       options.follow();
+if (searchPath.names().size() > 1 || schemas.isEmpty()) { resolveSearchPath(); }
       return call.get();
     } finally {
       publish();
@@ -529,10 +535,32 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return schema;
   }
 
-  /** The setting search_path: the schema, or empty where none is to go without saying. */
-  String searchPath() {
-    return searchPath;
-  }
+  /** The text of the setting search_path. */
+String searchPath() { return searchPath.text(); }
+
+List<String> schemas() { return schemas; }
+
+Databases databases() { return services.databases(); }
+
+/** Sets the search path. One schema alone must exist, except for PostgreSQL's clients, which may create it later. */
+void setSearchPath(SearchPath path) {
+locked(() -> {
+boolean lenient = option(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES);
+if (path.names().size() == 1 && !lenient && path.schemas(catalog(), role).isEmpty() && !path.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
+throw new DatabaseException(SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + path.fallback() + "'");
+}
+searchPath = path;
+resolveSearchPath();
+});
+}
+
+/** Schemas of the path may have been created or dropped. */
+private void resolveSearchPath() {
+schemas = searchPath.schemas(catalog(), role);
+String first = schemas.isEmpty() ? searchPath.fallback() : schemas.getFirst();
+preparer.setLaterSchemas(schemas.stream().skip(1).toList());
+if (!first.equals(schema)) { schema = first; view = newView(); }
+}
 
   @Override
   public void setSchema(String name) {
@@ -542,9 +570,8 @@ public final class EmbeddedSession implements Session, SessionInfo {
         throw new DatabaseException(
             SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + name + "'");
       }
-      schema = found;
-      searchPath = name;
-      view = newView();
+      searchPath = SearchPath.of(name);
+resolveSearchPath();
     });
   }
 

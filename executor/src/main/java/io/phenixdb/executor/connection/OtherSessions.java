@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import java.util.List;
+import java.util.Objects;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.lock.SessionLocks;
@@ -56,7 +58,7 @@ final class OtherSessions implements SessionControl {
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
-    SessionInfo other = registry.session(sessionId);
+    SessionInfo other = registry.ofDatabases().values().stream().map(each -> each.session(sessionId)).filter(Objects::nonNull).findAny().orElse(null);
     if (other != null
         && !other.user().equals(session.user())
         && !session.isSuperuser(session.role())) {
@@ -73,4 +75,8 @@ final class OtherSessions implements SessionControl {
   public SessionLocks locks() {
     return session.locks();
   }
+
+@Override public List<String> databases() { return session.databases().names(); }
+
+@Override public List<String> searchPath() { return session.schemas(); }
 }

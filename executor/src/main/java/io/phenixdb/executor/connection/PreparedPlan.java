@@ -51,17 +51,25 @@ record PreparedPlan(
   static final class Confirmation {
     private static final long VALID_NANOS = 1_000_000_000L;
     private long nanos = System.nanoTime();
+private Epoch epoch;
 
-    boolean recent() {
-      return System.nanoTime() - nanos < VALID_NANOS;
-    }
+Confirmation(Epoch epoch) { this.epoch = epoch; }
 
-    void renew() {
+boolean recent() { return !epoch.ended && System.nanoTime() - nanos < VALID_NANOS; }
+
+void renew(Epoch current) { epoch = current;
       nanos = System.nanoTime();
     }
   }
 
-  /** The runnable form of a statement. */
+  /** A time in which the session's settings for planning stay the same. Confined to the session. */
+static final class Epoch {
+private boolean ended;
+
+void end() { ended = true; }
+}
+
+/** The runnable form of a statement. */
   sealed interface Body {}
 
   /**
@@ -207,7 +215,8 @@ record PreparedPlan(
       case Command.ChangeAndFill ignored -> StatementKind.DEFINITION;
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
       case Command.Script ignored -> StatementKind.DEFINITION;
-      case Command.InSteps ignored -> StatementKind.DEFINITION;
+      case Command.CreateDatabase _, Command.DropDatabase _ -> StatementKind.DEFINITION;
+case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
       case Command.SetFinalBefore ignored -> StatementKind.DEFINITION;

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -189,4 +190,10 @@ final class SessionCommandContext implements CommandContext {
   public void releaseLocks() {
     session.locks().releaseAll();
   }
+
+@Override public Databases databases() { return services.databases(); }
+
+@Override public String databaseName() { return services.databaseName(); }
+
+@Override public void afterCommit(Runnable step) { transactions.afterCommit(step); }
 }

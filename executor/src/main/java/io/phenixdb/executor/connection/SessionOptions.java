@@ -1,13 +1,12 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -243,7 +242,7 @@ final class SessionOptions {
   private void apply(SettingDefinition setting, @Nullable String canonical) {
     String value = canonical == null ? defaultOf(setting) : canonical;
     switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> session.setSchema(firstSchema(value));
+      case SettingDefinition.SEARCH_PATH -> session.setSearchPath(SearchPath.parse(value));
       case SettingDefinition.AUTOCOMMIT -> session.setAutoCommit(value.equals("on"));
       case SettingDefinition.REPLICATION_ROLE ->
           session.locked(() -> {
@@ -323,20 +322,5 @@ final class SessionOptions {
     return value ? "on" : "off";
   }
 
-  /** The first schema of a search path that is no user's own; its quotes are taken off. */
-  private String firstSchema(String path) {
-    for (String name : path.split(",")) {
-      String first = name.trim();
-      boolean quoted = first.length() >= 2 && first.startsWith("\"") && first.endsWith("\"");
-      String plain =
-          quoted ? first.substring(1, first.length() - 1) : first.toLowerCase(Locale.ROOT);
-      if (!plain.equals("$user")) {
-        return plain.equals(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
-                && !session.catalog().schemas().contains(plain)
-            ? Catalog.DEFAULT_SCHEMA
-            : plain;
-      }
-    }
-    return Catalog.DEFAULT_SCHEMA;
-  }
+  
 }

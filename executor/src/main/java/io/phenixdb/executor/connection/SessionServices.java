@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.MemoryBudget;
@@ -34,7 +35,7 @@ import java.time.Clock;
  * @param defaults what a session has that did not SET it
  */
 public record SessionServices(
-    String databaseName,
+    String databaseName, Databases databases,
     String version,
     StorageEngine engine,
     Durability durability,

@@ -47,11 +47,7 @@ public record SessionState(
       if (value.equals(before.get(name))) {
         return;
       }
-      if (name.equals(SettingDefinition.SEARCH_PATH)) {
-        session.setSchema(value);
-      } else {
-        session.options().adopt(name, value);
-      }
+      session.options().adopt(name, value);
     });
     if (!role.equals(session.role())) {
       session.setRole(role.equals(session.user()) ? null : role);

@@ -55,7 +55,9 @@ final class StatementPreparer {
   private final TemplatePlans templates = new TemplatePlans();
   private final NamedStatements named = new NamedStatements();
   private final String temporarySchema;
-  private boolean rewrites = true;
+  private List<String> laterSchemas = List.of();
+private PreparedPlan.Epoch epoch = new PreparedPlan.Epoch();
+private boolean rewrites = true;
   private boolean postgresNames;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
@@ -116,7 +118,7 @@ final class StatementPreparer {
       return null;
     }
     if (cached != null && isPlanOf(cached, chosen.statement(), catalog, schema)) {
-      cached.confirmation().renew();
+      cached.confirmation().renew(epoch);
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
@@ -137,7 +139,7 @@ final class StatementPreparer {
         body(planned),
         columns(planned),
         List.of(),
-        new PreparedPlan.Confirmation());
+        new PreparedPlan.Confirmation(epoch));
   }
 
   /** A plan that fits the catalog, from the cache or made now. */
@@ -198,7 +200,7 @@ final class StatementPreparer {
       return prepare(named.text(execute), generatedKeys, key.casts(), catalog, schema, transaction);
     }
     if (cached != null && isPlanOf(cached, planned, catalog, schema)) {
-      cached.confirmation().renew();
+      cached.confirmation().renew(epoch);
       return cached;
     }
     PreparedPlan plan = compile(key, planned, catalog, schema);
@@ -278,9 +280,7 @@ final class StatementPreparer {
       LongSupplier newObjectId,
       boolean internal) {
     return new PlanningContext(
-        catalog,
-        schema,
-        temporarySchema,
+        catalog, schema, laterSchemas, temporarySchema,
         rightsOf(user, catalog),
         services.statistics(),
         newObjectId,
@@ -340,7 +340,12 @@ final class StatementPreparer {
     }
   }
 
-  /** Whether statements call the default schema as PostgreSQL does; forgets all plans. */
+  /** Sets the schemas that come after the current one in the search path. */
+void setLaterSchemas(List<String> schemas) {
+if (!laterSchemas.equals(schemas)) { laterSchemas = schemas; clear(); }
+}
+
+/** Whether statements call the default schema as PostgreSQL does; forgets all plans. */
   void setPostgresNames(boolean wanted) {
     postgresNames = wanted;
     clear();
@@ -354,6 +359,8 @@ final class StatementPreparer {
 
   /** Forgets all plans. */
   void clear() {
+epoch.end();
+epoch = new PreparedPlan.Epoch();
     plans.clear();
     templates.clear();
   }

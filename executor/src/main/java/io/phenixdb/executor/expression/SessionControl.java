@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import java.util.List;
 import io.phenixdb.executor.lock.SessionLocks;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,13 @@ public interface SessionControl {
    */
   String change(String setting, @Nullable String value, boolean local);
 
-  /** The advisory locks of the session. */
+  /** The names of the databases of the server. */
+List<String> databases();
+
+/** The schemas of the setting search_path that exist, in order. */
+List<String> searchPath();
+
+/** The advisory locks of the session. */
   SessionLocks locks();
 
   /** The channels as the session uses them. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.forwarding;
 
+import io.phenixdb.executor.session.Databases;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.PastStatement;
@@ -21,7 +22,9 @@ public record ForwardingDatabase(Database node) implements Database {
     return new ForwardingSession(node, user);
   }
 
-  @Override
+  @Override public Databases databases() { return node.databases(); }
+
+@Override
   public StorageEngine engine() {
     return node.engine();
   }

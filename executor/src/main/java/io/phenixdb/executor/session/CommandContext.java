@@ -28,7 +28,16 @@ public interface CommandContext {
   /** The engine behind the database. */
   StorageEngine engine();
 
-  /** What is set for all sessions. */
+  /** All databases of the server. */
+Databases databases();
+
+/** The name of the session's database. */
+String databaseName();
+
+/** Has a step taken when the transaction has committed. */
+void afterCommit(Runnable step);
+
+/** What is set for all sessions. */
   SystemSettings systemSettings();
 
   /** The transaction of a command whose placement is not OUTSIDE. */

@@ -19,7 +19,18 @@ public interface Database extends AutoCloseable {
     return last == null ? "memory" : last.toString();
   }
 
-  /** A new session. */
+  /** All databases of its server. */
+Databases databases();
+
+/** The database of its server that a client names; itself for an empty name. 3D000 when there is none. */
+@SuppressWarnings("ReferenceEquality")
+default Database sibling(String name) {
+Database found = name.isEmpty() ? this : databases().get(name);
+// What stands before a database, as on a node of a cluster, stays before it.
+return found.engine() == engine() ? this : found;
+}
+
+/** A new session. */
   Session connect(String user);
 
   /** The storage engine behind it. */

@@ -28,7 +28,8 @@ public enum ConnectionProperty {
       "encryptionKey",
       "",
       "file of the master keys that a database in a directory is encrypted with"),
-  SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
+  DATABASE("database", "", "a database that CREATE DATABASE has made; the main one if empty"),
+SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
   SSL("ssl", "false", "whether the server is reached over TLS"),
   SSL_TRUST(
       "sslTrust",

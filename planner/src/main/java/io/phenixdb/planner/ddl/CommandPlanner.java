@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl;
 
+import io.phenixdb.planner.ddl.session.DatabasePlanner;
+import io.phenixdb.parser.statement.DatabaseStatement;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -148,7 +150,8 @@ public final class CommandPlanner {
       case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
       case AdvanceConsumer advance -> firstConsumer(advance, scope);
       case Reindex reindex -> new IndexRenewal(scope).plan(reindex);
-      case CreateIndex create -> new IndexPlanner(scope).plan(create);
+      case DatabaseStatement database -> DatabasePlanner.plan(database, scope);
+case CreateIndex create -> new IndexPlanner(scope).plan(create);
       case CreateVectorIndex create -> new VectorIndexPlanner(scope).plan(create);
       case CreateTextIndex create -> new TextIndexPlanner(scope).plan(create);
       case CreateView create -> new ViewPlanner(scope).plan(create);

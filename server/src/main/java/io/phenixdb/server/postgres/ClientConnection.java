@@ -88,8 +88,7 @@ final class ClientConnection implements Runnable {
     }
     String user = opening.parameters().getOrDefault("user", "");
     server.authentication().require(link, user);
-    Database database = server.database();
-    StartUp.check(database, opening);
+    Database database = StartUp.database(server.database(), opening);
     server.requirePlace();
     Session engine = database.connect(user);
     try (ClientSession served =

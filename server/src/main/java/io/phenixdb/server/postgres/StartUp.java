@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 
 /** Begins sessions with what clients tell at first: database and settings. Stateless. */
 final class StartUp {
-  /** Where tools connect to that were told no database. */
-  private static final String USUAL_DATABASE = "postgres";
+  
 
   private static final Set<String> NO_SETTINGS =
       Set.of("user", "database", "options", "replication");
@@ -26,29 +25,20 @@ final class StartUp {
   private StartUp() {}
 
   /**
-   * Requires that the client wants this database.
-   *
-   * @throws DatabaseException 3D000 for another one, 0A000 for a stream of replication
-   */
-  static void check(Database database, Opening.Session opening) {
-    Map<String, String> parameters = opening.parameters();
-    String user = parameters.getOrDefault("user", "");
-    String wanted = parameters.getOrDefault("database", user);
-    if (!wanted.equals(database.name()) && !wanted.equals(USUAL_DATABASE) && !wanted.isEmpty()) {
-      throw new DatabaseException(
-          SqlState.INVALID_CATALOG_NAME,
-          "database \""
-              + wanted
-              + "\" does not exist; this server has \""
-              + database.name()
-              + "\"");
-    }
+ * The database that the client wants.
+ *
+ * @throws DatabaseException 3D000 for one that does not exist, 0A000 for a stream of replication
+ */
+static Database database(Database main, Opening.Session opening) {
+Map<String, String> parameters = opening.parameters();
+String wanted = parameters.getOrDefault("database", parameters.getOrDefault("user", ""));
     if (!Set.of("", "false", "off", "no", "0")
         .contains(parameters.getOrDefault("replication", ""))) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "there is no replication by this protocol; CHANGES('table') tells what has changed");
     }
+return main.sibling(wanted);
   }
 
   /**

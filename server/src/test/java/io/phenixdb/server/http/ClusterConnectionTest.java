@@ -217,4 +217,10 @@ class ClusterConnectionTest {
     assertEquals(
         1, databases.getFirst().metrics().get("phenix.cluster.standstill").gauge().value());
   }
+
+@Test void aClusterHasOneDatabase() throws SQLException {
+ try (Connection connection = DriverManager.getConnection(url()); Statement statement = connection.createStatement()) {
+  assertEquals("0A000", assertThrows(SQLException.class, () -> statement.execute("CREATE DATABASE other")).getSQLState());
+ }
+}
 }

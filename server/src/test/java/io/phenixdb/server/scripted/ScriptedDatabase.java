@@ -1,5 +1,6 @@
 package io.phenixdb.server.scripted;
 
+import io.phenixdb.executor.session.Databases;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.phenixdb.executor.session.Database;
@@ -154,4 +155,6 @@ public final class ScriptedDatabase implements Database {
     closed = true;
     meters.close();
   }
+
+@Override public Databases databases() { throw new UnsupportedOperationException("there is one database"); }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.parser.statement;
 
+import io.phenixdb.parser.tree.Identifiers;
+import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
@@ -74,4 +76,20 @@ public final class SetParameter extends Statement {
       Texts.write(writer, value);
     }
   }
+
+/**
+ * The values of a list as one text. Schemas are spelled as names.
+ *
+ * @param before the first value, or the text of those so far
+ */
+public static SqlNode list(SqlIdentifier setting, SqlNode before, SqlNode next) {
+boolean names = setting.getSimple().equalsIgnoreCase("search_path");
+return SqlLiteral.createCharString(item(before, names) + ", " + item(next, names), before.getParserPosition());
+}
+
+/** A text with a comma is a list already. */
+private static String item(SqlNode value, boolean isName) {
+String text = value instanceof SqlIdentifier name ? name.getSimple() : String.valueOf(((SqlLiteral) value).toValue());
+return isName && (value instanceof SqlIdentifier || !text.contains(",")) ? Identifiers.text(text) : text;
+}
 }

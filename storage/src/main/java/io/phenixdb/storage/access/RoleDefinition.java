@@ -46,4 +46,7 @@ public record RoleDefinition(
   public String toString() {
     return "role " + name;
   }
+
+/** A role that cannot log in and has no attributes. */
+public static RoleDefinition plain(String name) { return new RoleDefinition(name, false, false, false, null, List.of()); }
 }

@@ -167,7 +167,7 @@ public final class DatabaseFiles {
     if (path == null) {
       ZstdLibrary.prepare(null);
       CommitLog log = new MemoryCommitLog();
-      HotBudget hot = new HotBudget(options.hotMemory().budgetBytes());
+      HotBudget hot = new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
       DatabaseState state = new DatabaseState(log, factory, hot, new KeySpill(hot, null));
       LiveSettings settings =
           new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()));
@@ -273,7 +273,7 @@ public final class DatabaseFiles {
     } else if (manifest.databaseId() == null) {
       manifest = manifest.withDatabaseId(newDatabaseId());
     }
-    HotBudget hotBudget = new HotBudget(options.hotMemory().budgetBytes());
+    HotBudget hotBudget = new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
     SegmentStores depot =
         SegmentStores.in(
             directory.disk(),

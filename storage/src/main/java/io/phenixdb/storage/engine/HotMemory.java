@@ -1,5 +1,7 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.delta.HotShare;
+import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
@@ -8,8 +10,9 @@ import io.phenixdb.storage.error.SqlState;
  *
  * @param budgetBytes the limit, at least 1 MiB
  * @param overflow what an insertion does when it is reached
+ * @param share its part in a limit that holds for several engines together, or null
  */
-public record HotMemory(long budgetBytes, Overflow overflow) {
+public record HotMemory(long budgetBytes, Overflow overflow, @Nullable HotShare share) {
   private static final long MIN_BYTES = 1 << 20;
 
   public HotMemory {
@@ -20,7 +23,13 @@ public record HotMemory(long budgetBytes, Overflow overflow) {
     }
   }
 
-  /** What happens at the limit. */
+  /** A limit for one engine. */
+public HotMemory(long budgetBytes, Overflow overflow) { this(budgetBytes, overflow, null); }
+
+/** The same limit for several engines together. */
+public HotMemory sharedBy(HotShare part) { return new HotMemory(budgetBytes, overflow, part); }
+
+/** What happens at the limit. */
   public enum Overflow {
     /** The statement fails with 53200. */
     ERROR,

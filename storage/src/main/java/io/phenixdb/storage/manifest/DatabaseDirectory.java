@@ -57,6 +57,7 @@ public final class DatabaseDirectory implements AutoCloseable {
       cold/          segments of the COLD tier, unless another folder was chosen for them.
       mirrors/       (only where tiers have some) what is known of their mirrors for other programs.
       journal/       (only if switched on) change feed, audit trail, access events.
+      databases/     (only after CREATE DATABASE) one folder like this for each other database.
       cluster/       (only on nodes of a cluster) the log that they share.
       heat.bin       how often rows are read on this machine. Losing it costs speed alone.
       LOCK           held by the process that has the database open.

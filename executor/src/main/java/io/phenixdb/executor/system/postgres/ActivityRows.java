@@ -20,15 +20,14 @@ final class ActivityRows {
     this.context = context;
   }
 
-  void activity(CatalogRows rows) {
-    for (SessionInfo session : sessions.sessions()) {
+  void activity(CatalogRows rows) { sessions.ofDatabases().forEach((database, registry) -> activity(rows, database, registry)); }
+
+private void activity(CatalogRows rows, String database, SessionRegistry registry) { for (SessionInfo session : registry.sessions()) {
       StatementActivity running = session.running().stream().findFirst().orElse(null);
       boolean shown = isShown(session);
       rows.add(
           "datid",
-          ServerRows.DATABASE_OID,
-          "datname",
-          context.catalogName(),
+          ServerRows.databaseOid(database, context), "datname", database,
           "pid",
           session.id(),
           "usesysid",
@@ -65,8 +64,11 @@ final class ActivityRows {
     return millis == 0 ? null : Long.valueOf(millis * 1000);
   }
 
-  /** The lock that each transaction has on itself; those of rows and tables are not listed. */
-  void locks(CatalogRows rows) {
+  /** Advisory locks, and the lock that each transaction has on itself; those of rows and tables are not listed. */
+void locks(CatalogRows rows) {
+sessions.locks().requests().forEach((request, granted) -> rows.add("locktype", "advisory", "database", ServerRows.databaseOid(context.catalogName(), context),
+"classid", request.key().number() >>> Integer.SIZE, "objid", Integer.toUnsignedLong((int) request.key().number()), "objsubid", request.key().pair() ? 2 : 1,
+"virtualtransaction", request.sessionId() + "/1", "pid", request.sessionId(), "mode", request.shared() ? "ShareLock" : "ExclusiveLock", "granted", granted, "fastpath", false));
     for (SessionInfo session : sessions.sessions()) {
       if (session.inTransaction()) {
         rows.add(

@@ -32,9 +32,7 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
     if (catalog.schemas().contains(temporary)) {
       path.add(temporary);
     }
-    if (!context.setting(SettingDefinition.SEARCH_PATH).isEmpty()) {
-      path.add(context.schema());
-    }
+    path.addAll(context.sessions().searchPath());
     path.add(SystemTableDefinitions.PG_CATALOG);
     return new SchemaNames(
         context.schemaName(Catalog.DEFAULT_SCHEMA),

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.session;
 
+import io.phenixdb.parser.tree.Identifiers;
+import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.statement.AlterNodes;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.BeginTransaction;
@@ -178,7 +180,9 @@ public final class SessionPlanner {
   private Command change(SetParameter statement, String name) {
     SqlNode value = statement.value();
     if (value != null && (name.equals("schema") || name.equals("search_path"))) {
-      return schema(value, Options.text(value, value));
+      String text = Options.text(value, value);
+boolean list = value instanceof SqlLiteral && text.contains(",");
+return name.equals("search_path") && (list || text.equals("$user") || scope.context().postgresNames()) ? new Command.SetOption(name, list || text.isEmpty() ? text : Identifiers.text(text)) : schema(value, text);
     }
     if (name.equals("timezone") && value instanceof SqlIntervalLiteral interval) {
       return new Command.SetOption(name, zoneOf(interval));

@@ -135,7 +135,9 @@ public final class ClientSession implements AutoCloseable {
       skipping = message.type() != 'Q' && message.type() != 'S';
       if (!skipping) {
         ready();
-      }
+      } else { // The client may wait for the answer with Flush, which is passed over until Sync.
+out.flush();
+}
     } finally {
       arrivals.leave();
     }
