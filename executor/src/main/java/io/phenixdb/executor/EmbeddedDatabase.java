@@ -1,12 +1,7 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.executor.server.DatabaseGroup;
-import io.phenixdb.executor.session.Databases;
-import io.phenixdb.storage.delta.HotShare;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.engine.StorageOptions;
 import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -32,8 +27,10 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.parallel.WorkerPool;
+import io.phenixdb.executor.server.DatabaseGroup;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.SessionRegistry;
@@ -56,8 +53,11 @@ import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.database.DatabaseFiles;
+import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -65,6 +65,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A database in this process: the composition root that wires storage, planner, executor and
@@ -72,11 +73,12 @@ import java.util.function.Supplier;
  */
 public final class EmbeddedDatabase implements Database {
   private final StorageEngine engine;
-private final String name;
-private final Shared shared;
+  private final String name;
+  private final Shared shared;
 
-/** Null unless this is the main database. */
-private final @Nullable DatabaseGroup group;
+  /** Null unless this is the main database. */
+  private final @Nullable DatabaseGroup group;
+
   private final CompositeMeterRegistry meters;
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
@@ -87,24 +89,32 @@ private final @Nullable DatabaseGroup group;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** What the databases of a server have from the main one. */
-private record Shared(Databases databases, SessionRegistry sessions, MemoryBudget memory, WorkerPool workers) {}
+  private record Shared(
+      Databases databases, SessionRegistry sessions, MemoryBudget memory, WorkerPool workers) {}
 
-/**
+  /**
    * Opens or creates a database. The caller closes it.
    *
    * @throws DatabaseException 58P01, 55000, 55006, 0A000, XX001 or 58030 when the directory cannot
    *     be opened; nothing was changed then
    */
   public static Database open(DatabaseOptions options) {
-    StorageOptions storage = options.storage().with(options.storage().hotMemory().sharedBy(new HotShare()));
-return over(DatabaseFiles.open(storage), new DatabaseOptions(storage, options.memoryBytes()));
+    StorageOptions storage =
+        options.storage().with(options.storage().hotMemory().sharedBy(new HotShare()));
+    return over(DatabaseFiles.open(storage), new DatabaseOptions(storage, options.memoryBytes()));
   }
 
   /** The database of an engine that was opened with the same options; it closes the engine. */
-  public static Database over(StorageEngine engine, DatabaseOptions options) { return over(engine, options, null, null); }
+  public static Database over(StorageEngine engine, DatabaseOptions options) {
+    return over(engine, options, null, null);
+  }
 
-/** The main database, or with a name and what is shared another one. */
-private static Database over(StorageEngine engine, DatabaseOptions options, @Nullable String name, @Nullable Shared shared) {
+  /** The main database, or with a name and what is shared another one. */
+  private static Database over(
+      StorageEngine engine,
+      DatabaseOptions options,
+      @Nullable String name,
+      @Nullable Shared shared) {
     try {
       StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
       if (options.storage().shared() != null) {
@@ -120,18 +130,25 @@ private static Database over(StorageEngine engine, DatabaseOptions options, @Nul
   }
 
   private EmbeddedDatabase(
-      DatabaseOptions options, StorageEngine engine, StatementPlanner planner, @Nullable String ownName, @Nullable Shared ofMain) {
-PlanRunner runner = new PlanCompiler();
-this.engine = engine;
-this.name = ownName == null ? Database.super.name() : ownName;
+      DatabaseOptions options,
+      StorageEngine engine,
+      StatementPlanner planner,
+      @Nullable String ownName,
+      @Nullable Shared ofMain) {
+    PlanRunner runner = new PlanCompiler();
+    this.engine = engine;
+    this.name = ownName == null ? Database.super.name() : ownName;
     this.meters = new CompositeMeterRegistry();
     meters.add(new SimpleMeterRegistry());
     Runnable countFailure = () -> engine.upkeep().countFailure();
-    SessionRegistry registry = ofMain != null ? ofMain.sessions().sibling(countFailure) : options.storage().shared() == null
-            ? new SessionRegistry(countFailure)
-            : SessionRegistry.ofNode(countFailure);
+    SessionRegistry registry =
+        ofMain != null
+            ? ofMain.sessions().sibling(countFailure)
+            : options.storage().shared() == null
+                ? new SessionRegistry(countFailure)
+                : SessionRegistry.ofNode(countFailure);
     registry.publish(name);
-ValueConversion values = new JavaValues(ZoneId.systemDefault());
+    ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine);
     this.temporaryFolder =
         new TemporaryFolder(
@@ -144,12 +161,19 @@ ValueConversion values = new JavaValues(ZoneId.systemDefault());
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
-    MemoryBudget memory = ofMain == null ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory) : ofMain.memory();
-this.group = ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;
-this.shared = ofMain == null ? new Shared(requireNonNull(group), registry, memory, workers) : ofMain;
+    MemoryBudget memory =
+        ofMain == null
+            ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory)
+            : ofMain.memory();
+    this.group =
+        ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;
+    this.shared =
+        ofMain == null ? new Shared(requireNonNull(group), registry, memory, workers) : ofMain;
     this.services =
         new SessionServices(
-            name, shared.databases(), "PhenixDB " + version(),
+            name,
+            shared.databases(),
+            "PhenixDB " + version(),
             engine,
             options.storage().durability(),
             planner,
@@ -203,13 +227,21 @@ this.shared = ofMain == null ? new Shared(requireNonNull(group), registry, memor
     }
   }
 
-  private Database openOther(String otherName, DatabaseOptions options) { return over(DatabaseFiles.open(options.storage()), options, otherName, shared); }
+  private Database openOther(String otherName, DatabaseOptions options) {
+    return over(DatabaseFiles.open(options.storage()), options, otherName, shared);
+  }
 
-@Override public String name() { return name; }
+  @Override
+  public String name() {
+    return name;
+  }
 
-@Override public Databases databases() { return shared.databases(); }
+  @Override
+  public Databases databases() {
+    return shared.databases();
+  }
 
-private static String version() {
+  private static String version() {
     String version = EmbeddedDatabase.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
   }
@@ -258,8 +290,11 @@ private static String version() {
 
   @Override
   public Session connect(String user) {
-    if (closed.get()) { throw new DatabaseException(SqlState.CONNECTION_DOES_NOT_EXIST, "database \"" + name + "\" is closed"); }
-return new EmbeddedSession(services, user, () -> {});
+    if (closed.get()) {
+      throw new DatabaseException(
+          SqlState.CONNECTION_DOES_NOT_EXIST, "database \"" + name + "\" is closed");
+    }
+    return new EmbeddedSession(services, user, () -> {});
   }
 
   @Override
@@ -300,13 +335,17 @@ return new EmbeddedSession(services, user, () -> {});
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    if (group != null) { group.close(); }
-embeddings.close();
+    if (group != null) {
+      group.close();
+    }
+    embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();
     services.writerTurns().close();
     mirrors.close();
-    if (group != null) { workers.close(); }
+    if (group != null) {
+      workers.close();
+    }
     temporaryFolder.close();
     engine.close();
     meters.close();

@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import java.util.stream.Stream;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
@@ -12,6 +11,7 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +72,8 @@ public record PlanningContext(
     this(
         catalog,
         schema,
-        List.of(), "",
+        List.of(),
+        "",
         user,
         statistics,
         newObjectId,
@@ -90,8 +91,13 @@ public record PlanningContext(
     if (definition != null) {
       return definition.schemas();
     }
-    List<String> first = catalog.schemas().contains(temporarySchema) ? List.of(temporarySchema, schema) : List.of(schema);
-return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchemas.stream()).toList();
+    List<String> first =
+        catalog.schemas().contains(temporarySchema)
+            ? List.of(temporarySchema, schema)
+            : List.of(schema);
+    return laterSchemas.isEmpty()
+        ? first
+        : Stream.concat(first.stream(), laterSchemas.stream()).toList();
   }
 
   /**
@@ -145,7 +151,8 @@ return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchem
     return new PlanningContext(
         other,
         schema,
-        laterSchemas, temporarySchema,
+        laterSchemas,
+        temporarySchema,
         user,
         known,
         newObjectId,
@@ -163,7 +170,8 @@ return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchem
     return new PlanningContext(
         other,
         otherSchema,
-        List.of(), "",
+        List.of(),
+        "",
         AccessControl.NO_USER,
         statistics,
         newObjectId,
@@ -181,7 +189,8 @@ return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchem
     return new PlanningContext(
         catalog,
         schema,
-        laterSchemas, temporarySchema,
+        laterSchemas,
+        temporarySchema,
         other,
         statistics,
         newObjectId,
@@ -214,7 +223,8 @@ return laterSchemas.isEmpty() ? first : Stream.concat(first.stream(), laterSchem
     return new PlanningContext(
         catalog,
         schema,
-        laterSchemas, temporarySchema,
+        laterSchemas,
+        temporarySchema,
         user,
         statistics,
         newObjectId,

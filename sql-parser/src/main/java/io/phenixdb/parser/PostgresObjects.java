@@ -82,8 +82,10 @@ final class PostgresObjects {
     String name = head.group("name");
     String title = verb + " " + kind;
     boolean create = verb.equals("CREATE");
-    if (kind.equals("DATABASE") && (create || verb.equals("DROP"))) { return null; }
-boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
+    if (kind.equals("DATABASE") && (create || verb.equals("DROP"))) {
+      return null;
+    }
+    boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
     if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
       return RoutineParser.parse(sql);
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   private final Database database;
-  
+
   private final Runnable onConnectionClosed;
   private final LongSupplier nanoClock;
   private final Login login;
@@ -67,7 +67,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       LongSupplier nanoClock) {
     super(database.values());
     this.database = database;
-    
+
     this.limits = limits;
     this.onConnectionClosed = onConnectionClosed;
     this.nanoClock = nanoClock;
@@ -164,7 +164,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     try {
       String user = info == null ? "" : info.getOrDefault("user", "");
       requirePlace();
-      open(handle, user, admit(user, info == null ? Map.of() : info)); } catch (SQLException e) {
+      open(handle, user, admit(user, info == null ? Map.of() : info));
+    } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     } catch (RuntimeException e) {
       throw SqlFailures.avatica(e);
@@ -178,7 +179,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
    */
   public void openChecked(ConnectionHandle handle, String user) throws SQLException {
     try {
-      requirePlace(); open(handle, user, database);
+      requirePlace();
+      open(handle, user, database);
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     }
@@ -195,7 +197,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   private void open(ConnectionHandle handle, String user, Database chosen) throws SQLException {
-MetaConnection connection = new MetaConnection(chosen.connect(user), chosen.name(), limits, nanoClock);
+    MetaConnection connection =
+        new MetaConnection(chosen.connect(user), chosen.name(), limits, nanoClock);
     if (connections.putIfAbsent(handle.id, connection) != null) {
       connection.close();
       throw SqlErrors.of("08002", "connection '" + handle.id + "' is open already");
@@ -203,8 +206,10 @@ MetaConnection connection = new MetaConnection(chosen.connect(user), chosen.name
   }
 
   /** The database that a client names, once it has logged in. */
-private Database admit(String user, Map<String, String> info) { try { login.check(user, info.getOrDefault("password", ""));
-return database.sibling(info.getOrDefault("database", ""));
+  private Database admit(String user, Map<String, String> info) {
+    try {
+      login.check(user, info.getOrDefault("password", ""));
+      return database.sibling(info.getOrDefault("database", ""));
     } catch (DatabaseException refused) {
       onConnectionClosed.run();
       throw refused;

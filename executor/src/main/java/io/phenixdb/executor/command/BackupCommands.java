@@ -49,7 +49,10 @@ final class BackupCommands {
             + " bytes were written; "
             + range(report)
             + behind
-            + alsoNeeded(context.engine().encryption()) + (context.databases().names().size() > 1 ? "; each other database of the server needs a backup of its own" : "");
+            + alsoNeeded(context.engine().encryption())
+            + (context.databases().names().size() > 1
+                ? "; each other database of the server needs a backup of its own"
+                : "");
     return Outcome.warning(
         report.gap()
             ? told + "; the log since the backup before is gone, so that there is a gap before it"

@@ -64,7 +64,7 @@ public final class Commands implements CommandRunner {
       case Command.CreateTableAs ignored -> Placement.WRITING;
       case Command.Script ignored -> Placement.WRITING;
       case Command.CreateDatabase _, Command.DropDatabase _ -> Placement.OUTSIDE;
-case Command.InSteps ignored -> Placement.WRITING;
+      case Command.InSteps ignored -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
       case Command.SetFinalBefore ignored -> Placement.WRITING;
@@ -132,8 +132,8 @@ case Command.InSteps ignored -> Placement.WRITING;
         yield new Outcome(0, List.of(), warnings);
       }
       case Command.CreateDatabase create -> DatabaseCommands.create(create, context);
-case Command.DropDatabase drop -> DatabaseCommands.drop(drop, context);
-case Command.RefreshView refresh -> definitions.refresh(refresh, context);
+      case Command.DropDatabase drop -> DatabaseCommands.drop(drop, context);
+      case Command.RefreshView refresh -> definitions.refresh(refresh, context);
       case Command.RefreshContinuous refresh -> definitions.refresh(refresh, context);
       case Command.SetFinalBefore set -> {
         definitions.setFinalBefore(set, context);

@@ -58,9 +58,15 @@ final class DefinitionCommands {
     }
     boolean open = context.transaction().catalog().access().isOpen();
     apply(change.changes().stream().map(this::asked).toList(), context);
-    List<CatalogChange> ofRoles = change.changes().stream().filter(each -> each instanceof CatalogChange.PutRole || each instanceof CatalogChange.DropRole).toList();
-if (!ofRoles.isEmpty()) { context.afterCommit(context.databases().share(context.databaseName(), ofRoles)); }
-if (open && !context.transaction().catalog().access().isOpen()) {
+    List<CatalogChange> ofRoles =
+        change.changes().stream()
+            .filter(each ->
+                each instanceof CatalogChange.PutRole || each instanceof CatalogChange.DropRole)
+            .toList();
+    if (!ofRoles.isEmpty()) {
+      context.afterCommit(context.databases().share(context.databaseName(), ofRoles));
+    }
+    if (open && !context.transaction().catalog().access().isOpen()) {
       context.createdFirstRole();
     }
     change.restarts().forEach(restart -> restart(restart, context));

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.session.Databases;
-import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Cancellation;
@@ -12,6 +10,7 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.routine.RoutineCache;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
@@ -19,6 +18,7 @@ import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
+import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFiles;
 import io.phenixdb.executor.value.DatetimeInput;
@@ -73,8 +73,9 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private volatile String schema = Catalog.DEFAULT_SCHEMA;
   private volatile SearchPath searchPath = SearchPath.of(Catalog.DEFAULT_SCHEMA);
 
-/** The schemas of the search path that exist. */
-private volatile List<String> schemas = List.of(Catalog.DEFAULT_SCHEMA);
+  /** The schemas of the search path that exist. */
+  private volatile List<String> schemas = List.of(Catalog.DEFAULT_SCHEMA);
+
   private volatile String applicationName = "";
   private volatile boolean inTransaction;
   private volatile long transactionMillis;
@@ -305,7 +306,9 @@ private volatile List<String> schemas = List.of(Catalog.DEFAULT_SCHEMA);
       }
       checkLeader();
       options.follow();
-if (searchPath.names().size() > 1 || schemas.isEmpty()) { resolveSearchPath(); }
+      if (searchPath.names().size() > 1 || schemas.isEmpty()) {
+        resolveSearchPath();
+      }
       return call.get();
     } finally {
       publish();
@@ -536,31 +539,48 @@ if (searchPath.names().size() > 1 || schemas.isEmpty()) { resolveSearchPath(); }
   }
 
   /** The text of the setting search_path. */
-String searchPath() { return searchPath.text(); }
+  String searchPath() {
+    return searchPath.text();
+  }
 
-List<String> schemas() { return schemas; }
+  List<String> schemas() {
+    return schemas;
+  }
 
-Databases databases() { return services.databases(); }
+  Databases databases() {
+    return services.databases();
+  }
 
-/** Sets the search path. One schema alone must exist, except for PostgreSQL's clients, which may create it later. */
-void setSearchPath(SearchPath path) {
-locked(() -> {
-boolean lenient = option(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES);
-if (path.names().size() == 1 && !lenient && path.schemas(catalog(), role).isEmpty() && !path.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
-throw new DatabaseException(SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + path.fallback() + "'");
-}
-searchPath = path;
-resolveSearchPath();
-});
-}
+  /**
+   * Sets the search path. One schema alone must exist, except for PostgreSQL's clients, which may
+   * create it later.
+   */
+  void setSearchPath(SearchPath path) {
+    locked(() -> {
+      boolean lenient =
+          option(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES);
+      if (path.names().size() == 1
+          && !lenient
+          && path.schemas(catalog(), role).isEmpty()
+          && !path.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
+        throw new DatabaseException(
+            SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + path.fallback() + "'");
+      }
+      searchPath = path;
+      resolveSearchPath();
+    });
+  }
 
-/** Schemas of the path may have been created or dropped. */
-private void resolveSearchPath() {
-schemas = searchPath.schemas(catalog(), role);
-String first = schemas.isEmpty() ? searchPath.fallback() : schemas.getFirst();
-preparer.setLaterSchemas(schemas.stream().skip(1).toList());
-if (!first.equals(schema)) { schema = first; view = newView(); }
-}
+  /** Schemas of the path may have been created or dropped. */
+  private void resolveSearchPath() {
+    schemas = searchPath.schemas(catalog(), role);
+    String first = schemas.isEmpty() ? searchPath.fallback() : schemas.getFirst();
+    preparer.setLaterSchemas(schemas.stream().skip(1).toList());
+    if (!first.equals(schema)) {
+      schema = first;
+      view = newView();
+    }
+  }
 
   @Override
   public void setSchema(String name) {
@@ -571,7 +591,7 @@ if (!first.equals(schema)) { schema = first; view = newView(); }
             SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + name + "'");
       }
       searchPath = SearchPath.of(name);
-resolveSearchPath();
+      resolveSearchPath();
     });
   }
 

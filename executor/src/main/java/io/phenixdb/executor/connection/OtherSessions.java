@@ -1,7 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import java.util.List;
-import java.util.Objects;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.lock.SessionLocks;
@@ -9,6 +7,8 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the statements of one session may do to it and to the others. */
@@ -58,7 +58,12 @@ final class OtherSessions implements SessionControl {
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
-    SessionInfo other = registry.ofDatabases().values().stream().map(each -> each.session(sessionId)).filter(Objects::nonNull).findAny().orElse(null);
+    SessionInfo other =
+        registry.ofDatabases().values().stream()
+            .map(each -> each.session(sessionId))
+            .filter(Objects::nonNull)
+            .findAny()
+            .orElse(null);
     if (other != null
         && !other.user().equals(session.user())
         && !session.isSuperuser(session.role())) {
@@ -76,7 +81,13 @@ final class OtherSessions implements SessionControl {
     return session.locks();
   }
 
-@Override public List<String> databases() { return session.databases().names(); }
+  @Override
+  public List<String> databases() {
+    return session.databases().names();
+  }
 
-@Override public List<String> searchPath() { return session.schemas(); }
+  @Override
+  public List<String> searchPath() {
+    return session.schemas();
+  }
 }

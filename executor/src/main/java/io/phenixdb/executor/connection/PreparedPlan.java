@@ -51,25 +51,32 @@ record PreparedPlan(
   static final class Confirmation {
     private static final long VALID_NANOS = 1_000_000_000L;
     private long nanos = System.nanoTime();
-private Epoch epoch;
+    private Epoch epoch;
 
-Confirmation(Epoch epoch) { this.epoch = epoch; }
+    Confirmation(Epoch epoch) {
+      this.epoch = epoch;
+    }
 
-boolean recent() { return !epoch.ended && System.nanoTime() - nanos < VALID_NANOS; }
+    boolean recent() {
+      return !epoch.ended && System.nanoTime() - nanos < VALID_NANOS;
+    }
 
-void renew(Epoch current) { epoch = current;
+    void renew(Epoch current) {
+      epoch = current;
       nanos = System.nanoTime();
     }
   }
 
   /** A time in which the session's settings for planning stay the same. Confined to the session. */
-static final class Epoch {
-private boolean ended;
+  static final class Epoch {
+    private boolean ended;
 
-void end() { ended = true; }
-}
+    void end() {
+      ended = true;
+    }
+  }
 
-/** The runnable form of a statement. */
+  /** The runnable form of a statement. */
   sealed interface Body {}
 
   /**
@@ -216,7 +223,7 @@ void end() { ended = true; }
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
       case Command.Script ignored -> StatementKind.DEFINITION;
       case Command.CreateDatabase _, Command.DropDatabase _ -> StatementKind.DEFINITION;
-case Command.InSteps ignored -> StatementKind.DEFINITION;
+      case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
       case Command.SetFinalBefore ignored -> StatementKind.DEFINITION;

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
@@ -191,9 +191,18 @@ final class SessionCommandContext implements CommandContext {
     session.locks().releaseAll();
   }
 
-@Override public Databases databases() { return services.databases(); }
+  @Override
+  public Databases databases() {
+    return services.databases();
+  }
 
-@Override public String databaseName() { return services.databaseName(); }
+  @Override
+  public String databaseName() {
+    return services.databaseName();
+  }
 
-@Override public void afterCommit(Runnable step) { transactions.afterCommit(step); }
+  @Override
+  public void afterCommit(Runnable step) {
+    transactions.afterCommit(step);
+  }
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.IsolationNames;
+import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.value.DateStyle;
@@ -321,6 +321,4 @@ final class SessionOptions {
   private static String onOff(boolean value) {
     return value ? "on" : "off";
   }
-
-  
 }

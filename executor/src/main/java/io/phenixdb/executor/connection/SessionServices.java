@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.MemoryBudget;
@@ -8,6 +7,7 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.parallel.WorkerPool;
 import io.phenixdb.executor.session.CommandRunner;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SessionDefaults;
@@ -35,7 +35,8 @@ import java.time.Clock;
  * @param defaults what a session has that did not SET it
  */
 public record SessionServices(
-    String databaseName, Databases databases,
+    String databaseName,
+    Databases databases,
     String version,
     StorageEngine engine,
     Durability durability,

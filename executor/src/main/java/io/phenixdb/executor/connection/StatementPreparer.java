@@ -56,8 +56,8 @@ final class StatementPreparer {
   private final NamedStatements named = new NamedStatements();
   private final String temporarySchema;
   private List<String> laterSchemas = List.of();
-private PreparedPlan.Epoch epoch = new PreparedPlan.Epoch();
-private boolean rewrites = true;
+  private PreparedPlan.Epoch epoch = new PreparedPlan.Epoch();
+  private boolean rewrites = true;
   private boolean postgresNames;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
@@ -280,7 +280,10 @@ private boolean rewrites = true;
       LongSupplier newObjectId,
       boolean internal) {
     return new PlanningContext(
-        catalog, schema, laterSchemas, temporarySchema,
+        catalog,
+        schema,
+        laterSchemas,
+        temporarySchema,
         rightsOf(user, catalog),
         services.statistics(),
         newObjectId,
@@ -341,11 +344,14 @@ private boolean rewrites = true;
   }
 
   /** Sets the schemas that come after the current one in the search path. */
-void setLaterSchemas(List<String> schemas) {
-if (!laterSchemas.equals(schemas)) { laterSchemas = schemas; clear(); }
-}
+  void setLaterSchemas(List<String> schemas) {
+    if (!laterSchemas.equals(schemas)) {
+      laterSchemas = schemas;
+      clear();
+    }
+  }
 
-/** Whether statements call the default schema as PostgreSQL does; forgets all plans. */
+  /** Whether statements call the default schema as PostgreSQL does; forgets all plans. */
   void setPostgresNames(boolean wanted) {
     postgresNames = wanted;
     clear();
@@ -359,8 +365,8 @@ if (!laterSchemas.equals(schemas)) { laterSchemas = schemas; clear(); }
 
   /** Forgets all plans. */
   void clear() {
-epoch.end();
-epoch = new PreparedPlan.Epoch();
+    epoch.end();
+    epoch = new PreparedPlan.Epoch();
     plans.clear();
     templates.clear();
   }

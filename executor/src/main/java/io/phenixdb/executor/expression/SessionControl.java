@@ -1,7 +1,7 @@
 package io.phenixdb.executor.expression;
 
-import java.util.List;
 import io.phenixdb.executor.lock.SessionLocks;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement may do to sessions, its own among them. Thread-safe. */
@@ -28,12 +28,12 @@ public interface SessionControl {
   String change(String setting, @Nullable String value, boolean local);
 
   /** The names of the databases of the server. */
-List<String> databases();
+  List<String> databases();
 
-/** The schemas of the setting search_path that exist, in order. */
-List<String> searchPath();
+  /** The schemas of the setting search_path that exist, in order. */
+  List<String> searchPath();
 
-/** The advisory locks of the session. */
+  /** The advisory locks of the session. */
   SessionLocks locks();
 
   /** The channels as the session uses them. */

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.executor.session.Databases;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
@@ -22,9 +22,12 @@ public record ForwardingDatabase(Database node) implements Database {
     return new ForwardingSession(node, user);
   }
 
-  @Override public Databases databases() { return node.databases(); }
+  @Override
+  public Databases databases() {
+    return node.databases();
+  }
 
-@Override
+  @Override
   public StorageEngine engine() {
     return node.engine();
   }

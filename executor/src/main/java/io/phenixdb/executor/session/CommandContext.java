@@ -29,15 +29,15 @@ public interface CommandContext {
   StorageEngine engine();
 
   /** All databases of the server. */
-Databases databases();
+  Databases databases();
 
-/** The name of the session's database. */
-String databaseName();
+  /** The name of the session's database. */
+  String databaseName();
 
-/** Has a step taken when the transaction has committed. */
-void afterCommit(Runnable step);
+  /** Has a step taken when the transaction has committed. */
+  void afterCommit(Runnable step);
 
-/** What is set for all sessions. */
+  /** What is set for all sessions. */
   SystemSettings systemSettings();
 
   /** The transaction of a command whose placement is not OUTSIDE. */

@@ -20,17 +20,20 @@ public interface Database extends AutoCloseable {
   }
 
   /** All databases of its server. */
-Databases databases();
+  Databases databases();
 
-/** The database of its server that a client names; itself for an empty name. 3D000 when there is none. */
-@SuppressWarnings("ReferenceEquality")
-default Database sibling(String name) {
-Database found = name.isEmpty() ? this : databases().get(name);
-// What stands before a database, as on a node of a cluster, stays before it.
-return found.engine() == engine() ? this : found;
-}
+  /**
+   * The database of its server that a client names; itself for an empty name. 3D000 when there is
+   * none.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  default Database sibling(String name) {
+    Database found = name.isEmpty() ? this : databases().get(name);
+    // What stands before a database, as on a node of a cluster, stays before it.
+    return found.engine() == engine() ? this : found;
+  }
 
-/** A new session. */
+  /** A new session. */
   Session connect(String user);
 
   /** The storage engine behind it. */

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.session;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.phenixdb.executor.lock.AdvisoryLocks;
 import io.phenixdb.executor.notification.Channels;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,8 +20,9 @@ public final class SessionRegistry {
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
   private final AtomicLong lastId;
 
-/** The registries of the databases of the server, by their names; all share the map. */
-private final Map<String, SessionRegistry> databases;
+  /** The registries of the databases of the server, by their names; all share the map. */
+  private final Map<String, SessionRegistry> databases;
+
   private final IdleTransactions idleTransactions;
 
   /**
@@ -33,7 +34,10 @@ private final Map<String, SessionRegistry> databases;
     this(new AtomicLong(), new ConcurrentHashMap<>(), onFailure);
   }
 
-  private SessionRegistry(AtomicLong lastId, Map<String, SessionRegistry> databases, Runnable onFailure) { this.lastId = lastId; this.databases = databases;
+  private SessionRegistry(
+      AtomicLong lastId, Map<String, SessionRegistry> databases, Runnable onFailure) {
+    this.lastId = lastId;
+    this.databases = databases;
     this.idleTransactions = new IdleTransactions(this, new Scheduler(onFailure));
   }
 
@@ -43,22 +47,39 @@ private final Map<String, SessionRegistry> databases;
    */
   public static SessionRegistry ofNode(Runnable onFailure) {
     return new SessionRegistry(
-        new AtomicLong(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2)), new ConcurrentHashMap<>(), onFailure); }
+        new AtomicLong(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2)),
+        new ConcurrentHashMap<>(),
+        onFailure);
+  }
 
-/** A registry for another database of the same server; no two of their sessions have one number. */
-public SessionRegistry sibling(Runnable onFailure) { return new SessionRegistry(lastId, databases, onFailure); }
+  /**
+   * A registry for another database of the same server; no two of their sessions have one number.
+   */
+  public SessionRegistry sibling(Runnable onFailure) {
+    return new SessionRegistry(lastId, databases, onFailure);
+  }
 
-/** Lets the sessions of the server's other databases see these, under the name of their database. */
-public void publish(String database) { databases.put(database, this); }
+  /**
+   * Lets the sessions of the server's other databases see these, under the name of their database.
+   */
+  public void publish(String database) {
+    databases.put(database, this);
+  }
 
-/** A database has closed. */
-public void forgetDatabase(String database) { databases.remove(database); }
+  /** A database has closed. */
+  public void forgetDatabase(String database) {
+    databases.remove(database);
+  }
 
-/** The registries of all open databases of the server, by their names. */
-public Map<String, SessionRegistry> ofDatabases() { return new TreeMap<>(databases); }
+  /** The registries of all open databases of the server, by their names. */
+  public Map<String, SessionRegistry> ofDatabases() {
+    return new TreeMap<>(databases);
+  }
 
-/** How many sessions a database of the server has. */
-public int countOf(String database) { return databases.get(database) instanceof SessionRegistry other ? other.size() : 0; }
+  /** How many sessions a database of the server has. */
+  public int countOf(String database) {
+    return databases.get(database) instanceof SessionRegistry other ? other.size() : 0;
+  }
 
   /** The advisory locks of all sessions. */
   public AdvisoryLocks locks() {

@@ -177,7 +177,10 @@ public record SettingDefinition(
             "The zone in which timestamps with time zone are shown.",
             SettingDefinition::zone),
         new SettingDefinition(
-            SEARCH_PATH, "main", "The schemas in which unqualified names are looked up; objects are created in the first.", v -> v),
+            SEARCH_PATH,
+            "main",
+            "The schemas in which unqualified names are looked up; objects are created in the first.",
+            v -> v),
         new SettingDefinition(
             CATALOG_NAMES,
             "standard",
@@ -306,16 +309,21 @@ public record SettingDefinition(
         free("escape_string_warning", "on", "Accepted; has no effect."),
         free("synchronize_seqscans", "on", "Accepted; has no effect."),
         free("transaction_timeout", "0", "Accepted; has no effect."),
-free("jit", "off", "Accepted; has no effect."),
-free("maintenance_work_mem", "64MB", "Accepted; has no effect."),
-free("plan_cache_mode", "auto", "Accepted; has no effect."),
-free("enable_seqscan", "on", "Accepted; has no effect."),
-free("enable_indexscan", "on", "Accepted; has no effect."),
-accepted("max_identifier_length", "63", "The length to which clients cut the names that they make up.", "63"),
-accepted("lc_collate", "C", "Texts are ordered by their code points.", "c"),
-accepted("lc_ctype", "C.UTF-8", "Letters of all scripts have upper and lower case.", "c.utf-8"),
-free("lc_messages", "C", "Messages are always in English."),
-accepted("password_encryption", "scram-sha-256", "Always scram-sha-256.", "scram-sha-256"));
+        free("jit", "off", "Accepted; has no effect."),
+        free("maintenance_work_mem", "64MB", "Accepted; has no effect."),
+        free("plan_cache_mode", "auto", "Accepted; has no effect."),
+        free("enable_seqscan", "on", "Accepted; has no effect."),
+        free("enable_indexscan", "on", "Accepted; has no effect."),
+        accepted(
+            "max_identifier_length",
+            "63",
+            "The length to which clients cut the names that they make up.",
+            "63"),
+        accepted("lc_collate", "C", "Texts are ordered by their code points.", "c"),
+        accepted(
+            "lc_ctype", "C.UTF-8", "Letters of all scripts have upper and lower case.", "c.utf-8"),
+        free("lc_messages", "C", "Messages are always in English."),
+        accepted("password_encryption", "scram-sha-256", "Always scram-sha-256.", "scram-sha-256"));
   }
 
   private static SettingDefinition accepted(

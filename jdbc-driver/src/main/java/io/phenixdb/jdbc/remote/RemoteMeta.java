@@ -138,7 +138,8 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
   public void openConnection(ConnectionHandle connection, Map<String, String> info) {
     Map<String, String> sent = new HashMap<>();
     for (ConnectionProperty property :
-        List.of(ConnectionProperty.USER, ConnectionProperty.PASSWORD, ConnectionProperty.DATABASE)) {
+        List.of(
+            ConnectionProperty.USER, ConnectionProperty.PASSWORD, ConnectionProperty.DATABASE)) {
       String value = info.get(property.propertyName());
       if (value != null) {
         sent.put(property.propertyName(), value);

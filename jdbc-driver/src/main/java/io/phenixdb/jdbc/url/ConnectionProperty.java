@@ -29,7 +29,7 @@ public enum ConnectionProperty {
       "",
       "file of the master keys that a database in a directory is encrypted with"),
   DATABASE("database", "", "a database that CREATE DATABASE has made; the main one if empty"),
-SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
+  SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
   SSL("ssl", "false", "whether the server is reached over TLS"),
   SSL_TRUST(
       "sslTrust",

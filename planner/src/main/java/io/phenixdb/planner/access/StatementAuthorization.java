@@ -171,8 +171,8 @@ public final class StatementAuthorization {
                   check.require(
                       lock.strength() == null ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
-case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");
-case Command.DropDatabase ignored -> check.requireExternalAccess("drop databases");
+      case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");
+      case Command.DropDatabase ignored -> check.requireExternalAccess("drop databases");
       case Command.Script ignored -> {} // each statement is checked when it is planned
       case Command.SetConstraints ignored -> {}
       case Command.RunProcedure ignored -> {} // its statements are checked as they run

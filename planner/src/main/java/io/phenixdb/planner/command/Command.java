@@ -258,18 +258,24 @@ public sealed interface Command extends PlannedStatement {
       implements Command {}
 
   /**
- * CREATE DATABASE.
- *
- * @param template the database to copy, or null
- * @param owner the role that owns its default schema, or null
- * @param notice a sentence for a SQLWarning, or null
- */
-record CreateDatabase(String name, @Nullable String template, @Nullable String owner, boolean ifNotExists, @Nullable String notice) implements Command {}
+   * CREATE DATABASE.
+   *
+   * @param template the database to copy, or null
+   * @param owner the role that owns its default schema, or null
+   * @param notice a sentence for a SQLWarning, or null
+   */
+  record CreateDatabase(
+      String name,
+      @Nullable String template,
+      @Nullable String owner,
+      boolean ifNotExists,
+      @Nullable String notice)
+      implements Command {}
 
-/** DROP DATABASE; with {@code force} it ends the sessions of the database. */
-record DropDatabase(String name, boolean ifExists, boolean force) implements Command {}
+  /** DROP DATABASE; with {@code force} it ends the sessions of the database. */
+  record DropDatabase(String name, boolean ifExists, boolean force) implements Command {}
 
-record Checkpoint() implements Command {}
+  record Checkpoint() implements Command {}
 
   /** CHECK DATABASE: one row a problem, columns severity and message. */
   record CheckDatabase() implements Command {}

@@ -67,8 +67,8 @@ public final class StatementTag {
     return switch (command) {
       case Command.ChangeCatalog change -> change.tag();
       case Command.InSteps all -> all.tag();
-case Command.CreateDatabase ignored -> "CREATE DATABASE";
-case Command.DropDatabase ignored -> "DROP DATABASE";
+      case Command.CreateDatabase ignored -> "CREATE DATABASE";
+      case Command.DropDatabase ignored -> "DROP DATABASE";
       case Command.Script script -> script.tag();
       case Command.ChangeAndFill change -> changeAndFill(change.changes());
       case Command.CreateTableAs ignored -> SELECT;

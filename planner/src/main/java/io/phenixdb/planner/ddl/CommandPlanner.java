@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl;
 
-import io.phenixdb.planner.ddl.session.DatabasePlanner;
-import io.phenixdb.parser.statement.DatabaseStatement;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
@@ -48,6 +46,7 @@ import io.phenixdb.parser.statement.CheckDatabase;
 import io.phenixdb.parser.statement.Checkpoint;
 import io.phenixdb.parser.statement.CommitTransaction;
 import io.phenixdb.parser.statement.CreateSavepoint;
+import io.phenixdb.parser.statement.DatabaseStatement;
 import io.phenixdb.parser.statement.DeallocateNamed;
 import io.phenixdb.parser.statement.DescribeQuery;
 import io.phenixdb.parser.statement.DescribeTable;
@@ -106,6 +105,7 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.session.BackupPlanner;
 import io.phenixdb.planner.ddl.session.CopyPlanner;
+import io.phenixdb.planner.ddl.session.DatabasePlanner;
 import io.phenixdb.planner.ddl.session.NamedStatementPlanner;
 import io.phenixdb.planner.ddl.session.SessionPlanner;
 import io.phenixdb.planner.ddl.session.ShowPlanner;
@@ -151,7 +151,7 @@ public final class CommandPlanner {
       case AdvanceConsumer advance -> firstConsumer(advance, scope);
       case Reindex reindex -> new IndexRenewal(scope).plan(reindex);
       case DatabaseStatement database -> DatabasePlanner.plan(database, scope);
-case CreateIndex create -> new IndexPlanner(scope).plan(create);
+      case CreateIndex create -> new IndexPlanner(scope).plan(create);
       case CreateVectorIndex create -> new VectorIndexPlanner(scope).plan(create);
       case CreateTextIndex create -> new TextIndexPlanner(scope).plan(create);
       case CreateView create -> new ViewPlanner(scope).plan(create);

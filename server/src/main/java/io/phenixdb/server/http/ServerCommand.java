@@ -256,7 +256,7 @@ public final class ServerCommand implements Callable<Integer> {
         Database database = cluster.forClients(opener.apply(databaseOptions()));
         PhenixServer server = PhenixServer.start(database, options, this::source)) {
       openOthers(database);
-log.follow(database, source("log_statements"));
+      log.follow(database, source("log_statements"));
       Runtime.getRuntime().addShutdownHook(hook);
       signals.take();
       out.println("PhenixDB serves " + data + " at " + server.jdbcUrl());
@@ -273,14 +273,21 @@ log.follow(database, source("log_statements"));
     removeHook(hook);
   }
 
-  /** A database does its background work while it is open. One that cannot be opened keeps no other from being served. */
-private static void openOthers(Database main) {
-for (String name : main.databases().names()) {
-try { var unused = main.sibling(name); } catch (DatabaseException e) { LOG.warning("database " + name + " cannot be opened: " + e.getMessage()); }
-}
-}
+  /**
+   * A database does its background work while it is open. One that cannot be opened keeps no other
+   * from being served.
+   */
+  private static void openOthers(Database main) {
+    for (String name : main.databases().names()) {
+      try {
+        var unused = main.sibling(name);
+      } catch (DatabaseException e) {
+        LOG.warning("database " + name + " cannot be opened: " + e.getMessage());
+      }
+    }
+  }
 
-/** Where the value of an option comes from, by its name in the configuration file. */
+  /** Where the value of an option comes from, by its name in the configuration file. */
   private SettingSource source(String key) {
     ParseResult given = spec.commandLine().getParseResult();
     if (given != null && given.hasMatchedOption("--" + key.replace('_', '-'))) {

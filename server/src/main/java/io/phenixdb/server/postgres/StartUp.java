@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 
 /** Begins sessions with what clients tell at first: database and settings. Stateless. */
 final class StartUp {
-  
 
   private static final Set<String> NO_SETTINGS =
       Set.of("user", "database", "options", "replication");
@@ -25,20 +24,20 @@ final class StartUp {
   private StartUp() {}
 
   /**
- * The database that the client wants.
- *
- * @throws DatabaseException 3D000 for one that does not exist, 0A000 for a stream of replication
- */
-static Database database(Database main, Opening.Session opening) {
-Map<String, String> parameters = opening.parameters();
-String wanted = parameters.getOrDefault("database", parameters.getOrDefault("user", ""));
+   * The database that the client wants.
+   *
+   * @throws DatabaseException 3D000 for one that does not exist, 0A000 for a stream of replication
+   */
+  static Database database(Database main, Opening.Session opening) {
+    Map<String, String> parameters = opening.parameters();
+    String wanted = parameters.getOrDefault("database", parameters.getOrDefault("user", ""));
     if (!Set.of("", "false", "off", "no", "0")
         .contains(parameters.getOrDefault("replication", ""))) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "there is no replication by this protocol; CHANGES('table') tells what has changed");
     }
-return main.sibling(wanted);
+    return main.sibling(wanted);
   }
 
   /**

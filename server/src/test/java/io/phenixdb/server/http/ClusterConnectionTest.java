@@ -218,9 +218,14 @@ class ClusterConnectionTest {
         1, databases.getFirst().metrics().get("phenix.cluster.standstill").gauge().value());
   }
 
-@Test void aClusterHasOneDatabase() throws SQLException {
- try (Connection connection = DriverManager.getConnection(url()); Statement statement = connection.createStatement()) {
-  assertEquals("0A000", assertThrows(SQLException.class, () -> statement.execute("CREATE DATABASE other")).getSQLState());
- }
-}
+  @Test
+  void aClusterHasOneDatabase() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url());
+        Statement statement = connection.createStatement()) {
+      assertEquals(
+          "0A000",
+          assertThrows(SQLException.class, () -> statement.execute("CREATE DATABASE other"))
+              .getSQLState());
+    }
+  }
 }

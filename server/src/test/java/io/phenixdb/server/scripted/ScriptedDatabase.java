@@ -1,9 +1,9 @@
 package io.phenixdb.server.scripted;
 
-import io.phenixdb.executor.session.Databases;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
@@ -156,5 +156,8 @@ public final class ScriptedDatabase implements Database {
     meters.close();
   }
 
-@Override public Databases databases() { throw new UnsupportedOperationException("there is one database"); }
+  @Override
+  public Databases databases() {
+    throw new UnsupportedOperationException("there is one database");
+  }
 }

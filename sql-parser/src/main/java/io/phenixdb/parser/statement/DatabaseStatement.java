@@ -1,46 +1,76 @@
 package io.phenixdb.parser.statement;
 
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.Texts;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.SqlWriter;
-import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.Texts;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
 /** {@code CREATE DATABASE} and {@code DROP DATABASE}. */
 public final class DatabaseStatement extends Statement {
-private final boolean create;
-private final boolean conditional;
-private final SqlIdentifier name;
-private final SqlNodeList options;
+  private final boolean create;
+  private final boolean conditional;
+  private final SqlIdentifier name;
+  private final SqlNodeList options;
 
-/**
- * Creates the node.
- *
- * @param conditional whether IF EXISTS or IF NOT EXISTS is written
- */
-public DatabaseStatement(SqlParserPos position, boolean create, boolean conditional, SqlIdentifier name, SqlNodeList options) {
-super(position); this.create = create; this.conditional = conditional; this.name = name; this.options = options;
-}
+  /**
+   * Creates the node.
+   *
+   * @param conditional whether IF EXISTS or IF NOT EXISTS is written
+   */
+  public DatabaseStatement(
+      SqlParserPos position,
+      boolean create,
+      boolean conditional,
+      SqlIdentifier name,
+      SqlNodeList options) {
+    super(position);
+    this.create = create;
+    this.conditional = conditional;
+    this.name = name;
+    this.options = options;
+  }
 
-/** Returns whether it is CREATE. */
-public boolean creates() { return create; }
+  /** Returns whether it is CREATE. */
+  public boolean creates() {
+    return create;
+  }
 
-/** Returns whether finding nothing to do is no error. */
-public boolean conditional() { return conditional; }
+  /** Returns whether finding nothing to do is no error. */
+  public boolean conditional() {
+    return conditional;
+  }
 
-/** Returns the simple name. */
-public SqlIdentifier name() { return name; }
+  /** Returns the simple name. */
+  public SqlIdentifier name() {
+    return name;
+  }
 
-/** Returns the options, each an {@link OptionEntry}. */
-public SqlNodeList options() { return options; }
+  /** Returns the options, each an {@link OptionEntry}. */
+  public SqlNodeList options() {
+    return options;
+  }
 
-@Override public String title() { return create ? "CREATE DATABASE" : "DROP DATABASE"; }
+  @Override
+  public String title() {
+    return create ? "CREATE DATABASE" : "DROP DATABASE";
+  }
 
-@Override protected List<Object> attributes() { return List.of(create, conditional, name.names, options.toString()); }
+  @Override
+  protected List<Object> attributes() {
+    return List.of(create, conditional, name.names, options.toString());
+  }
 
-@Override protected void write(SqlWriter writer) {
-Texts.clause(writer, title() + (!conditional ? "" : create ? " IF NOT EXISTS" : " IF EXISTS"), name);
-if (create) { options.forEach(option -> Texts.write(writer, option)); } else if (!options.isEmpty()) { Texts.listClause(writer, "WITH", options); }
-}
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(
+        writer, title() + (!conditional ? "" : create ? " IF NOT EXISTS" : " IF EXISTS"), name);
+    if (create) {
+      options.forEach(option -> Texts.write(writer, option));
+    } else if (!options.isEmpty()) {
+      Texts.listClause(writer, "WITH", options);
+    }
+  }
 }

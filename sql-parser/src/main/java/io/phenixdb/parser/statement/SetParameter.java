@@ -1,14 +1,14 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Identifiers;
-import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -77,19 +77,25 @@ public final class SetParameter extends Statement {
     }
   }
 
-/**
- * The values of a list as one text. Schemas are spelled as names.
- *
- * @param before the first value, or the text of those so far
- */
-public static SqlNode list(SqlIdentifier setting, SqlNode before, SqlNode next) {
-boolean names = setting.getSimple().equalsIgnoreCase("search_path");
-return SqlLiteral.createCharString(item(before, names) + ", " + item(next, names), before.getParserPosition());
-}
+  /**
+   * The values of a list as one text. Schemas are spelled as names.
+   *
+   * @param before the first value, or the text of those so far
+   */
+  public static SqlNode list(SqlIdentifier setting, SqlNode before, SqlNode next) {
+    boolean names = setting.getSimple().equalsIgnoreCase("search_path");
+    return SqlLiteral.createCharString(
+        item(before, names) + ", " + item(next, names), before.getParserPosition());
+  }
 
-/** A text with a comma is a list already. */
-private static String item(SqlNode value, boolean isName) {
-String text = value instanceof SqlIdentifier name ? name.getSimple() : String.valueOf(((SqlLiteral) value).toValue());
-return isName && (value instanceof SqlIdentifier || !text.contains(",")) ? Identifiers.text(text) : text;
-}
+  /** A text with a comma is a list already. */
+  private static String item(SqlNode value, boolean isName) {
+    String text =
+        value instanceof SqlIdentifier name
+            ? name.getSimple()
+            : String.valueOf(((SqlLiteral) value).toValue());
+    return isName && (value instanceof SqlIdentifier || !text.contains(","))
+        ? Identifiers.text(text)
+        : text;
+  }
 }

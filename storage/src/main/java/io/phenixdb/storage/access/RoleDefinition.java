@@ -47,6 +47,8 @@ public record RoleDefinition(
     return "role " + name;
   }
 
-/** A role that cannot log in and has no attributes. */
-public static RoleDefinition plain(String name) { return new RoleDefinition(name, false, false, false, null, List.of()); }
+  /** A role that cannot log in and has no attributes. */
+  public static RoleDefinition plain(String name) {
+    return new RoleDefinition(name, false, false, false, null, List.of());
+  }
 }

@@ -273,7 +273,8 @@ public final class DatabaseFiles {
     } else if (manifest.databaseId() == null) {
       manifest = manifest.withDatabaseId(newDatabaseId());
     }
-    HotBudget hotBudget = new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
+    HotBudget hotBudget =
+        new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
     SegmentStores depot =
         SegmentStores.in(
             directory.disk(),

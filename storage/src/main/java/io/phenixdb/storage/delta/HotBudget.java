@@ -1,12 +1,12 @@
 package io.phenixdb.storage.delta;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that the newest rows of an engine may take: delta chunks, key indexes, and the rows
@@ -36,7 +36,7 @@ public final class HotBudget {
   private static final int FULL_DELTA_SHARE = 2;
 
   private final long limitBytes;
-private final @Nullable HotShare share;
+  private final @Nullable HotShare share;
   private final AtomicLong used = new AtomicLong();
   private final AtomicLong freezable = new AtomicLong();
   private final AtomicLong keys = new AtomicLong();
@@ -48,14 +48,21 @@ private final @Nullable HotShare share;
   private volatile Runnable growth = () -> {};
 
   /** A budget of so many bytes. */
-  public HotBudget(long limitBytes) { this(limitBytes, null); }
+  public HotBudget(long limitBytes) {
+    this(limitBytes, null);
+  }
 
-/** A budget whose limit holds for it together with those of other engines, unless {@code share} is null. */
-public HotBudget(long limitBytes, @Nullable HotShare share) {
-this.share = share;
+  /**
+   * A budget whose limit holds for it together with those of other engines, unless {@code share} is
+   * null.
+   */
+  public HotBudget(long limitBytes, @Nullable HotShare share) {
+    this.share = share;
     this.limitBytes = limitBytes;
     this.toldShareBytes = limitBytes / TOLD_SHARE;
-if (share != null) { share.join(this); }
+    if (share != null) {
+      share.join(this);
+    }
   }
 
   /** A budget that only counts. */
@@ -116,9 +123,14 @@ if (share != null) { share.join(this); }
     }
     used.addAndGet(-bytes);
     BooleanSupplier full = () -> used.get() + usedByOthers() + bytes > limitBytes;
-if (isFreezable()) { freeze.accept(() -> isFreezable() && full.getAsBoolean()); }
-for (HotBudget other : others()) { other.freeze.accept(() -> other.freezable.get() > 0 && full.getAsBoolean()); }
-if (used.addAndGet(bytes) + usedByOthers() > limitBytes) { long now = used.addAndGet(-bytes) + usedByOthers();
+    if (isFreezable()) {
+      freeze.accept(() -> isFreezable() && full.getAsBoolean());
+    }
+    for (HotBudget other : others()) {
+      other.freeze.accept(() -> other.freezable.get() > 0 && full.getAsBoolean());
+    }
+    if (used.addAndGet(bytes) + usedByOthers() > limitBytes) {
+      long now = used.addAndGet(-bytes) + usedByOthers();
       throw new DatabaseException(
           SqlState.OUT_OF_MEMORY,
           "the memory for new rows is used up: "
@@ -132,15 +144,19 @@ if (used.addAndGet(bytes) + usedByOthers() > limitBytes) { long now = used.addAn
     }
   }
 
-  private List<HotBudget> others() { return share == null ? List.of() : share.others(); }
+  private List<HotBudget> others() {
+    return share == null ? List.of() : share.others();
+  }
 
-private long usedByOthers() {
-long bytes = 0;
-for (HotBudget other : others()) { bytes += other.usedBytes(); }
-return bytes;
-}
+  private long usedByOthers() {
+    long bytes = 0;
+    for (HotBudget other : others()) {
+      bytes += other.usedBytes();
+    }
+    return bytes;
+  }
 
-private boolean isFreezable() {
+  private boolean isFreezable() {
     return freezable.get() + keys.get() >= limitBytes / MIN_FREEZABLE_SHARE;
   }
 

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.delta.HotShare;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How much memory an engine's newest rows may take: delta, key indexes, uncommitted rows.
@@ -24,12 +24,16 @@ public record HotMemory(long budgetBytes, Overflow overflow, @Nullable HotShare 
   }
 
   /** A limit for one engine. */
-public HotMemory(long budgetBytes, Overflow overflow) { this(budgetBytes, overflow, null); }
+  public HotMemory(long budgetBytes, Overflow overflow) {
+    this(budgetBytes, overflow, null);
+  }
 
-/** The same limit for several engines together. */
-public HotMemory sharedBy(HotShare part) { return new HotMemory(budgetBytes, overflow, part); }
+  /** The same limit for several engines together. */
+  public HotMemory sharedBy(HotShare part) {
+    return new HotMemory(budgetBytes, overflow, part);
+  }
 
-/** What happens at the limit. */
+  /** What happens at the limit. */
   public enum Overflow {
     /** The statement fails with 53200. */
     ERROR,

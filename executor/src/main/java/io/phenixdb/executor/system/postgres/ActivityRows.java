@@ -20,14 +20,19 @@ final class ActivityRows {
     this.context = context;
   }
 
-  void activity(CatalogRows rows) { sessions.ofDatabases().forEach((database, registry) -> activity(rows, database, registry)); }
+  void activity(CatalogRows rows) {
+    sessions.ofDatabases().forEach((database, registry) -> activity(rows, database, registry));
+  }
 
-private void activity(CatalogRows rows, String database, SessionRegistry registry) { for (SessionInfo session : registry.sessions()) {
+  private void activity(CatalogRows rows, String database, SessionRegistry registry) {
+    for (SessionInfo session : registry.sessions()) {
       StatementActivity running = session.running().stream().findFirst().orElse(null);
       boolean shown = isShown(session);
       rows.add(
           "datid",
-          ServerRows.databaseOid(database, context), "datname", database,
+          ServerRows.databaseOid(database, context),
+          "datname",
+          database,
           "pid",
           session.id(),
           "usesysid",
@@ -64,11 +69,36 @@ private void activity(CatalogRows rows, String database, SessionRegistry registr
     return millis == 0 ? null : Long.valueOf(millis * 1000);
   }
 
-  /** Advisory locks, and the lock that each transaction has on itself; those of rows and tables are not listed. */
-void locks(CatalogRows rows) {
-sessions.locks().requests().forEach((request, granted) -> rows.add("locktype", "advisory", "database", ServerRows.databaseOid(context.catalogName(), context),
-"classid", request.key().number() >>> Integer.SIZE, "objid", Integer.toUnsignedLong((int) request.key().number()), "objsubid", request.key().pair() ? 2 : 1,
-"virtualtransaction", request.sessionId() + "/1", "pid", request.sessionId(), "mode", request.shared() ? "ShareLock" : "ExclusiveLock", "granted", granted, "fastpath", false));
+  /**
+   * Advisory locks, and the lock that each transaction has on itself; those of rows and tables are
+   * not listed.
+   */
+  void locks(CatalogRows rows) {
+    sessions
+        .locks()
+        .requests()
+        .forEach((request, granted) ->
+            rows.add(
+                "locktype",
+                "advisory",
+                "database",
+                ServerRows.databaseOid(context.catalogName(), context),
+                "classid",
+                request.key().number() >>> Integer.SIZE,
+                "objid",
+                Integer.toUnsignedLong((int) request.key().number()),
+                "objsubid",
+                request.key().pair() ? 2 : 1,
+                "virtualtransaction",
+                request.sessionId() + "/1",
+                "pid",
+                request.sessionId(),
+                "mode",
+                request.shared() ? "ShareLock" : "ExclusiveLock",
+                "granted",
+                granted,
+                "fastpath",
+                false));
     for (SessionInfo session : sessions.sessions()) {
       if (session.inTransaction()) {
         rows.add(

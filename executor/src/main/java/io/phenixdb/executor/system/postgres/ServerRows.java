@@ -28,17 +28,26 @@ final class ServerRows {
     this.context = context;
   }
 
-  /** The OID of a database: a fixed one for the main database, else one that follows from its name. */
-static long databaseOid(String name, ExecutionContext context) {
-return name.equals(context.sessions().databases().getFirst()) ? DATABASE_OID : 1 << 30 | (name.hashCode() & (1 << 30) - 1);
-}
+  /**
+   * The OID of a database: a fixed one for the main database, else one that follows from its name.
+   */
+  static long databaseOid(String name, ExecutionContext context) {
+    return name.equals(context.sessions().databases().getFirst())
+        ? DATABASE_OID
+        : 1 << 30 | (name.hashCode() & (1 << 30) - 1);
+  }
 
-/** The databases of the server. */
-void databases(CatalogRows rows) { context.sessions().databases().forEach(name -> database(rows, name)); }
+  /** The databases of the server. */
+  void databases(CatalogRows rows) {
+    context.sessions().databases().forEach(name -> database(rows, name));
+  }
 
-private void database(CatalogRows rows, String name) {
+  private void database(CatalogRows rows, String name) {
     rows.add(
-        "oid", databaseOid(name, context), "datname", name,
+        "oid",
+        databaseOid(name, context),
+        "datname",
+        name,
         "datdba",
         10,
         "encoding",

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl.session;
 
-import io.phenixdb.parser.tree.Identifiers;
-import org.apache.calcite.sql.SqlLiteral;
 import io.phenixdb.parser.statement.AlterNodes;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.BeginTransaction;
@@ -14,6 +12,7 @@ import io.phenixdb.parser.statement.SetParameter;
 import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.TransactionMode;
 import io.phenixdb.parser.statement.UseSchema;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -181,8 +181,11 @@ public final class SessionPlanner {
     SqlNode value = statement.value();
     if (value != null && (name.equals("schema") || name.equals("search_path"))) {
       String text = Options.text(value, value);
-boolean list = value instanceof SqlLiteral && text.contains(",");
-return name.equals("search_path") && (list || text.equals("$user") || scope.context().postgresNames()) ? new Command.SetOption(name, list || text.isEmpty() ? text : Identifiers.text(text)) : schema(value, text);
+      boolean list = value instanceof SqlLiteral && text.contains(",");
+      return name.equals("search_path")
+              && (list || text.equals("$user") || scope.context().postgresNames())
+          ? new Command.SetOption(name, list || text.isEmpty() ? text : Identifiers.text(text))
+          : schema(value, text);
     }
     if (name.equals("timezone") && value instanceof SqlIntervalLiteral interval) {
       return new Command.SetOption(name, zoneOf(interval));

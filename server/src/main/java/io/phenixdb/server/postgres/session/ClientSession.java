@@ -136,8 +136,8 @@ public final class ClientSession implements AutoCloseable {
       if (!skipping) {
         ready();
       } else { // The client may wait for the answer with Flush, which is passed over until Sync.
-out.flush();
-}
+        out.flush();
+      }
     } finally {
       arrivals.leave();
     }
