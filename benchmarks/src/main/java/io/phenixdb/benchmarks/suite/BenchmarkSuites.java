@@ -12,6 +12,8 @@ import io.phenixdb.benchmarks.graph.TwoHopBenchmark;
 import io.phenixdb.benchmarks.graph.WalkCountBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
+import io.phenixdb.benchmarks.oltp.SysbenchBenchmark;
+import io.phenixdb.benchmarks.oltp.TpccBenchmark;
 import io.phenixdb.benchmarks.remote.ClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ManyConnectionsBenchmark;
 import io.phenixdb.benchmarks.remote.PgbenchBenchmark;
@@ -29,6 +31,7 @@ import io.phenixdb.benchmarks.storage.DiskSpaceBenchmark;
 import io.phenixdb.benchmarks.storage.EncryptionBenchmark;
 import io.phenixdb.benchmarks.storage.HistoryBenchmark;
 import io.phenixdb.benchmarks.storage.KeyAccessBenchmark;
+import io.phenixdb.benchmarks.storage.KeyRangeBenchmark;
 import io.phenixdb.benchmarks.storage.KeyRotationBenchmark;
 import io.phenixdb.benchmarks.storage.LargeTableBenchmark;
 import io.phenixdb.benchmarks.storage.LargerThanMemoryBenchmark;
@@ -37,6 +40,7 @@ import io.phenixdb.benchmarks.storage.MixedUseBenchmark;
 import io.phenixdb.benchmarks.storage.RecoveryBenchmark;
 import io.phenixdb.benchmarks.storage.SaturatedReadBenchmark;
 import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
+import io.phenixdb.benchmarks.storage.SustainedUpdateBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
 import io.phenixdb.benchmarks.vector.ChangingVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
@@ -88,6 +92,10 @@ public final class BenchmarkSuites {
                 + " HSQLDB; a thousand connections; its start and memory",
             List.of(
                 new ServerBenchmark(), new ManyConnectionsBenchmark(), new ServerStartBenchmark())),
+        new BenchmarkSuite(
+            "oltp",
+            "TPC-C and sysbench's loads, beside PostgreSQL, H2 and SQLite; key ranges and sustained updates",
+            List.of(new TpccBenchmark(), new SysbenchBenchmark(), new KeyRangeBenchmark(), new SustainedUpdateBenchmark())),
         new BenchmarkSuite(
             "postgres",
             "PostgreSQL's driver and pgbench on the port for its clients, beside PostgreSQL",

@@ -48,8 +48,8 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
     }
   }
 
-  /** The template in which the given literals of a statement, in order, are parameters. */
-  static LiteralTemplate of(String sql, List<Literal> literals) {
+  /** The template of a text in which the given literals of a statement are {@link #blanked}. */
+ static LiteralTemplate of(String sql, String text, List<Literal> literals) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;
@@ -59,7 +59,7 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
       types.add(type(literal, value));
       rowCountDigits += literal.role() == Literal.Role.ROW_COUNT ? literal.text().length() : 0;
     }
-    return new LiteralTemplate(sql, new Key(blanked(sql, literals), types, rowCountDigits), values);
+    return new LiteralTemplate(sql, new Key(text, types, rowCountDigits), values);
   }
 
   /** A statement with {@code ?} for some of its literals. */

@@ -34,7 +34,8 @@ public final class StatementShapes {
   private record IndexLiterals(long catalogVersion, Set<String> texts) {}
 
   private static final class Shape {
-    final List<Literal> first;
+    final String text;
+final List<Literal> first;
 
     /** By position, whether the literal has differed from the first. A lost update is repeated. */
     final boolean[] varies;
@@ -42,7 +43,8 @@ public final class StatementShapes {
     /** Set when parameters in other places than values have failed. */
     volatile boolean valuesOnly;
 
-    Shape(List<Literal> first) {
+    Shape(String text, List<Literal> first) {
+this.text = text;
       this.first = first;
       this.varies = new boolean[first.size()];
     }
@@ -57,7 +59,7 @@ public final class StatementShapes {
     if (literals.isEmpty() || literals.size() > MAX_LITERALS) {
       return null;
     }
-    Shape shape = shapes.get(LiteralTemplate.blanked(sql, literals), text -> new Shape(literals));
+    Shape shape = shapes.get(LiteralTemplate.blanked(sql, literals), text -> new Shape(text, literals));
     Set<String> kept = indexLiterals(catalog);
     List<Literal> replaced = new ArrayList<>(literals.size());
     boolean differs = false;
@@ -73,7 +75,12 @@ public final class StatementShapes {
         replaced.add(literal);
       }
     }
-    return differs && !replaced.isEmpty() ? LiteralTemplate.of(sql, replaced) : null;
+    if (!differs || replaced.isEmpty()) {
+      return null;
+    }
+    // The same string object makes the later comparisons of keys cheap.
+    String text = replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
+    return LiteralTemplate.of(sql, text, replaced);
   }
 
   /** Takes note that a template cannot stand for its statement. */
