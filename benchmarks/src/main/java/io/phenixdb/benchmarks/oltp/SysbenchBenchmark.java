@@ -80,7 +80,8 @@ public final class SysbenchBenchmark implements Benchmark {
     }
 
     void pointSelect() throws SQLException {
-      terminal.transaction(false, () -> terminal.row("SELECT c FROM sbtest WHERE id = ?", id()).length == 1);
+      terminal.transaction(
+          false, () -> terminal.row("SELECT c FROM sbtest WHERE id = ?", id()).length == 1);
     }
 
     void readOnly() throws SQLException {

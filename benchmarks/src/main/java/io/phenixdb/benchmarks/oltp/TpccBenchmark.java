@@ -7,9 +7,9 @@ import io.phenixdb.benchmarks.suite.Workbench;
 import java.util.List;
 
 /**
- * TPC-C with two warehouses and four clients, after the specification. The
- * clients do not wait between transactions, so the figures are no TPC-C results in the sense of the
- * TPC. The consistency conditions are checked after the run.
+ * TPC-C with two warehouses and four clients, after the specification. The clients do not wait
+ * between transactions, so the figures are no TPC-C results in the sense of the TPC. The
+ * consistency conditions are checked after the run.
  */
 public final class TpccBenchmark implements Benchmark {
   @Override

@@ -56,7 +56,9 @@ final class TpccRandom {
   }
 
   int otherWarehouse(int home) {
-    return size.warehouses() == 1 ? home : (home - 1 + number(1, size.warehouses() - 1)) % size.warehouses() + 1;
+    return size.warehouses() == 1
+        ? home
+        : (home - 1 + number(1, size.warehouses() - 1)) % size.warehouses() + 1;
   }
 
   String lastNameOf(int customer) {

@@ -25,7 +25,7 @@ public final class ServerProcess {
   public static final String H2 = "H2 server (unsynced)";
 
   private static final String POSTGRES_PORT = "PhenixDB for PostgreSQL";
-private static final String READY = "listening: ";
+  private static final String READY = "listening: ";
 
   private ServerProcess() {}
 
@@ -40,7 +40,8 @@ private static final String READY = "listening: ";
   }
 
   /** The same for PostgreSQL's driver. */
-  public static DatabaseServer phenixForPostgres(Path directory, List<String> flags) throws IOException {
+  public static DatabaseServer phenixForPostgres(Path directory, List<String> flags)
+      throws IOException {
     return start(POSTGRES_PORT, directory, flags);
   }
 
@@ -95,9 +96,9 @@ private static final String READY = "listening: ";
           "jdbc:h2:tcp://127.0.0.1:%d/h2;WRITE_DELAY=0;CACHE_SIZE=524288;LOCK_TIMEOUT=60000;DB_CLOSE_DELAY=-1"
               .formatted(port));
     } else if (arguments[0].equals(POSTGRES_PORT)) {
-DatabaseServer server = DatabaseServer.phenixForPostgres(data);
-announce(server.port(), server.url());
-} else {
+      DatabaseServer server = DatabaseServer.phenixForPostgres(data);
+      announce(server.port(), server.url());
+    } else {
       PhenixServer server =
           PhenixServer.start(
               EmbeddedDatabase.open(DatabaseOptions.at(data)), ServerOptions.onLoopback(0));

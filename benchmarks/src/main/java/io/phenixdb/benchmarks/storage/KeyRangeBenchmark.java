@@ -44,10 +44,13 @@ public final class KeyRangeBenchmark implements Benchmark {
       String name = "range of 100 keys, inserted " + (scattered ? "scattered" : "in order");
       Summary small = micros(bench, rows, scattered);
       Summary large = micros(bench, GROWTH * rows, scattered);
-      measurements.add(Measurement.of(name + ", " + rows + " rows", SqlEngines.PHENIX, small, "us"));
-      measurements.add(Measurement.of(name + ", " + GROWTH * rows + " rows", SqlEngines.PHENIX, large, "us"));
       measurements.add(
-          Measurement.single(name + ", growth", SqlEngines.PHENIX, large.median() / small.median(), "x")
+          Measurement.of(name + ", " + rows + " rows", SqlEngines.PHENIX, small, "us"));
+      measurements.add(
+          Measurement.of(name + ", " + GROWTH * rows + " rows", SqlEngines.PHENIX, large, "us"));
+      measurements.add(
+          Measurement.single(
+                  name + ", growth", SqlEngines.PHENIX, large.median() / small.median(), "x")
               .withGoal(Goal.atMost(1.5)));
     }
     return measurements;

@@ -38,14 +38,19 @@ public final class SustainedUpdateBenchmark implements Benchmark {
       if (own || engine.name().equals("SQLite")) {
         bench.say(engine.name());
         Duration time = own ? OWN_TIME : PEER_TIME;
-        measurements.addAll(measure(engine, AccountTable.rows(bench.scale()), bench.scale().isQuick() ? time.dividedBy(200) : time));
+        measurements.addAll(
+            measure(
+                engine,
+                AccountTable.rows(bench.scale()),
+                bench.scale().isQuick() ? time.dividedBy(200) : time));
       }
     }
     PeerRatio.ofRates(measurements, NAME, 0.8).ifPresent(measurements::add);
     return measurements;
   }
 
-  private static List<Measurement> measure(SqlEngine engine, int rows, Duration time) throws SQLException {
+  private static List<Measurement> measure(SqlEngine engine, int rows, Duration time)
+      throws SQLException {
     SplittableRandom random = new SplittableRandom(42);
     try (Connection connection = engine.connect();
         Statement statement = connection.createStatement()) {
@@ -64,7 +69,8 @@ public final class SustainedUpdateBenchmark implements Benchmark {
           longest = Math.max(longest, now - before);
         }
         AccountTable.expectRows(connection, rows);
-        Measurement pause = Measurement.single(NAME + ", longest", engine.name(), longest / 1e6, "ms");
+        Measurement pause =
+            Measurement.single(NAME + ", longest", engine.name(), longest / 1e6, "ms");
         return List.of(
             Measurement.single(NAME, engine.name(), count * 1e9 / (now - start), "1/s"),
             engine.name().equals(SqlEngines.PHENIX) ? pause.withGoal(Goal.atMost(100)) : pause);

@@ -95,7 +95,11 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "oltp",
             "TPC-C and sysbench's loads, beside PostgreSQL, H2 and SQLite; key ranges and sustained updates",
-            List.of(new TpccBenchmark(), new SysbenchBenchmark(), new KeyRangeBenchmark(), new SustainedUpdateBenchmark())),
+            List.of(
+                new TpccBenchmark(),
+                new SysbenchBenchmark(),
+                new KeyRangeBenchmark(),
+                new SustainedUpdateBenchmark())),
         new BenchmarkSuite(
             "postgres",
             "PostgreSQL's driver and pgbench on the port for its clients, beside PostgreSQL",

@@ -49,7 +49,7 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   }
 
   /** The template of a text in which the given literals of a statement are {@link #blanked}. */
- static LiteralTemplate of(String sql, String text, List<Literal> literals) {
+  static LiteralTemplate of(String sql, String text, List<Literal> literals) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;

@@ -35,7 +35,7 @@ public final class StatementShapes {
 
   private static final class Shape {
     final String text;
-final List<Literal> first;
+    final List<Literal> first;
 
     /** By position, whether the literal has differed from the first. A lost update is repeated. */
     final boolean[] varies;
@@ -44,7 +44,7 @@ final List<Literal> first;
     volatile boolean valuesOnly;
 
     Shape(String text, List<Literal> first) {
-this.text = text;
+      this.text = text;
       this.first = first;
       this.varies = new boolean[first.size()];
     }
@@ -59,7 +59,8 @@ this.text = text;
     if (literals.isEmpty() || literals.size() > MAX_LITERALS) {
       return null;
     }
-    Shape shape = shapes.get(LiteralTemplate.blanked(sql, literals), text -> new Shape(text, literals));
+    Shape shape =
+        shapes.get(LiteralTemplate.blanked(sql, literals), text -> new Shape(text, literals));
     Set<String> kept = indexLiterals(catalog);
     List<Literal> replaced = new ArrayList<>(literals.size());
     boolean differs = false;
@@ -79,7 +80,8 @@ this.text = text;
       return null;
     }
     // The same string object makes the later comparisons of keys cheap.
-    String text = replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
+    String text =
+        replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
     return LiteralTemplate.of(sql, text, replaced);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.selectivity;
 
+import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.util.function.ToDoubleFunction;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,7 @@ public final class SampleValues {
 
   /** The index of the parameter that an expression is, if it has a sample value; else -1. */
   static int parameter(RexNode node) {
-    if (node instanceof RexCall call && call.getOperands().size() == 1 && call.isA(SqlKind.CAST)) {
+    if (node instanceof RexCall call && ConversionOperator.isConversion(call)) {
       return parameter(call.getOperands().getFirst());
     }
     return node instanceof RexDynamicParam parameter

@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -19,7 +20,9 @@ import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -86,12 +89,30 @@ public final class ManifestFile {
         disk, directory.resolve(NAME), JsonText.write(json).getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Whether a key or an index is over an array, as each inverted index is. */
+  private static boolean hasIndexOverArray(CatalogContents catalog) {
+    for (TableDefinition table : catalog.tables()) {
+      List<Integer> indexed = new ArrayList<>();
+      table.keys().forEach(key -> indexed.addAll(key.columns()));
+      catalog.indexes().stream()
+          .filter(index -> index.tableId() == table.id())
+          .forEach(index -> indexed.addAll(index.columns()));
+      if (indexed.stream().anyMatch(each -> table.columns().get(each).type().component() != null)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * The oldest version that holds all of a catalog. Readers pass over members that they do not
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (hasExtendedType(catalog) || hasInterpretedRoutine(catalog) || hasConstraintMode(catalog)) {
+    if (hasExtendedType(catalog)
+        || hasInterpretedRoutine(catalog)
+        || hasConstraintMode(catalog)
+        || hasIndexOverArray(catalog)) {
       return FORMAT_VERSION;
     }
     if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {

@@ -33,6 +33,9 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   /** More than a run through one block has, for the next one may be missing. */
   private static final int STEADY_HITS = 4 * DeltaChunk.ROWS;
 
+  /** Sorting more rows is left to a statement, which can be cancelled. */
+  private static final int MAX_SORTED_ROWS = 4 * DeltaChunk.ROWS;
+
   private final TableStore store;
   private final KeyIndex index;
   private final boolean unique;
@@ -108,8 +111,8 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
    */
   public int read(long timestamp, ColumnVector[] key, @Nullable ColumnVector[] columns) {
     boolean hashed = unique && index.isHashed();
-    if (!hashed && index.ordered().unsortedRows() > 0) {
-      return PointReader.UNDECIDED; // Sorting reads blocks, which needs a snapshot.
+    if (!hashed && !isSorted()) {
+      return PointReader.UNDECIDED;
     }
     begin(timestamp);
     if (hashed) {
@@ -120,6 +123,20 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
       return PointReader.UNDECIDED;
     }
     return found == 0 ? PointReader.ABSENT : fetch(columns);
+  }
+
+  /** Sorts the newest rows into the index if they are few; false when it lacks some. */
+  private boolean isSorted() {
+    long unsorted = index.ordered().unsortedRows();
+    if (unsorted == 0 || unsorted > MAX_SORTED_ROWS) {
+      return unsorted == 0;
+    }
+    try {
+      index.ordered().sortNewRows();
+      return true;
+    } catch (DatabaseException e) {
+      return false; // Without a snapshot, a file may be gone.
+    }
   }
 
   /** The contents are loaded after the timestamp: they hold whatever it sees. */
