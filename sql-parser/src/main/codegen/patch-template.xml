@@ -1030,6 +1030,17 @@
         list.add(new SqlWithItem(id.getParserPosition(), id, columnList, definition, recursive));
     }]]></replacevalue>
     </change-template>
+
+    <change-template why="In VALUES (ROW(1, 2), 3) the row is the first value, not the whole list.">
+      <replacetoken><![CDATA[        LOOKAHEAD(3)
+        <LPAREN> { s = span(); }
+        <ROW>
+]]></replacetoken>
+      <replacevalue><![CDATA[        LOOKAHEAD({ onlyRowAhead() })
+        <LPAREN> { s = span(); }
+        <ROW>
+]]></replacevalue>
+    </change-template>
   </target>
 
   <target name="keep">

@@ -21,6 +21,7 @@ FunctionOperator FunctionOperatorSymbol() :
 |   <CONTAINS_OPERATOR> { return FunctionOperator.CONTAINS; }
 |   <CONTAINED_OPERATOR> { return FunctionOperator.CONTAINED; }
 |   <OVERLAP_OPERATOR> { return FunctionOperator.OVERLAP; }
+|   <TYPE_OPERATOR> { return FunctionOperator.ofType(token.image); }
 |   <VERTICAL_BAR> { return FunctionOperator.BIT_OR; }
 |   <HASH_OPERATOR> { return FunctionOperator.BIT_XOR; }
 |   LOOKAHEAD(2) <GT> <GT> { return FunctionOperator.SHIFT_RIGHT; }
@@ -239,16 +240,18 @@ SqlNode RecordColumns(SqlNode table) :
 SqlTypeNameSpec IntervalTypeName() :
 {
     final Span s;
-    SqlIntervalQualifier qualifier = null;
+    final SqlIntervalQualifier qualifier;
+    final int digits;
 }
 {
     <INTERVAL> { s = span(); }
-    [ LOOKAHEAD(1) qualifier = IntervalQualifier() ]
-    {
-        return new IntervalTypeNameSpec(
-            qualifier != null ? qualifier : new SqlIntervalQualifier(TimeUnit.DAY, TimeUnit.SECOND, s.pos()),
-            s.end(this));
-    }
+    (
+        LOOKAHEAD(1) qualifier = IntervalQualifier()
+        { return new IntervalTypeNameSpec(qualifier, s.end(this)); }
+    |
+        digits = PrecisionOpt()
+        { return IntervalTypeNameSpec.plain(digits, s.end(this)); }
+    )
 }
 
 /** PostgreSQL writes CURRENT_SCHEMA as a function, too. */

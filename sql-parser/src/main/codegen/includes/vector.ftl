@@ -1,6 +1,6 @@
 <#-- Vectors: types, literals, distance operators, casts, FETCH with an accuracy. -->
 
-/** VECTOR(n [, element]), VECTOR without a dimension, HALFVEC(n), BIT(n), FLOAT[n]; FLOAT[] is an array, FLOAT(n) a number, BIT a BOOLEAN. */
+/** VECTOR(n [, element]), VECTOR without a dimension, HALFVEC[(n)], BIT(n), BIT VARYING, FLOAT[n]; FLOAT[] is an array, FLOAT(n) a number, BIT a BOOLEAN. */
 SqlTypeNameSpec VectorTypeName() :
 {
     final Span s;
@@ -18,7 +18,12 @@ SqlTypeNameSpec VectorTypeName() :
         ]
     |
         <HALFVEC> { s = span(); element = VectorElement.FLOAT16; }
-        <LPAREN> dimension = VectorDimension() <RPAREN>
+        [ LOOKAHEAD(2) <LPAREN> dimension = VectorDimension() <RPAREN> ]
+    |
+        LOOKAHEAD(2)
+        <BIT> { s = span(); } <VARYING>
+        [ LOOKAHEAD(2) <LPAREN> dimension = UnsignedIntLiteral() <RPAREN> ]
+        { return new ExtendedTypeNameSpec("varbit", dimension, s.end(this)); }
     |
         <BIT> { s = span(); element = VectorElement.BINARY; dimension = 1; }
         [ LOOKAHEAD(2) <LPAREN> dimension = VectorDimension() <RPAREN> ]

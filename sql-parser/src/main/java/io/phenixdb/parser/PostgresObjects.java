@@ -49,7 +49,16 @@ final class PostgresObjects {
 
   /** Extensions whose types and functions are ours already. */
   private static final Set<String> BUILT_IN =
-      Set.of("vector", "uuid-ossp", "pgcrypto", "plpgsql", "btree_gin", "btree_gist");
+      Set.of(
+          "vector",
+          "uuid-ossp",
+          "pgcrypto",
+          "plpgsql",
+          "btree_gin",
+          "btree_gist",
+          "citext",
+          "hstore",
+          "pg_trgm");
 
   private PostgresObjects() {}
 

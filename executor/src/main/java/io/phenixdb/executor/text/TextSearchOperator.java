@@ -18,6 +18,7 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.index.TextMatches;
+import io.phenixdb.storage.type.ExtendedValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -94,8 +95,12 @@ public final class TextSearchOperator implements Operator {
   }
 
   private static String text(@Nullable Evaluator constant, ExecutionContext context) {
-    byte[] text = constant == null ? null : (byte[]) constant.value(context);
-    return text == null ? "" : new String(text, StandardCharsets.UTF_8);
+    if (constant == null || !(constant.value(context) instanceof byte[] text)) {
+      return "";
+    }
+    return new String(
+        constant.type().extension() == null ? text : ExtendedValues.key(text),
+        StandardCharsets.UTF_8);
   }
 
   private static TextMatches best(

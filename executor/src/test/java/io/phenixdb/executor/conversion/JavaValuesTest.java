@@ -161,6 +161,7 @@ class JavaValuesTest {
           switch (kind) {
             case VECTOR -> VECTOR3;
             case DECIMAL -> DataType.decimal(20, 2);
+            case EXTENDED -> DataType.NUMERIC;
             case ARRAY -> DataType.array(DataType.VARCHAR);
             case ENUM -> DataType.of(new EnumType(1, "e", "main.e", List.of()));
             default -> DataType.of(kind);

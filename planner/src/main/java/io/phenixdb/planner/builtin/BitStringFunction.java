@@ -23,6 +23,8 @@ public enum BitStringFunction implements ExtendedFunction {
   BITS_SET(takes(VARBIT, INTEGER, INTEGER).gives(VARBIT).named("SET_BIT")),
   /** Arguments: bits, start from 1 [, length]. */
   BITS_SUBSTRING(takes(VARBIT, INTEGER, INTEGER).requiring(2).gives(VARBIT).named("SUBSTRING")),
+  /** Arguments: the bits to find, the bits to search. */
+  BITS_POSITION(takes(VARBIT, VARBIT).gives(INTEGER).named("POSITION")),
   BITS_HAMMING_DISTANCE(takes(VARBIT, VARBIT).gives(DOUBLE).named("HAMMING_DISTANCE", "<~>")),
   BITS_JACCARD_DISTANCE(takes(VARBIT, VARBIT).gives(DOUBLE).named("JACCARD_DISTANCE", "<%>")),
   /** Arguments: bits, length; an explicit cast to BIT(n), which cuts or adds zeros at the end. */

@@ -19,16 +19,31 @@ public enum ContribFunction implements ExtendedFunction {
   SHOW_TRGM(takes(VARCHAR).gives(TEXTS)),
   /** Whether the similarity reaches the setting pg_trgm.similarity_threshold. */
   IS_SIMILAR(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%")),
-  IS_SIMILAR_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("<%")),
-  HAS_SIMILAR_WORD(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%>")),
+  IS_SIMILAR_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("<%", "WORD_SIMILARITY_OP")),
+  HAS_SIMILAR_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("%>", "WORD_SIMILARITY_COMMUTATOR_OP")),
   IS_SIMILAR_STRICT_WORD(
-      takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("<<%")),
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("<<%", "STRICT_WORD_SIMILARITY_OP")),
   HAS_SIMILAR_STRICT_WORD(
-      takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%>>")),
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("%>>", "STRICT_WORD_SIMILARITY_COMMUTATOR_OP")),
   /** One minus the similarity. */
   TRIGRAM_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<->")),
-  WORD_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<<->")),
-  STRICT_WORD_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<<<->")),
+  WORD_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<<->", "WORD_SIMILARITY_DIST_OP")),
+  STRICT_WORD_DISTANCE(
+      takes(VARCHAR, VARCHAR).gives(REAL).named("<<<->", "STRICT_WORD_SIMILARITY_DIST_OP")),
   /** Arguments: data, one of md5, sha1, sha224, sha256, sha384 and sha512. */
   DIGEST(takes(VARCHAR, VARCHAR).gives(VARBINARY)),
   DIGEST_OF_BYTES(takes(VARBINARY, VARCHAR).gives(VARBINARY).named("DIGEST")),

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.builtin;
 
 import static io.phenixdb.planner.builtin.Declaration.operator;
-import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.ANY_INTERVAL;
 import static io.phenixdb.planner.builtin.Parameters.MOMENT;
 import static io.phenixdb.planner.builtin.Parameters.NUMBER;
@@ -19,6 +18,7 @@ import static io.phenixdb.storage.type.DataType.TIMESTAMP_TZ;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.storage.type.DataType.decimal;
 
+import io.phenixdb.storage.type.DataType;
 import java.util.stream.Stream;
 
 /** Functions of dates, times and intervals. */
@@ -28,6 +28,7 @@ public enum DatetimeFunction implements ScalarFunction {
       takes(VARCHAR, MOMENT)
           .gives(decimal(18, 6))
           .or(takes(VARCHAR, TIME).gives(decimal(18, 6)))
+          .or(takes(VARCHAR, DataType.TIMETZ).gives(decimal(18, 6)))
           .or(takes(VARCHAR, ANY_INTERVAL).gives(decimal(18, 6)))
           .nullable()),
   /** DATE_TRUNC; arguments: field name, DATE or TIMESTAMP. */
@@ -71,7 +72,12 @@ public enum DatetimeFunction implements ScalarFunction {
   /** Arguments: text, format of PostgreSQL; or seconds since 1970. */
   TO_TIMESTAMP(takes(VARCHAR, VARCHAR).gives(TIMESTAMP_TZ).or(takes(NUMBER).gives(TIMESTAMP_TZ))),
   /** Arguments: zone, TIMESTAMP or TIMESTAMP_TZ; the other of the two. */
-  TIMEZONE(takes(ANY, TIMESTAMP_TZ).gives(TIMESTAMP).or(takes(ANY, TIMESTAMP).gives(TIMESTAMP_TZ))),
+  TIMEZONE(
+      takes(VARCHAR, TIMESTAMP_TZ)
+          .gives(TIMESTAMP)
+          .or(takes(VARCHAR, TIMESTAMP).gives(TIMESTAMP_TZ))
+          .or(takes(ANY_INTERVAL, TIMESTAMP_TZ).gives(TIMESTAMP))
+          .or(takes(ANY_INTERVAL, TIMESTAMP).gives(TIMESTAMP_TZ))),
   /** Arguments: interval, timestamp, origin. */
   DATE_BIN(
       takes(ANY_INTERVAL, TIMESTAMP, TIMESTAMP)

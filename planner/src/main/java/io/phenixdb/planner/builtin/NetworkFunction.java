@@ -11,9 +11,9 @@ import static io.phenixdb.storage.type.DataType.VARCHAR;
 /** Functions and operators of INET. A CIDR converts to INET implicitly. */
 public enum NetworkFunction implements ExtendedFunction {
   INET_WITHIN(takes(INET, INET).gives(BOOLEAN).named("<<")),
-  INET_WITHIN_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named("<<=")),
+  INET_WITHIN_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named("<<=", "NETWORK_SUBEQ")),
   INET_CONTAINS(takes(INET, INET).gives(BOOLEAN).named(">>")),
-  INET_CONTAINS_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named(">>=")),
+  INET_CONTAINS_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named(">>=", "NETWORK_SUPEQ")),
   INET_OVERLAPS(takes(INET, INET).gives(BOOLEAN).named("&&")),
   INET_NOT(takes(INET).gives(INET).named("~")),
   INET_AND(takes(INET, INET).gives(INET).named("&")),

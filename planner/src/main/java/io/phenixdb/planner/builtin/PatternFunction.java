@@ -1,6 +1,5 @@
 package io.phenixdb.planner.builtin;
 
-import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
@@ -26,7 +25,13 @@ public enum PatternFunction implements ScalarFunction {
   REGEXP_LIKE(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(BOOLEAN)),
   /** Arguments: text, pattern, replacement, then flags, or start [, occurrence [, flags]]. */
   REGEXP_REPLACE(
-      takes(VARCHAR, VARCHAR, VARCHAR, ANY, INTEGER, VARCHAR).requiring(3).gives(VARCHAR)),
+      takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR)
+          .requiring(3)
+          .gives(VARCHAR)
+          .or(
+              takes(VARCHAR, VARCHAR, VARCHAR, INTEGER, INTEGER, VARCHAR)
+                  .requiring(4)
+                  .gives(VARCHAR))),
   /** Arguments: text, pattern, start, occurrence, flags, group; NULL without a match. */
   REGEXP_SUBSTR(
       takes(VARCHAR, VARCHAR, INTEGER, INTEGER, VARCHAR, INTEGER)

@@ -31,9 +31,9 @@ public enum RangeFunction implements ExtendedFunction {
   RANGE_BEFORE((r, _) -> takes(r, r).gives(BOOLEAN).named("<<")),
   RANGE_AFTER((r, _) -> takes(r, r).gives(BOOLEAN).named(">>")),
   /** Whether the first does not extend to the right of the second. */
-  RANGE_NOT_RIGHT((r, _) -> takes(r, r).gives(BOOLEAN).named("&<")),
-  RANGE_NOT_LEFT((r, _) -> takes(r, r).gives(BOOLEAN).named("&>")),
-  RANGE_ADJACENT((r, _) -> takes(r, r).gives(BOOLEAN).named("-|-")),
+  RANGE_NOT_RIGHT((r, _) -> takes(r, r).gives(BOOLEAN).named("&<", "RANGE_OVERLEFT")),
+  RANGE_NOT_LEFT((r, _) -> takes(r, r).gives(BOOLEAN).named("&>", "RANGE_OVERRIGHT")),
+  RANGE_ADJACENT((r, _) -> takes(r, r).gives(BOOLEAN).named("-|-", "RANGE_ADJACENT")),
   /** 22000 if the result would have a gap. */
   RANGE_UNION((r, _) -> takes(r, r).gives(r).named("+")),
   RANGE_INTERSECTION((r, _) -> takes(r, r).gives(r).named("*")),

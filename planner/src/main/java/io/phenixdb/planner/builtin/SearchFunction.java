@@ -8,6 +8,8 @@ import static io.phenixdb.storage.type.DataType.DOUBLE;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.JSON;
 import static io.phenixdb.storage.type.DataType.REAL;
+import static io.phenixdb.storage.type.DataType.TSQUERY;
+import static io.phenixdb.storage.type.DataType.TSVECTOR;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.storage.type.DataType.array;
 
@@ -37,45 +39,45 @@ public enum SearchFunction implements ScalarFunction {
   /**
    * The words of a text with their positions. Arguments: a language, which may be missing; a text.
    */
-  TO_TSVECTOR(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
+  TO_TSVECTOR(takes(VARCHAR, VARCHAR).requiring(1).gives(TSVECTOR)),
   /** A query as {@link io.phenixdb.storage.text.QueryMode} has it; arguments as there. */
-  TO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
-  PLAINTO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
-  PHRASETO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
-  WEBSEARCH_TO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR)),
+  TO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(TSQUERY)),
+  PLAINTO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(TSQUERY)),
+  PHRASETO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(TSQUERY)),
+  WEBSEARCH_TO_TSQUERY(takes(VARCHAR, VARCHAR).requiring(1).gives(TSQUERY)),
   /** The same for the strings of a JSON value, without and with a language. */
-  JSON_WORDS(takes(JSON).gives(VARCHAR).named("TO_TSVECTOR").hidden()),
-  JSON_WORDS_IN_LANGUAGE(takes(VARCHAR, JSON).gives(VARCHAR).named("TO_TSVECTOR").hidden()),
+  JSON_WORDS(takes(JSON).gives(TSVECTOR).named("TO_TSVECTOR").hidden()),
+  JSON_WORDS_IN_LANGUAGE(takes(VARCHAR, JSON).gives(TSVECTOR).named("TO_TSVECTOR").hidden()),
   /** Arguments: a language, which may be missing; JSON; a JSON array of the kinds to index. */
-  JSON_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
-  JSONB_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
+  JSON_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(TSVECTOR)),
+  JSONB_TO_TSVECTOR(takes(VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(TSVECTOR)),
   /** Arguments: words, a class from A to D [, the words that get it]. */
-  SETWEIGHT(takes(VARCHAR, VARCHAR, TEXTS).requiring(2).gives(VARCHAR)),
+  SETWEIGHT(takes(VARCHAR, VARCHAR, TEXTS).requiring(2).gives(TSVECTOR)),
   /** Words without their positions. */
-  STRIP(takes(VARCHAR).gives(VARCHAR)),
+  STRIP(takes(VARCHAR).gives(TSVECTOR)),
   /** Arguments: words, the one to remove. */
-  TS_DELETE(takes(VARCHAR, VARCHAR).gives(VARCHAR)),
-  TS_DELETE_ALL(takes(VARCHAR, TEXTS).gives(VARCHAR).named("TS_DELETE").hidden()),
+  TS_DELETE(takes(VARCHAR, VARCHAR).gives(TSVECTOR)),
+  TS_DELETE_ALL(takes(VARCHAR, TEXTS).gives(TSVECTOR).named("TS_DELETE").hidden()),
   /** Arguments: words, the classes to keep. */
-  TS_FILTER(takes(VARCHAR, TEXTS).gives(VARCHAR)),
+  TS_FILTER(takes(VARCHAR, TEXTS).gives(TSVECTOR)),
   TSVECTOR_TO_ARRAY(takes(VARCHAR).gives(TEXTS)),
-  ARRAY_TO_TSVECTOR(takes(TEXTS).gives(VARCHAR)),
+  ARRAY_TO_TSVECTOR(takes(TEXTS).gives(TSVECTOR)),
   /** LENGTH of words. */
   TS_LENGTH(takes(VARCHAR).gives(INTEGER).named("$TS_LENGTH").hidden()),
   /** A cast to tsvector. */
-  AS_TSVECTOR(takes(VARCHAR).gives(VARCHAR).named("$AS_TSVECTOR").hidden()),
+  AS_TSVECTOR(takes(VARCHAR).gives(TSVECTOR).named("$AS_TSVECTOR").hidden()),
   /** A cast to tsquery. */
-  AS_TSQUERY(takes(VARCHAR).gives(VARCHAR).named("$AS_TSQUERY", "TSQUERY").hidden()),
+  AS_TSQUERY(takes(VARCHAR).gives(TSQUERY).named("$AS_TSQUERY", "TSQUERY").hidden()),
   /** {@code ||} between the words of two texts. */
-  TS_JOINED(takes(VARCHAR, VARCHAR).gives(VARCHAR).named("$TS_JOINED").hidden()),
+  TS_JOINED(takes(VARCHAR, VARCHAR).gives(TSVECTOR).named("$TS_JOINED").hidden()),
   /** {@code ||} between two queries. */
-  TS_EITHER(takes(VARCHAR, VARCHAR).gives(VARCHAR).named("$TS_EITHER").hidden()),
+  TS_EITHER(takes(VARCHAR, VARCHAR).gives(TSQUERY).named("$TS_EITHER").hidden()),
   /** {@code &&} between two queries. */
-  TSQUERY_AND(takes(VARCHAR, VARCHAR).gives(VARCHAR).hidden()),
+  TSQUERY_AND(takes(VARCHAR, VARCHAR).gives(TSQUERY).hidden()),
   /** {@code !!} before a query. */
-  TSQUERY_NOT(takes(VARCHAR).gives(VARCHAR).hidden()),
+  TSQUERY_NOT(takes(VARCHAR).gives(TSQUERY).hidden()),
   /** {@code <->} between two queries, or another distance. */
-  TSQUERY_PHRASE(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(VARCHAR)),
+  TSQUERY_PHRASE(takes(VARCHAR, VARCHAR, INTEGER).requiring(2).gives(TSQUERY)),
   /** The number of a query's words and operators. */
   NUMNODE(takes(VARCHAR).gives(INTEGER)),
   /** {@code @@} between the words of a text and a query. */
@@ -120,23 +122,5 @@ public enum SearchFunction implements ScalarFunction {
   @Override
   public Declaration declaration() {
     return declaration;
-  }
-
-  /** Whether the result is a {@code tsvector}. */
-  public boolean givesWords() {
-    return switch (this) {
-      case TO_TSVECTOR, JSON_TO_TSVECTOR, JSONB_TO_TSVECTOR, ARRAY_TO_TSVECTOR, AS_TSVECTOR -> true;
-      case SETWEIGHT, STRIP, TS_DELETE, TS_FILTER, TS_JOINED -> true;
-      default -> false;
-    };
-  }
-
-  /** Whether the result is a {@code tsquery}. */
-  public boolean givesQuery() {
-    return switch (this) {
-      case TO_TSQUERY, PLAINTO_TSQUERY, PHRASETO_TSQUERY, WEBSEARCH_TO_TSQUERY, AS_TSQUERY -> true;
-      case TS_EITHER, TSQUERY_AND, TSQUERY_NOT, TSQUERY_PHRASE -> true;
-      default -> false;
-    };
   }
 }

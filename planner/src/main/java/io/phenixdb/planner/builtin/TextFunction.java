@@ -9,11 +9,11 @@ import static io.phenixdb.planner.builtin.Parameters.WHOLE;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.MAX_DECIMAL_PRECISION;
 import static io.phenixdb.storage.type.DataType.TIME;
 import static io.phenixdb.storage.type.DataType.VARBINARY;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
-import static io.phenixdb.storage.type.DataType.decimal;
+
+import io.phenixdb.storage.type.DataType;
 
 /** Functions of text and binary; positions and lengths of text are counted in code points. */
 public enum TextFunction implements ScalarFunction {
@@ -91,7 +91,7 @@ public enum TextFunction implements ScalarFunction {
           .or(takes(NUMBER, VARCHAR).gives(VARCHAR))
           .nullable()),
   /** Arguments: text, format of PostgreSQL. */
-  TO_NUMBER(takes(VARCHAR, VARCHAR).gives(decimal(MAX_DECIMAL_PRECISION, 16))),
+  TO_NUMBER(takes(VARCHAR, VARCHAR).gives(DataType.NUMERIC)),
   /** Arguments: format with places such as %s, %2$I and %-5L, values. */
   FORMAT(takes(VARCHAR, ANY).repeating().gives(VARCHAR).nullable().seesNulls()),
   /** Arguments: a text, the length to which blanks are added; a longer one stays as it is. */

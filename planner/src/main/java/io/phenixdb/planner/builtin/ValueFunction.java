@@ -22,6 +22,8 @@ public enum ValueFunction implements ScalarFunction {
   SCALE(takes(ANY).gives(INTEGER)),
   /** Those that it needs. */
   MIN_SCALE(takes(ANY).gives(INTEGER)),
+  /** A value as the PostgreSQL port writes it. */
+  POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
   /** Argument: a number of bytes. */
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
   /**

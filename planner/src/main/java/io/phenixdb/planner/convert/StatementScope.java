@@ -95,7 +95,8 @@ public final class StatementScope implements QueryPlanning {
     this.cluster = Clusters.of(builder);
     this.user = new ActingUser(context, query -> bind(query).rel());
     this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
-    this.coercion = new Coercion(new Expressions(builder, constants), parameterTypes);
+    this.coercion =
+        new Coercion(new Expressions(builder, constants), parameterTypes, context.postgresNames());
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
 
@@ -312,7 +313,8 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression storedExpression(SqlNode expression, TableDefinition table) {
-    return user.inside(table, () -> expression(expression, table, table.name().name()));
+    return coercion.forAllClients(
+        () -> user.inside(table, () -> expression(expression, table, table.name().name())));
   }
 
   /** Plans the default of a column, whose names mean what they mean for its table. */

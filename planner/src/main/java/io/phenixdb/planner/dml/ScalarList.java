@@ -113,7 +113,8 @@ final class ScalarList {
 
   /** A number that a long holds, perhaps scaled; null for a longer one. */
   private static @Nullable Expression number(BigDecimal value, DataType type) {
-    int scale = Math.max(0, value.stripTrailingZeros().scale());
+    int scale =
+        Math.max(0, (type.extension() == null ? value.stripTrailingZeros() : value).scale());
     BigDecimal exact = value.setScale(scale);
     int digits = Math.max(exact.precision(), scale + 1);
     if (digits > DataType.MAX_LONG_DECIMAL_PRECISION) {

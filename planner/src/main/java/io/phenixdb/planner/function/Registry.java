@@ -23,6 +23,7 @@ import io.phenixdb.planner.builtin.ResultType.Derived;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.physical.WindowFunction;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -101,7 +102,11 @@ public final class Registry {
     BiConsumer<AggregateFunction, Declaration> own =
         (function, declaration) -> all.add(function, declaration, function.name());
     Declaration ofOthers =
-        takes(ANY_INTERVAL).gives(typeOf(0)).or(takes(ANY_VECTOR).gives(Derived.COMPUTED_VECTOR));
+        takes(ANY_INTERVAL)
+            .gives(typeOf(0))
+            .or(takes(ANY_VECTOR).gives(Derived.COMPUTED_VECTOR))
+            .or(takes(DataType.OPEN_VECTOR).gives(DataType.OPEN_VECTOR))
+            .or(takes(DataType.OPEN_HALFVEC).gives(DataType.OPEN_HALFVEC));
     Declaration any = takes(ANY).gives(typeOf(0));
     Declaration moment = takes(NUMBER).gives(Derived.AVERAGE);
     own.accept(AggregateFunction.COUNT, takes(ANY).gives(BIGINT));

@@ -80,7 +80,8 @@ final class RexLowering {
       case BuiltinOperator operator -> function(operator.function(), call);
       case ConversionOperator operator -> conversion(call, operator.safe());
       case ConstantOperator operator ->
-          new Expression.Constant(operator.constant().value(), type(call));
+          new Expression.Constant(
+              operator.constant().value(), TypeMapping.dataType(call.getType()));
       case NextValueOperator operator ->
           new Expression.NextValue(operator.sequenceId(), DataType.BIGINT);
       default -> standard(call);

@@ -3,6 +3,10 @@ package io.phenixdb.planner.lowering;
 import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.DatetimeFunction;
+import io.phenixdb.planner.builtin.IntervalFunction;
+import io.phenixdb.planner.builtin.NumericFunction;
+import io.phenixdb.planner.builtin.ScalarFunction;
+import io.phenixdb.planner.builtin.ZonedTimeFunction;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
@@ -14,7 +18,10 @@ import io.phenixdb.planner.physical.WindowCall;
 import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.planner.physical.WindowFunction;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -229,6 +236,7 @@ final class WindowLowering {
               minus ? DatetimeFunction.DATETIME_MINUS : DatetimeFunction.DATETIME_PLUS,
               List.of(key, offset),
               key.type());
+      case EXTENDED -> shiftedExtended(key, offset, minus);
       default -> {
         boolean interval =
             offset.type().kind() == TypeKind.INTERVAL_MONTH
@@ -240,6 +248,28 @@ final class WindowLowering {
             key.type());
       }
     };
+  }
+
+  private static Expression shiftedExtended(Expression key, Expression offset, boolean minus) {
+    DataType amount = key.type().isNumeric() ? DataType.NUMERIC : DataType.INTERVAL;
+    ScalarFunction function =
+        switch (key.type().extension()) {
+          case NUMERIC -> minus ? NumericFunction.NUMERIC_SUBTRACT : NumericFunction.NUMERIC_ADD;
+          case INTERVAL ->
+              minus ? IntervalFunction.INTERVAL_SUBTRACT : IntervalFunction.INTERVAL_ADD;
+          case TIMETZ ->
+              minus
+                  ? ZonedTimeFunction.TIMETZ_MINUS_INTERVAL
+                  : ZonedTimeFunction.TIMETZ_PLUS_INTERVAL;
+          case null, default ->
+              throw new DatabaseException(
+                  SqlState.FEATURE_NOT_SUPPORTED,
+                  "RANGE with an offset is not supported for a key of type " + key.type());
+        };
+    return new Expression.Call(
+        function,
+        List.of(key, RexLowering.cast(offset, amount, false)),
+        key.type().is(ExtendedKind.TIMETZ) ? key.type() : amount);
   }
 
   private int column(RexNode node) {

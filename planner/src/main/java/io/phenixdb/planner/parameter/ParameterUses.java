@@ -5,14 +5,12 @@ import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.UpdateStatement;
-import io.phenixdb.planner.bind.expression.TypeResolver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -108,11 +106,7 @@ public final class ParameterUses {
       case TIMES -> ParameterUse.FACTOR;
       case PLUS, MINUS, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->
           ParameterUse.OPERAND;
-      case CAST, SAFE_CAST ->
-          call.operand(1) instanceof SqlDataTypeSpec type
-                  && TypeResolver.isAnyDecimal(type.getTypeNameSpec())
-              ? ParameterUse.OPERAND
-              : ParameterUse.ASSIGNED;
+      case CAST, SAFE_CAST -> ParameterUse.ASSIGNED;
       default -> {
         String name = call.getOperator().getName().toUpperCase(Locale.ROOT);
         yield OF_ALL_ARGUMENTS.contains(name) || (operand == 0 && OF_FIRST_ARGUMENT.contains(name))

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.postgres;
 
+import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
@@ -26,6 +27,9 @@ final class TypeText {
       case SearchTypeNameSpec search -> search.isQuery() ? "tsquery" : "tsvector";
       case SqlBasicTypeNameSpec basic -> basic(basic);
       case VectorTypeNameSpec vector -> vector(vector);
+      case ExtendedTypeNameSpec sized ->
+          sized.getTypeName().getSimple().replace("varbit", "bit varying")
+              + (sized.length() < 0 ? "" : "(" + sized.length() + ")");
       case SqlUserDefinedTypeNameSpec user ->
           user.getTypeName().names.stream().map(naming::quoted).collect(Collectors.joining("."));
       default -> type.getTypeName().toString().toLowerCase(Locale.ROOT);

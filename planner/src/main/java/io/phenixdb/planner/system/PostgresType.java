@@ -44,10 +44,10 @@ public enum PostgresType {
   TIME(1083, 1183, 8, 'D', "time without time zone", DataType.TIME),
   TIMESTAMP(1114, 1115, 8, 'D', "timestamp without time zone", DataType.TIMESTAMP),
   TIMESTAMPTZ(1184, 1185, 8, 'D', "timestamp with time zone", DataType.TIMESTAMP_TZ),
-  INTERVAL(1186, 1187, 16, 'T', "interval", DataType.INTERVAL_MICROS),
+  INTERVAL(1186, 1187, 16, 'T', "interval", DataType.INTERVAL),
   /** A vector of bits. */
   BIT(1560, 1561, -1, 'V', "bit", DataType.VARCHAR),
-  NUMERIC(1700, 1231, -1, 'N', "numeric", DataType.decimal(38, 16)),
+  NUMERIC(1700, 1231, -1, 'N', "numeric", DataType.NUMERIC),
   REGPROCEDURE(2202, 2207, 4, 'N', "regprocedure", DataType.BIGINT),
   REGCLASS(2205, 2210, 4, 'N', "regclass", DataType.BIGINT),
   REGTYPE(2206, 2211, 4, 'N', "regtype", DataType.BIGINT),
@@ -188,7 +188,7 @@ public enum PostgresType {
       case CHAR, VARCHAR ->
           type.precision() == DataType.UNBOUNDED ? NO_MODIFIER : type.precision() + HEADER;
       case DECIMAL ->
-          type.equals(NUMERIC.columnType)
+          type.equals(DataType.decimal(DataType.MAX_DECIMAL_PRECISION, 16))
               ? NO_MODIFIER
               : (type.precision() << 16 | type.scale()) + HEADER;
       case TIME, TIMESTAMP -> type.precision() == 6 ? NO_MODIFIER : type.precision();

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.type;
 
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
@@ -60,10 +59,7 @@ public final class Casts {
     return switch (other.kind()) {
       case ARRAY, VECTOR -> read ? CastContext.LENIENT : CastContext.ASSIGNMENT;
       case ENUM -> CastContext.ASSIGNMENT;
-      case EXTENDED ->
-          other.isNumeric() || other.is(ExtendedKind.INTERVAL)
-              ? CastContext.LENIENT
-              : CastContext.ASSIGNMENT;
+      case EXTENDED -> ExtendedCasts.ofText(Objects.requireNonNull(other.extension()), read);
       default -> CastContext.LENIENT;
     };
   }
@@ -150,7 +146,7 @@ public final class Casts {
     return isMoment(type) && type.kind() != TypeKind.DATE;
   }
 
-  private static boolean hasNumbers(DataType array) {
+  static boolean hasNumbers(DataType array) {
     return array.component() != null && array.component().isNumeric();
   }
 
@@ -163,12 +159,9 @@ public final class Casts {
     if (from.row() != null && to.row() != null) {
       return ofRows(from.row().types(), to.row().types());
     }
-    if (from.extension() == to.extension() || (isInterval(from) && to.is(ExtendedKind.INTERVAL))) {
-      return CastContext.IMPLICIT;
-    }
-    return from.is(ExtendedKind.INTERVAL) && (isInterval(to) || to.kind() == TypeKind.TIME)
-        ? CastContext.ASSIGNMENT
-        : null;
+    return from.extension() == to.extension()
+        ? CastContext.IMPLICIT
+        : ExtendedCasts.context(from, to);
   }
 
   /** Rows convert field by field. */

@@ -65,6 +65,7 @@ public final class WiderTypes {
       case TIME -> DataType.TIME;
       case TIMESTAMP -> DataType.TIMESTAMP;
       case TIMESTAMP_TZ -> DataType.TIMESTAMP_TZ;
+      case CHAR, VARCHAR -> DataType.VARCHAR;
       case VARBINARY -> DataType.VARBINARY;
       case EXTENDED -> DataType.of(Objects.requireNonNull(type.extension()));
       default -> type;

@@ -1,6 +1,8 @@
 package io.phenixdb.parser.expression;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,6 +98,21 @@ public final class FunctionOperator extends SqlBinaryOperator {
   public static final FunctionOperator AT_TIME_ZONE =
       new FunctionOperator("AT TIME ZONE", "timezone", TIGHT_PRECEDENCE, true);
 
+  /** The operators of ranges, networks and trigrams, with the names of PostgreSQL's functions. */
+  private static final Map<String, String> OF_TYPES =
+      Map.ofEntries(
+          Map.entry("<<=", "network_subeq"),
+          Map.entry(">>=", "network_supeq"),
+          Map.entry("-|-", "range_adjacent"),
+          Map.entry("&<", "range_overleft"),
+          Map.entry("&>", "range_overright"),
+          Map.entry("<%", "word_similarity_op"),
+          Map.entry("%>", "word_similarity_commutator_op"),
+          Map.entry("<<%", "strict_word_similarity_op"),
+          Map.entry("%>>", "strict_word_similarity_commutator_op"),
+          Map.entry("<<->", "word_similarity_dist_op"),
+          Map.entry("<<<->", "strict_word_similarity_dist_op"));
+
   private static final Set<String> FUNCTIONS =
       Stream.of(
               FIELD,
@@ -125,6 +142,11 @@ public final class FunctionOperator extends SqlBinaryOperator {
 
   private static FunctionOperator of(String symbol, String function, int precedence) {
     return new FunctionOperator(symbol, function, precedence, false);
+  }
+
+  /** Returns the operator of a symbol that only ranges, networks or trigrams have. */
+  public static FunctionOperator ofType(String symbol) {
+    return of(symbol, Objects.requireNonNull(OF_TYPES.get(symbol)), LOOSE_PRECEDENCE);
   }
 
   /** Whether a function, by its name in lower case, is written as a symbol as a rule. */

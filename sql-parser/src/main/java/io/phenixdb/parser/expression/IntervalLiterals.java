@@ -40,6 +40,9 @@ public final class IntervalLiterals {
       SqlParserPos position, String text, IntervalField first, IntervalField last) {
     try {
       IntervalText interval = IntervalText.parse(text, first, last);
+      if (!fitsStandard(interval)) {
+        return exact(position, interval);
+      }
       if (interval.months() != 0 && interval.dayTimeMicros() != 0) {
         boolean plain = last == IntervalField.SECOND && first == IntervalField.DAY;
         SqlNode months = months(position, interval.months());
@@ -71,16 +74,36 @@ public final class IntervalLiterals {
           IntervalText.parse(text, field(qualifier.getStartUnit()), last)
               .truncatedTo(last)
               .roundedTo(digits < 0 ? FRACTION_DIGITS : Math.min(digits, FRACTION_DIGITS));
-      if (interval.months() != 0 && interval.dayTimeMicros() != 0) {
-        throw ParseError.unsupported(
-            position,
-            "an interval of months and days together cannot have a qualifier",
-            "leave out " + qualifier);
+      if (!fitsStandard(interval) || (interval.months() != 0 && interval.dayTimeMicros() != 0)) {
+        return exact(position, sign < 0 ? interval.negated() : interval);
       }
       return single(position, sign < 0 ? interval.negated() : interval, last);
     } catch (DatetimeSyntaxException e) {
       throw MomentTexts.invalid(position, text, "interval", e);
     }
+  }
+
+  /** Whether the standard's literals tell the days of an interval from its time. */
+  private static boolean fitsStandard(IntervalText interval) {
+    return interval.micros() != Long.MIN_VALUE
+        && interval.months() != Integer.MIN_VALUE
+        && Math.abs((long) interval.days()) < Long.MAX_VALUE / MICROS_PER_DAY
+        && (interval.days() == 0
+            || (Math.abs(interval.micros()) < MICROS_PER_DAY
+                && Long.signum(interval.days()) * interval.micros() >= 0));
+  }
+
+  /** A literal with the tag INTERVAL, whose text has each field. */
+  private static SqlLiteral exact(SqlParserPos position, IntervalText interval) {
+    return SqlLiteral.createUnknown(
+        "INTERVAL",
+        String.format(
+            java.util.Locale.ROOT,
+            "%+d months %+d days %+d microseconds",
+            interval.months(),
+            interval.days(),
+            interval.micros()),
+        position);
   }
 
   /** Whether a text has exactly the fields of its qualifier. */
@@ -221,6 +244,8 @@ public final class IntervalLiterals {
       if (qualifier.getStartUnit() == TimeUnit.QUARTER) {
         size = new IntervalText(Math.multiplyExact(size.months(), 3), 0, 0);
       }
+      int fraction = qualifier.getFractionalSecondPrecisionPreservingDefault();
+      size = fraction >= 0 && fraction < FRACTION_DIGITS ? size.roundedTo(fraction) : size;
       return text.startsWith("-") == (value.getSign() < 0) ? size : size.negated();
     } catch (DatetimeSyntaxException e) {
       throw MomentTexts.invalid(literal.getParserPosition(), text, "interval", e);

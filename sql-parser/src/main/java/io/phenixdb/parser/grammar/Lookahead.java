@@ -38,6 +38,18 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return nonReserved;
   }
 
+  /** Returns whether {@code (ROW(...))} follows, as Calcite writes a row of VALUES. */
+  boolean onlyRowAhead() {
+    if (kind(1) != LPAREN || kind(2) != ROW || kind(3) != LPAREN) {
+      return false;
+    }
+    int next = 4;
+    for (int depth = 1; depth > 0 && kind(next) != EOF; next++) {
+      depth += kind(next) == LPAREN ? 1 : kind(next) == RPAREN ? -1 : 0;
+    }
+    return kind(next) == RPAREN;
+  }
+
   /** Returns whether a join goes on here with one more table. */
   boolean joinAhead() {
     return switch (kind(1)) {

@@ -35,6 +35,11 @@ public final class TypeNames {
     if (sized != null) {
       return new SqlBasicTypeNameSpec(sized, precision, scale, position);
     }
+    if (written
+        && (name.getSimple().equals("varbit") || name.getSimple().equals("sparsevec"))
+        && scale == RelDataType.SCALE_NOT_SPECIFIED) {
+      return new ExtendedTypeNameSpec(name.getSimple(), precision, position);
+    }
     if (precision != RelDataType.PRECISION_NOT_SPECIFIED) {
       throw ParseError.syntax(
           position, "the type " + name + " takes no length", "leave out (" + precision + ")");

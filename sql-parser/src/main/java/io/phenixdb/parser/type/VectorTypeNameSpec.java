@@ -51,7 +51,7 @@ public final class VectorTypeNameSpec extends SqlTypeNameSpec {
   @Override
   public void unparse(SqlWriter writer, int leftPrecedence, int rightPrecedence) {
     if (dimension == UNSPECIFIED_DIMENSION) {
-      writer.keyword("VECTOR");
+      writer.keyword(element == VectorElement.FLOAT16 ? "HALFVEC" : "VECTOR");
       return;
     }
     SqlWriter.Frame frame = writer.startFunCall("VECTOR");

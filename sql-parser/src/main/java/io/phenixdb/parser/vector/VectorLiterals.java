@@ -2,10 +2,13 @@ package io.phenixdb.parser.vector;
 
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.expression.IntervalLiterals;
+import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
+import io.phenixdb.parser.type.TypeNames;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -41,6 +44,12 @@ public final class VectorLiterals {
    */
   public static SqlNode bits(SqlParserPos position, String image) {
     String digits = image.substring(2, image.length() - 1);
+    if (digits.isEmpty()) {
+      return TypeNames.typed(
+          position,
+          new ExtendedTypeNameSpec("varbit", RelDataType.PRECISION_NOT_SPECIFIED, position),
+          SqlLiteral.createCharString("", position));
+    }
     if (digits.length() == 1) {
       return SqlLiteral.createCharString(digits, position);
     }

@@ -241,7 +241,7 @@ public final class BytesColumn implements ColumnVector {
     if (flat == null && coded != null) {
       return coded.dictionary.string(coded.codes[row]);
     }
-    return new String(bytes(), start(row), length(row), StandardCharsets.UTF_8);
+    return new String(bytes(), start(row), keyEnd(row) - start(row), StandardCharsets.UTF_8);
   }
 
   @Override

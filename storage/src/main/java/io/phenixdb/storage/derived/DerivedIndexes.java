@@ -22,6 +22,7 @@ import io.phenixdb.storage.rpi.IvfPqOptions;
 import io.phenixdb.storage.rpi.RpiIndex;
 import io.phenixdb.storage.rpi.RpiOptions;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.storage.vector.VectorIndex;
 import io.phenixdb.storage.vector.VectorMemory;
@@ -82,7 +83,7 @@ public final class DerivedIndexes implements DerivedIndexFactory {
   public DerivedIndex create(TextIndexDefinition definition, TableDefinition table) {
     for (int ordinal : definition.columns()) {
       ColumnDefinition column = table.columns().get(ordinal);
-      if (!column.type().isCharacter()) {
+      if (!column.type().isCharacter() && !column.type().is(ExtendedKind.TSVECTOR)) {
         throw new DatabaseException(
             SqlState.DATATYPE_MISMATCH,
             "a full-text index needs texts, " + column.name() + " is " + column.type());

@@ -5,7 +5,6 @@ import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.builtin.BitStringFunction;
-import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.function.IntBinaryOperator;
@@ -32,7 +31,12 @@ public final class BitStringFunctions {
       case BITS_COUNT -> boxed((args, row) -> ones(args.string(0, row)));
       case BITS_GET -> boxed((args, row) -> args.string(0, row).charAt(position(args, row)) - '0');
       case BITS_SET -> boxed(BitStringFunctions::withBit);
-      case BITS_SUBSTRING -> TextFunctions.of(TextFunction.SUBSTRING);
+      case BITS_SUBSTRING -> boxed(BitStringFunctions::substring);
+      case BITS_POSITION ->
+          boxed((args, row) ->
+              args.string(1, row).isEmpty()
+                  ? 0
+                  : args.string(1, row).indexOf(args.string(0, row)) + 1);
       case BITS_HAMMING_DISTANCE ->
           boxed((args, row) -> (double) ones(combined(args, row, (a, b) -> a ^ b)));
       case BITS_JACCARD_DISTANCE -> boxed(BitStringFunctions::jaccardDistance);
@@ -69,6 +73,17 @@ public final class BitStringFunctions {
     return left >= 0
         ? bits.substring(count) + zeros
         : zeros + bits.substring(0, bits.length() - count);
+  }
+
+  private static String substring(Arguments args, int row) {
+    String bits = args.string(0, row);
+    long start = args.longAt(1, row) - 1;
+    long end = args.count() > 2 ? start + args.longAt(2, row) : Long.MAX_VALUE;
+    if (end < start) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "the length of a substring is negative");
+    }
+    return bits.substring(Math.clamp(start, 0, bits.length()), Math.clamp(end, 0, bits.length()));
   }
 
   private static long ones(String bits) {

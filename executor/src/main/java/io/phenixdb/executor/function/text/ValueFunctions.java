@@ -5,6 +5,8 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.type.DataType;
@@ -30,6 +32,7 @@ public final class ValueFunctions {
       case PG_TYPEOF -> args -> (row, out) -> out.appendString(typeName(args.type(0)));
       case NUM_NULLS -> args -> (row, out) -> out.appendLong(nulls(args, row));
       case NUM_NONNULLS -> args -> (row, out) -> out.appendLong(args.count() - nulls(args, row));
+      case POSTGRES_TEXT -> ValueFunctions::postgresText;
       case SCALE -> args -> (row, out) -> out.appendLong(Math.max(0, args.type(0).scale()));
       case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
@@ -90,5 +93,15 @@ public final class ValueFunctions {
   private static int minScale(Arguments args, int row) {
     String text = Objects.requireNonNull(EncodingFunctions.text(args, 0, row));
     return Math.max(0, CastText.parseDecimal(text, args.type(0)).stripTrailingZeros().scale());
+  }
+
+  private static RowFunction postgresText(Arguments args) {
+    DatetimeOutput styles = args.context().postgresOutput();
+    return (row, out) ->
+        out.appendString(
+            Objects.requireNonNull(
+                styles == null
+                    ? CastText.text(args.column(0), args.position(0, row), args.context().zone())
+                    : PostgresValues.text(args.column(0), args.position(0, row), styles)));
   }
 }

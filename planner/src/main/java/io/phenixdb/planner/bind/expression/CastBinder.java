@@ -18,19 +18,20 @@ import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
+import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.type.VectorElement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.avatica.util.TimeUnitRange;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
@@ -42,6 +43,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds casts. The operand completes a type name that leaves something open. Confined to one
@@ -109,18 +111,24 @@ final class CastBinder {
 
   /** A cast of a bound value. */
   RexNode cast(RexNode value, SqlTypeNameSpec name, boolean safe, SqlNode place) {
-    if (name instanceof SearchTypeNameSpec search) {
+    if (name instanceof SearchTypeNameSpec search && !safe) {
       return binder.call(search.isQuery() ? "$AS_TSQUERY" : "$AS_TSVECTOR", place, value);
     }
     if (name instanceof IntervalTypeNameSpec interval) {
-      return interval(value, interval.qualifier(), safe, place);
+      return interval(value, interval, safe, place);
     }
     if (name instanceof VectorTypeNameSpec vector
         && vector.dimension() == VectorTypeNameSpec.UNSPECIFIED_DIMENSION) {
-      return openVector(value, vector, place);
+      return openVector(value, vector, safe, place);
     }
-    RelDataType type =
-        TypeResolver.isAnyDecimal(name) ? withScale(type(name), scaleOf(value)) : type(name);
+    RelDataType type = type(name);
+    if (Casts.isInterval(typeOf(value)) && TypeMapping.dataType(type).kind() == TypeKind.TIME) {
+      return coercion.cast(coercion.convert(value, DataType.INTERVAL), type, safe, place);
+    }
+    RexNode bits = safe ? null : bits(value, TypeMapping.dataType(type), place);
+    if (bits != null) {
+      return bits;
+    }
     String text = Untyped.textOf(value);
     if (text != null
         && ReferenceSqlType.reference(Objects.requireNonNullElse(type.getComponentType(), type))
@@ -157,41 +165,75 @@ final class CastBinder {
     return TypeResolver.resolve(name, make, binder.relations().context());
   }
 
-  /** An interval keeps its fields unless the cast is between intervals of one kind. */
-  private RexNode interval(
-      RexNode value, SqlIntervalQualifier fields, boolean safe, SqlNode place) {
+  /**
+   * An interval stays in a narrow type that holds it. Only for PostgreSQL's clients the fields of
+   * the name cut it short.
+   */
+  private RexNode interval(RexNode value, IntervalTypeNameSpec name, boolean safe, SqlNode place) {
+    SqlIntervalQualifier fields = name.qualifier();
     DataType from = typeOf(value);
-    boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
     if (from.isNumeric() && fields.isSingleDatetimeField()) {
       return binder.call("INTERVAL", place, value, make.text(fields.getStartUnit().name()));
     }
+    boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
+    boolean exact = name.isPlain() ? name.digits() >= 0 : coercion.hasPostgresTypes() && !anyFields;
     boolean interval = Casts.isInterval(from) || from.is(ExtendedKind.INTERVAL);
-    if (interval
+    if (!exact
+        && interval
         && (anyFields
             || ConstantFolder.isValue(value)
-            || fields.isYearMonth() == (from.kind() == TypeKind.INTERVAL_MONTH))) {
+            || (Casts.isInterval(from)
+                && fields.isYearMonth() == (from.kind() == TypeKind.INTERVAL_MONTH)))) {
       return value;
     }
     RelDataType type =
-        anyFields && Casts.isText(from)
-            ? make.type(DataType.INTERVAL, false)
+        exact || name.isPlain() || (anyFields && Casts.isText(from))
+            ? make.type(TypeResolver.interval(name), false)
             : make.types().createSqlIntervalType(fields);
     return coercion.cast(value, type, safe, place);
   }
 
-  /** Without a dimension a parameter or a string stays untyped, for its context to complete. */
-  private RexNode openVector(RexNode value, VectorTypeNameSpec name, SqlNode place) {
-    if (Expressions.isFlexible(value)) {
+  /** A vector keeps its dimension. A parameter stays untyped, for its context to complete. */
+  private RexNode openVector(RexNode value, VectorTypeNameSpec name, boolean safe, SqlNode place) {
+    if (Untyped.of(value) != null) {
       return value;
     }
-    if (typeOf(value).kind() != TypeKind.VECTOR) {
-      throw StatementErrors.at(
-          place,
-          SqlState.INDETERMINATE_DATATYPE,
-          "the dimension of the vector is not known here; write CAST(... AS VECTOR(n))");
+    RelDataType type =
+        typeOf(value).kind() == TypeKind.VECTOR
+            ? make.types().createVectorType(typeOf(value).precision(), name.element())
+            : type(name);
+    return coercion.cast(value, type, safe, place);
+  }
+
+  /**
+   * A cast to BIT(n) cuts or pads bits, and takes the last bits of an integer. Null for other
+   * casts.
+   */
+  private @Nullable RexNode bits(RexNode value, DataType to, SqlNode place) {
+    DataType from = typeOf(value);
+    boolean ofBits = from.element() == VectorElement.BINARY || from.is(ExtendedKind.VARBIT);
+    if (ofBits && Casts.isInteger(to)) {
+      return coercion.cast(
+          coercion.convert(value, DataType.VARBIT), make.type(to, false), false, place);
     }
-    return coercion.convert(
-        value, make.types().createVectorType(typeOf(value).precision(), name.element()));
+    if (from.equals(to) || !(ofBits || Casts.isInteger(from))) {
+      return null;
+    }
+    RexNode length = make.integer(to.precision());
+    if (to.element() == VectorElement.BINARY) {
+      return coercion.convert(
+          binder.call(ofBits ? "$BITS_RESIZED" : "$BITS_OF_INTEGER", place, value, length), to);
+    }
+    return ofBits && to.is(ExtendedKind.VARBIT) && to.precision() != DataType.UNBOUNDED
+        ? coercion.convert(
+            binder.call(
+                "SUBSTRING",
+                place,
+                coercion.convert(value, DataType.VARBIT),
+                make.integer(1),
+                length),
+            to)
+        : null;
   }
 
   /** {@code '{int4,text}'::regtype[]}: each name is looked up. */
@@ -207,38 +249,6 @@ final class CastBinder {
             .filter(name -> !name.isBlank())
             .map(name -> coercion.convert(make.text(name.strip()), element))
             .toList());
-  }
-
-  /**
-   * The fractional digits that a value needs: those of its type or text, else those of a double.
-   */
-  private static int scaleOf(RexNode value) {
-    DataType type = typeOf(value);
-    while (type.component() != null) {
-      type = type.component();
-    }
-    String text = Untyped.textOf(value);
-    if (text == null) {
-      return Casts.isInteger(type)
-              || type.kind() == TypeKind.DECIMAL
-              || RexLiteral.isNullLiteral(value)
-          ? type.scale()
-          : TypeResolver.DOUBLE_DIGITS;
-    }
-    int scale = 0;
-    int digits = -1;
-    for (char c : text.toCharArray()) {
-      digits = c == '.' ? 0 : digits >= 0 && c >= '0' && c <= '9' ? digits + 1 : -1;
-      scale = Math.max(scale, c == 'e' || c == 'E' ? TypeResolver.DOUBLE_DIGITS : digits);
-    }
-    return Math.min(scale, DataType.MAX_DECIMAL_PRECISION);
-  }
-
-  private RelDataType withScale(RelDataType type, int scale) {
-    RelDataType element = type.getComponentType();
-    return element == null
-        ? make.type(DataType.decimal(DataType.MAX_DECIMAL_PRECISION, scale), false)
-        : make.arrayOf(withScale(element, scale));
   }
 
   /** A value of a domain's base type that fails unless it satisfies the domain's constraints. */

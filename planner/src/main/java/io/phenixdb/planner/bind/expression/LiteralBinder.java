@@ -42,6 +42,8 @@ final class LiteralBinder {
       case SqlCharStringLiteral text -> Untyped.literal(make, text.getValueAs(String.class), text);
       case SqlNumericLiteral number when number.isExact() ->
           coercion.literals().number(number.getValueAs(BigDecimal.class), number.isInteger());
+      case SqlNumericLiteral number when coercion.hasPostgresTypes() ->
+          coercion.literals().number(number.getValueAs(BigDecimal.class), false);
       case SqlNumericLiteral number ->
           read(number.getValueAs(BigDecimal.class).toString(), DataType.DOUBLE, number);
       case SqlIntervalLiteral interval ->
@@ -96,10 +98,16 @@ final class LiteralBinder {
               + MAX_DATETIME_CHARACTERS
               + " characters");
     }
+    if (literal.tag.equals("INTERVAL")) {
+      return coercion
+          .literals()
+          .interval(IntervalLiterals.parse(literal.getParserPosition(), literal.getValue()), false);
+    }
     DataType type =
         switch (literal.tag) {
           case "DATE" -> DataType.DATE;
           case "TIME" -> DataType.TIME;
+          case "TIME WITH TIME ZONE", "TIME WITH LOCAL TIME ZONE" -> DataType.TIMETZ;
           case "TIMESTAMP", "DATETIME" -> DataType.TIMESTAMP;
           case "TIMESTAMP WITH TIME ZONE", "TIMESTAMP WITH LOCAL TIME ZONE" ->
               DataType.TIMESTAMP_TZ;

@@ -12,6 +12,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,7 +244,10 @@ final class Predicates {
     String name =
         call.getKind() == SqlKind.SIMILAR
             ? "SIMILAR TO"
-            : operator.isCaseSensitive() ? "LIKE" : "ILIKE";
+            : operator.isCaseSensitive()
+                    && !Expressions.typeOf(operands.getFirst()).is(ExtendedKind.CITEXT)
+                ? "LIKE"
+                : "ILIKE";
     RexNode matches = binder.functions().call(new Call(name, operands, call));
     if (BuiltinOperator.functionOf(matches) == PatternFunction.LIKE) {
       /* Calcite's rules and the access paths know this operator. */

@@ -67,6 +67,8 @@ public final class SetFunctions {
           "JSONB_EACH",
           "JSON_EACH_TEXT",
           "JSONB_EACH_TEXT",
+          "JSON_POPULATE_RECORDSET",
+          "JSONB_POPULATE_RECORDSET",
           "_PG_EXPANDARRAY",
           "PG_OPTIONS_TO_TABLE",
           "TAKE_NOTIFICATIONS");
@@ -113,6 +115,9 @@ public final class SetFunctions {
   private Result other(Call call) {
     if (call.name().equals("TAKE_NOTIFICATIONS")) {
       return notifications(call);
+    }
+    if (call.name().endsWith("_RECORDSET")) {
+      return unnest(binder.functions().call(call.renamed("JSON_POPULATE_RECORDS")), call.place());
     }
     if (call.size() != 1) {
       throw call.undefined();

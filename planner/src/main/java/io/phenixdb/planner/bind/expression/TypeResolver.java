@@ -1,7 +1,9 @@
 package io.phenixdb.planner.bind.expression;
 
+import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
+import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.value.Expressions;
@@ -12,6 +14,9 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.IntervalRange;
+import java.util.Locale;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
@@ -24,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the names of types. Stateless. */
 public final class TypeResolver {
-  /** The fractional digits of a DECIMAL without precision that holds a double or any text. */
-  static final int DOUBLE_DIGITS = 16;
+  private static final int MAX_SECOND_DIGITS = 6;
 
   private TypeResolver() {}
 
@@ -37,15 +41,55 @@ public final class TypeResolver {
           make.arrayOf(resolve(array.getElementTypeName(), make, context));
       case JsonTypeNameSpec json ->
           make.type(json.isOrdered() ? DataType.JSONB : DataType.JSON, false);
+      case IntervalTypeNameSpec interval when interval.isPlain() ->
+          make.type(interval(interval), false);
       case IntervalTypeNameSpec interval ->
           make.types().createSqlIntervalType(interval.qualifier());
+      case VectorTypeNameSpec vector
+          when vector.dimension() == VectorTypeNameSpec.UNSPECIFIED_DIMENSION ->
+          make.type(
+              switch (vector.element()) {
+                case FLOAT32, INT8 -> DataType.OPEN_VECTOR;
+                case FLOAT16 -> DataType.OPEN_HALFVEC;
+                case BINARY -> DataType.VARBIT;
+              },
+              false);
       case VectorTypeNameSpec vector ->
           make.types().createVectorType(vector.dimension(), vector.element());
+      case SearchTypeNameSpec search ->
+          make.type(search.isQuery() ? DataType.TSQUERY : DataType.TSVECTOR, false);
       case SqlBasicTypeNameSpec basic -> make.type(basic(basic, make.types()), false);
+      case ExtendedTypeNameSpec extended -> make.type(sized(extended), false);
 
       case SqlUserDefinedTypeNameSpec _ -> named(name.getTypeName(), make, context);
       default -> throw unsupported(name);
     };
+  }
+
+  /** The type that holds an interval with the fields and the digits of a name. */
+  static DataType interval(IntervalTypeNameSpec name) {
+    IntervalRange range =
+        name.isPlain()
+            ? IntervalRange.ALL
+            : IntervalRange.valueOf(name.qualifier().timeUnitRange.name());
+    return DataType.interval(
+        range,
+        name.digits() < 0
+            ? DataType.INTERVAL.precision()
+            : Math.min(name.digits(), MAX_SECOND_DIGITS));
+  }
+
+  private static DataType sized(ExtendedTypeNameSpec name) {
+    ExtendedKind kind =
+        ExtendedKind.valueOf(name.getTypeName().getSimple().toUpperCase(Locale.ROOT));
+    if (name.length() == 0) {
+      throw StatementErrors.at(
+          name.getParserPos(),
+          SqlState.INVALID_ARGUMENT,
+          "the length of type " + kind + " must be at least 1",
+          null);
+    }
+    return name.length() < 0 ? DataType.of(kind) : DataType.of(kind, name.length(), 0);
   }
 
   private static DataType basic(SqlBasicTypeNameSpec name, PhenixTypeFactory types) {
@@ -53,9 +97,12 @@ public final class TypeResolver {
     boolean sized = name.getPrecision() != RelDataType.PRECISION_NOT_SPECIFIED;
     if (type == SqlTypeName.DECIMAL) {
       int scale = name.getScale() == RelDataType.SCALE_NOT_SPECIFIED ? 0 : name.getScale();
+      return sized ? DataType.numeric(name.getPrecision(), scale) : DataType.NUMERIC;
+    }
+    if (type == SqlTypeName.TIME_TZ || type == SqlTypeName.TIME_WITH_LOCAL_TIME_ZONE) {
       return sized
-          ? DataType.numeric(name.getPrecision(), scale)
-          : DataType.decimal(DataType.MAX_DECIMAL_PRECISION, DOUBLE_DIGITS);
+          ? DataType.of(ExtendedKind.TIMETZ, Math.min(name.getPrecision(), MAX_SECOND_DIGITS), 0)
+          : DataType.TIMETZ;
     }
     if (sized && name.getPrecision() == 0 && SqlTypeName.STRING_TYPES.contains(type)) {
       throw StatementErrors.at(
@@ -89,10 +136,15 @@ public final class TypeResolver {
   /** What to use in place of a type of PostgreSQL that is missing; null for any other name. */
   static @Nullable String replacement(String type) {
     return switch (type) {
-      case "inet", "cidr", "macaddr", "macaddr8", "xml" -> "use VARCHAR";
+      case "macaddr8", "xml" -> "use VARCHAR";
       case "money" -> "use NUMERIC(19, 2)";
-      case "int4range", "int8range", "numrange", "daterange", "tsrange", "tstzrange" ->
-          "use two columns, one for each bound";
+      case "int4multirange",
+          "int8multirange",
+          "nummultirange",
+          "datemultirange",
+          "tsmultirange",
+          "tstzmultirange" ->
+          "use an array of ranges";
       case "ts_rewrite" -> "combine queries with ||, && and !!";
       case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
       default -> null;
@@ -105,14 +157,5 @@ public final class TypeResolver {
         SqlState.FEATURE_NOT_SUPPORTED,
         "the type " + name.getTypeName() + " is not supported",
         null);
-  }
-
-  /** Whether a name is DECIMAL without a precision, or an array of that. */
-  public static boolean isAnyDecimal(SqlTypeNameSpec name) {
-    return name instanceof SqlCollectionTypeNameSpec array
-        ? isAnyDecimal(array.getElementTypeName())
-        : name instanceof SqlBasicTypeNameSpec basic
-            && basic.getTypeName().getSimple().equals(SqlTypeName.DECIMAL.name())
-            && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
   }
 }

@@ -15,14 +15,14 @@ import io.phenixdb.planner.bind.search.HitContext;
 import io.phenixdb.planner.bind.search.SimilarRows;
 import io.phenixdb.planner.bind.time.Forecasts;
 import io.phenixdb.planner.bind.time.TimeWindows;
+import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.Rows;
-import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.graph.TableOperator;
 import io.phenixdb.planner.physical.WindowFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -153,8 +153,7 @@ final class TableFunctions {
                 names.stream().map(BoundQuery.Output::new).toList()),
             ordinality);
     if (ordinality
-        || !(BuiltinOperator.functionOf(value) instanceof SearchFunction search
-            && search.givesQuery())
+        || !Expressions.typeOf(value).is(ExtendedKind.TSQUERY)
         || !RexUtil.isConstant(value)) {
       return row;
     }

@@ -4,11 +4,13 @@ import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.DatetimeFunction;
+import io.phenixdb.planner.builtin.NumericFunction;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.PhenixTypeSystem;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
@@ -79,6 +81,7 @@ final class Arithmetic {
               adds || operator == ArithmeticOperator.SUBTRACT
                   ? make.type(known, false)
                   : make.type(DataType.DOUBLE, false);
+          case EXTENDED -> known.isNumeric() ? other.getType() : null;
           default -> null;
         };
     if (type == null) {
@@ -92,7 +95,7 @@ final class Arithmetic {
     DataType first = typeOf(left);
     DataType second = typeOf(right);
     if (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED) {
-      return null;
+      return postgresTypes ? null : wholeDays(operator, left, right);
     }
     if (RexLiteral.isNullLiteral(left)
         && RexLiteral.isNullLiteral(right)
@@ -101,6 +104,12 @@ final class Arithmetic {
     }
     if (first.isNumeric() && second.isNumeric()) {
       return ofNumbers(operator, left, right);
+    }
+    if (coercion.hasPostgresTypes()
+        && (Casts.isInterval(first) || Casts.isInterval(second))
+        && !isDatetime(first)
+        && !isDatetime(second)) {
+      return null;
     }
     return switch (operator) {
       case ADD -> sum(left, right) instanceof RexNode sum ? sum : sum(right, left);
@@ -114,8 +123,32 @@ final class Arithmetic {
     };
   }
 
+  /** A date stays one when months and days are added to it. Null for other operands. */
+  private @Nullable RexNode wholeDays(ArithmeticOperator operator, RexNode left, RexNode right) {
+    boolean plus = operator == ArithmeticOperator.ADD;
+    if (plus && typeOf(right).kind() == TypeKind.DATE && typeOf(left).is(ExtendedKind.INTERVAL)) {
+      return wholeDays(operator, right, left);
+    }
+    if (typeOf(left).kind() != TypeKind.DATE
+        || !typeOf(right).is(ExtendedKind.INTERVAL)
+        || !(plus || operator == ArithmeticOperator.SUBTRACT)
+        || !IntervalTypes.isWholeDays(right)) {
+      return null;
+    }
+    return make.call(
+        plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS,
+        DataType.DATE,
+        left,
+        right);
+  }
+
   private RexNode ofNumbers(ArithmeticOperator operator, RexNode left, RexNode right) {
     DataType common = Objects.requireNonNull(WiderTypes.of(typeOf(left), typeOf(right)));
+    if (common.kind() == TypeKind.DECIMAL
+        && operator == ArithmeticOperator.DIVIDE
+        && coercion.hasPostgresTypes()) {
+      return make.call(NumericFunction.NUMERIC_DIVIDE, DataType.NUMERIC, left, right);
+    }
     if (common.kind() == TypeKind.DECIMAL) {
       RexNode first = asDecimal(left);
       RexNode second = asDecimal(right);

@@ -6,6 +6,7 @@ import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.TextFunction;
+import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConversionOperator;
@@ -16,9 +17,11 @@ import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -36,13 +39,35 @@ public final class Coercion {
   private final Expressions make;
   private final Literals literals;
   private final ParameterTypes parameters;
+  private boolean postgresTypes;
   private final Labels labels = new Labels();
 
-  /** Conversions that record the types of parameters. */
-  public Coercion(Expressions make, ParameterTypes parameters) {
+  /**
+   * Conversions that record the types of parameters.
+   *
+   * @param postgresTypes whether values have the types that PostgreSQL gives them
+   */
+  public Coercion(Expressions make, ParameterTypes parameters, boolean postgresTypes) {
     this.make = make;
-    this.literals = new Literals(make);
+    this.literals = new Literals(make, this::hasPostgresTypes);
     this.parameters = parameters;
+    this.postgresTypes = postgresTypes;
+  }
+
+  /** Whether values have the types that PostgreSQL gives them, where earlier releases differ. */
+  public boolean hasPostgresTypes() {
+    return postgresTypes;
+  }
+
+  /** Binds an expression whose values are stored: they must be the same for every client. */
+  public <T> T forAllClients(Supplier<T> binding) {
+    boolean before = postgresTypes;
+    postgresTypes = false;
+    try {
+      return binding.get();
+    } finally {
+      postgresTypes = before;
+    }
   }
 
   /** Makes the expressions. */
@@ -231,6 +256,12 @@ public final class Coercion {
     }
     DataType to = TypeMapping.dataType(target);
     labels.computed(typeOf(node), to);
+    if (postgresTypes
+        && Casts.isText(to)
+        && hasOtherText(typeOf(node))
+        && !ObjectNames.isShownAsText(node.getType())) {
+      return convert(make.call(ValueFunction.POSTGRES_TEXT, DataType.VARCHAR, node), target, safe);
+    }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);
     RexNode named = same == null ? ObjectNames.converted(this, node, target, safe) : same;
     if (named != null) {
@@ -242,6 +273,15 @@ public final class Coercion {
             new ConversionOperator(make.type(result, safe || result.isNullable()), safe),
             make.type(result, safe || result.isNullable()),
             List.of(node));
+  }
+
+  /** Whether PostgreSQL writes the values of a type in another way than the console does. */
+  private static boolean hasOtherText(DataType type) {
+    return type.layout() == Layout.DOUBLE
+        || switch (type.kind()) {
+          case ARRAY, VECTOR, INTERVAL_MONTH, INTERVAL_MICROS -> true;
+          default -> false;
+        };
   }
 
   /** Whether Calcite's rules may treat the converted value as the value itself. */

@@ -68,7 +68,10 @@ final class DatetimeForms {
     }
   }
 
-  /** The result is a DECIMAL with as many fractional digits as the field has. */
+  /**
+   * The result is a DECIMAL with as many fractional digits as the field has. For PostgreSQL's
+   * clients DATE_PART gives a DOUBLE, and a field with a fraction a NUMERIC.
+   */
   private static RexNode extract(Functions functions, Call call) {
     Expressions make = functions.make();
     String name = call.text(0);
@@ -76,13 +79,21 @@ final class DatetimeForms {
     RexNode resolved =
         functions.declared(
             call.to("EXTRACT", field == null ? call.get(0) : make.text(field.name()), call.get(1)));
-    if (field == null || BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
-      return field == null ? resolved : functions.coercion().convert(resolved, fieldType(field));
+    if (field == null) {
+      return resolved;
+    }
+    DataType type = fieldType(field);
+    if (functions.coercion().hasPostgresTypes()) {
+      type =
+          call.name().equals("DATE_PART")
+              ? DataType.DOUBLE
+              : field.scale() > 0 ? DataType.NUMERIC : type;
+    }
+    if (BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
+      return functions.coercion().convert(resolved, type);
     }
     return make.call(
-        DatetimeFunction.EXTRACT,
-        make.type(fieldType(field), true),
-        ((RexCall) resolved).getOperands());
+        DatetimeFunction.EXTRACT, make.type(type, true), ((RexCall) resolved).getOperands());
   }
 
   private static DataType fieldType(DatetimeField field) {
@@ -258,6 +269,9 @@ final class DatetimeForms {
                 .limit(to)
                 .skip(from)
                 .anyMatch(argument -> !argument.equals(make.integer(0)));
+    if (functions.coercion().hasPostgresTypes()) {
+      return interval;
+    }
     boolean dayTime = given.test(2, 7);
     if (given.test(0, 2)) {
       return dayTime ? interval : functions.coercion().convert(interval, DataType.INTERVAL_MONTH);

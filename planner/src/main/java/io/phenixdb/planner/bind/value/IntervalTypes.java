@@ -1,7 +1,14 @@
 package io.phenixdb.planner.bind.value;
 
+import io.phenixdb.planner.builtin.IntervalFunction;
+import io.phenixdb.planner.function.BuiltinOperator;
+import io.phenixdb.planner.function.ConstantOperator;
+import io.phenixdb.storage.type.Interval;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -11,6 +18,9 @@ import org.apache.calcite.sql.type.SqlTypeName;
  * which decides how it is added: a day keeps the time on the clock, 24 hours do not. Stateless.
  */
 final class IntervalTypes {
+  /** The first arguments of MAKE_INTERVAL: years, months, weeks and days. */
+  private static final int FIELDS_OF_DATE = 4;
+
   private IntervalTypes() {}
 
   static RelDataType of(Expressions make, boolean days, boolean time) {
@@ -35,5 +45,23 @@ final class IntervalTypes {
   static boolean hasTime(RelDataType type) {
     return SqlTypeName.DAY_INTERVAL_TYPES.contains(type.getSqlTypeName())
         && type.getSqlTypeName() != SqlTypeName.INTERVAL_DAY;
+  }
+
+  /** Whether an INTERVAL is known to have months and days alone. */
+  static boolean isWholeDays(RexNode interval) {
+    if (!(interval instanceof RexCall call)) {
+      return false;
+    }
+    if (call.getOperator() instanceof ConstantOperator known) {
+      return known.constant().value() instanceof byte[] value
+          && Interval.decode(value).micros() == 0;
+    }
+    return BuiltinOperator.functionOf(call) == IntervalFunction.MAKE_INTERVAL
+        && call.getOperands().stream()
+            .skip(FIELDS_OF_DATE)
+            .allMatch(field ->
+                field instanceof RexLiteral zero
+                    && zero.getValueAs(Double.class) instanceof Double amount
+                    && amount == 0);
   }
 }

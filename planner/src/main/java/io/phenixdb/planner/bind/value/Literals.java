@@ -1,9 +1,12 @@
 package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.parser.datetime.IntervalText;
+import io.phenixdb.planner.function.ConstantOperator;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
+import java.util.function.BooleanSupplier;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +19,11 @@ public final class Literals {
   private static final int MAX_NUMBER_CHARACTERS = 100;
 
   private final Expressions make;
+  private final BooleanSupplier postgresTypes;
 
-  Literals(Expressions make) {
+  Literals(Expressions make, BooleanSupplier postgresTypes) {
     this.make = make;
+    this.postgresTypes = postgresTypes;
   }
 
   /**
@@ -55,9 +60,18 @@ public final class Literals {
   }
 
   /**
-   * A literal as one of another numeric type that holds the same value, or as a DOUBLE; else null.
+   * A literal as one of another numeric or interval type that holds the same value, or as a DOUBLE;
+   * else null.
    */
   @Nullable RexNode exactly(RexNode node, DataType type) {
+    if (type.equals(DataType.INTERVAL)
+        && Expressions.typeOf(node).kind() == TypeKind.INTERVAL_MICROS
+        && !IntervalTypes.hasDays(node.getType())
+        && node instanceof RexCall call
+        && call.getOperator() instanceof ConstantOperator known
+        && known.constant().value() instanceof Long micros) {
+      return ofAllFields(new IntervalText(0, 0, micros), type);
+    }
     if (!(node instanceof RexLiteral literal)
         || !(literal.getValue() instanceof BigDecimal value)
         || !Expressions.typeOf(node).isNumeric()) {
@@ -79,6 +93,13 @@ public final class Literals {
     return fits
         ? make.builder().makeExactLiteral(value.setScale(type.scale()), make.type(type, false))
         : null;
+  }
+
+  private RexNode ofAllFields(IntervalText value, DataType type) {
+    String text =
+        "%+d months %+d days %+d microseconds"
+            .formatted(value.months(), value.days(), value.micros());
+    return make.literal(make.text(text), make.type(type, false));
   }
 
   private static int bits(DataType integer) {
@@ -104,17 +125,14 @@ public final class Literals {
     }
     // One number of microseconds cannot tell a day from 24 hours.
     boolean oneNumber =
-        value.days() == 0
+        (value.days() == 0 && !postgresTypes.getAsBoolean())
             || (Math.abs(value.micros()) < MICROS_PER_DAY
                 && Long.signum(value.days()) * value.micros() >= 0);
     if (value.months() != 0
         || !oneNumber
         || Math.abs(value.days()) >= Long.MAX_VALUE / MICROS_PER_DAY
         || value.micros() == Long.MIN_VALUE) {
-      String text =
-          "%+d months %+d days %+d microseconds"
-              .formatted(value.months(), value.days(), value.micros());
-      return make.literal(make.text(text), make.type(DataType.INTERVAL, false));
+      return ofAllFields(value, DataType.INTERVAL);
     }
     return make.builder()
         .makeConstant(

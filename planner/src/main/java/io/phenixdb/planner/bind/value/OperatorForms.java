@@ -6,9 +6,7 @@ import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.Overload;
 import io.phenixdb.planner.function.Registry;
 import io.phenixdb.planner.type.Casts;
@@ -201,12 +199,10 @@ final class OperatorForms {
   }
 
   private static boolean isWords(RexNode node) {
-    return BuiltinOperator.functionOf(node) instanceof SearchFunction function
-        && function.givesWords();
+    return typeOf(node).is(ExtendedKind.TSVECTOR);
   }
 
   private static boolean isQuery(RexNode node) {
-    return BuiltinOperator.functionOf(node) instanceof SearchFunction function
-        && function.givesQuery();
+    return typeOf(node).is(ExtendedKind.TSQUERY);
   }
 }

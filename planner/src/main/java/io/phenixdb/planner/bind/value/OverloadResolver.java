@@ -4,6 +4,7 @@ import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.parser.vector.VectorLiterals;
 import io.phenixdb.planner.builtin.Parameters;
+import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.Overload;
 import io.phenixdb.planner.type.CastContext;
@@ -87,7 +88,10 @@ public final class OverloadResolver {
     RelDataType element = element(best.parameters(), arguments, true);
     for (int i = 0; i < arguments.size(); i++) {
       DataType parameter = parameter(best, i);
-      RexNode argument = pass(arguments.get(i), parameter, element, arguments);
+      RexNode argument =
+          best.function() instanceof SearchFunction && isSearchValue(typeOf(arguments.get(i)))
+              ? arguments.get(i)
+              : pass(arguments.get(i), parameter, element, arguments);
       converted.add(argument);
       wanted.add(
           parameter.equals(Parameters.ELEMENT)
@@ -101,6 +105,11 @@ public final class OverloadResolver {
     converted.forEach(
         argument -> coercion.labels().computed(typeOf(argument), TypeMapping.dataType(type)));
     return new Resolved<>(best, converted, type);
+  }
+
+  /** The functions of text search read these as they read their texts. */
+  private static boolean isSearchValue(DataType type) {
+    return type.is(ExtendedKind.TSVECTOR) || type.is(ExtendedKind.TSQUERY);
   }
 
   /** The error for a function or an operator that does not exist for some arguments. */
@@ -159,13 +168,18 @@ public final class OverloadResolver {
       if (given.kind() == TypeKind.NULL) {
         boolean sameAsOther =
             arguments.size() == 2
-                && !isName(overload.name())
+                && (!isName(overload.name()) || parameter.extension() != null)
                 && typeOf(arguments.get(1 - i)).equals(parameter);
         cost = new Cost(0, 0, sameAsOther ? 0 : untypedDistance(parameter));
       } else if (parameter.equals(Parameters.ELEMENT) || parameter.equals(Parameters.ELEMENTS)) {
         boolean fits =
             element != null && (parameter.equals(Parameters.ELEMENT) || given.component() != null);
         cost = fits ? new Cost(0, 0, 1) : null;
+      } else if (parameter.equals(Parameters.ANY_VECTOR)
+          && given.is(ExtendedKind.VECTOR)
+          && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
+        // It takes the dimension of the other vector, whose index may then serve.
+        cost = Cost.EXACT;
       } else {
         cost = cost(given, parameter);
       }

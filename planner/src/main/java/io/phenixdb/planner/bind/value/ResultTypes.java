@@ -13,6 +13,7 @@ import io.phenixdb.planner.type.VectorSqlType;
 import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.storage.type.VectorElement;
 import java.util.List;
@@ -72,6 +73,10 @@ final class ResultTypes {
   }
 
   private RelDataType derived(ResultType.Derived derived) {
+    if ((derived == ResultType.Derived.SUM || derived == ResultType.Derived.AVERAGE)
+        && typeOf(arguments.getFirst()).is(ExtendedKind.NUMERIC)) {
+      return type(DataType.NUMERIC);
+    }
     return switch (derived) {
       case SUM -> PhenixTypeSystem.INSTANCE.deriveSumType(make.types(), types.getFirst());
       case AVERAGE -> PhenixTypeSystem.INSTANCE.deriveAvgAggType(make.types(), types.getFirst());

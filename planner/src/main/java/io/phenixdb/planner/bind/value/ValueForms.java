@@ -3,9 +3,12 @@ package io.phenixdb.planner.bind.value;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ZeroBasedSqlType;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +40,14 @@ final class ValueForms {
         Form.of(
             1,
             (functions, call) ->
-                functions.call(
-                    call.to(
-                        "*",
-                        functions.call(call.renamed("OCTET_LENGTH")),
-                        functions.make().integer(Byte.SIZE)))));
+                Casts.context(call.type(0), DataType.VARBIT) == CastContext.IMPLICIT
+                        && !Expressions.isFlexible(call.get(0))
+                    ? null
+                    : functions.call(
+                        call.to(
+                            "*",
+                            functions.call(call.renamed("OCTET_LENGTH")),
+                            functions.make().integer(Byte.SIZE)))));
     forms.put(
         "QUOTE_NULLABLE",
         Form.of(
@@ -64,6 +70,44 @@ final class ValueForms {
                         call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
                     : null));
     forms.put("SERIES", ValueForms::series);
+    for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
+      forms.put(name, ValueForms::exactly);
+    }
+    for (ExtendedKind kind :
+        List.of(ExtendedKind.INET, ExtendedKind.CIDR, ExtendedKind.MACADDR, ExtendedKind.CITEXT)) {
+      forms.put(
+          kind.name(),
+          Form.of(
+              1,
+              (functions, call) ->
+                  functions
+                      .coercion()
+                      .cast(
+                          call.get(0),
+                          functions.make().type(DataType.of(kind), false),
+                          false,
+                          call.place())));
+    }
+  }
+
+  /** For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC. */
+  private static @Nullable RexNode exactly(Functions functions, Call call) {
+    List<DataType> types = call.arguments().stream().map(Expressions::typeOf).toList();
+    if (!functions.coercion().hasPostgresTypes()
+        || types.stream().noneMatch(type -> type.kind() == TypeKind.DECIMAL)
+        || types.stream().anyMatch(type -> type.layout() == Layout.DOUBLE)) {
+      return null;
+    }
+    return functions.declared(
+        new Call(
+            call.name(),
+            call.arguments().stream()
+                .map(value ->
+                    Expressions.typeOf(value).isNumeric()
+                        ? functions.coercion().convert(value, DataType.NUMERIC)
+                        : value)
+                .toList(),
+            call.place()));
   }
 
   private static List<RexNode> unified(Functions functions, Call call) {

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.scope;
 
+import io.phenixdb.planner.type.CastContext;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 
@@ -10,6 +12,9 @@ public final class KeyTypes {
 
   /** Whether an expression of a type may be the default of a column: a string becomes anything. */
   public static boolean areAssignable(DataType expression, DataType column) {
+    if (expression.extension() != null || column.extension() != null) {
+      return CastContext.ASSIGNMENT.allows(Casts.context(expression, column));
+    }
     return expression.kind() == TypeKind.NULL
         || expression.kind() == column.kind()
         || expression.isCharacter()
@@ -34,7 +39,9 @@ public final class KeyTypes {
     if (isInteger(left) && isInteger(right)) {
       return true;
     }
-    return (left.kind() == right.kind() && left.scale() == right.scale())
+    return (left.kind() == right.kind()
+            && left.extension() == right.extension()
+            && (left.scale() == right.scale() || left.extension() != null))
         || (left.isCharacter() && right.isCharacter());
   }
 

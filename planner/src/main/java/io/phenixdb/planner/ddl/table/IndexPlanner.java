@@ -127,7 +127,9 @@ public final class IndexPlanner {
       return null;
     }
     int ordinal = table.columnOrdinal(CatalogNames.last(name));
-    return ordinal >= 0 && table.columns().get(ordinal).type().equals(DataType.VARCHAR)
+    return ordinal >= 0
+            && List.of(DataType.TSVECTOR, DataType.VARCHAR)
+                .contains(table.columns().get(ordinal).type())
         ? name
         : null;
   }

@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.text.TextLanguage;
+import io.phenixdb.storage.type.ExtendedKind;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -71,7 +72,7 @@ public final class TextIndexPlanner {
     List<Integer> columns = CatalogNames.columns(table, names);
     for (int i = 0; i < columns.size(); i++) {
       ColumnDefinition column = table.columns().get(columns.get(i));
-      if (!column.type().isCharacter()) {
+      if (!column.type().isCharacter() && !column.type().is(ExtendedKind.TSVECTOR)) {
         throw StatementErrors.at(
             names.get(i),
             SqlState.DATATYPE_MISMATCH,

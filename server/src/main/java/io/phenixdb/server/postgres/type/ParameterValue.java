@@ -144,9 +144,7 @@ public final class ParameterValue {
     int days = value.int32();
     int months = value.int32();
     if (months != 0 && (micros != 0 || days != 0)) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "an interval has either years and months or days and time, not both");
+      return "%+d months %+d days %+d microseconds".formatted(months, days, micros);
     }
     return months != 0
         ? Period.ofMonths(months)

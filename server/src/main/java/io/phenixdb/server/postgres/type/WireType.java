@@ -31,7 +31,7 @@ public enum WireType {
   TIME(1083, 1183, 8, DataType.TIME),
   TIMESTAMP(1114, 1115, 8, DataType.TIMESTAMP),
   TIMESTAMPTZ(1184, 1185, 8, DataType.TIMESTAMP_TZ),
-  INTERVAL(1186, 1187, 16, DataType.INTERVAL_MICROS),
+  INTERVAL(1186, 1187, 16, DataType.INTERVAL),
   BIT(1560, 1561, -1, null),
   VARBIT(1562, 1563, -1, null),
   NUMERIC(1700, 1231, -1, DataType.decimal(38, 16)),
