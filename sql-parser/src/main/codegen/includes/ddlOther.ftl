@@ -275,6 +275,9 @@ Statement AlterTypeStatement(Span s) :
     |
         <RENAME> <TO> subject = SimpleIdentifier()
         { return new AlterType(s.end(this), name, AlterType.Action.RENAME, subject, null, false); }
+    |
+        <ALTER> <ATTRIBUTE> subject = SimpleIdentifier() [ <SET> <DATA> ] <TYPE> other = DataType()
+        { return new AlterType(s.end(this), name, AlterType.Action.FIELD_TYPE, subject, other, false); }
     )
 }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.routine;
 
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Sql;
@@ -87,7 +88,7 @@ final class Assignments {
       return fields.get();
     }
     Row row = statements.row(expression.spread(), scope);
-    return row.width() == 1 && row.get(0).boxed() == null ? new Row(row.type(), null) : row;
+    return row.width() == 1 && row.get(0).boxed() == null ? new Row(row.type(), null) : row.unpacked(DeclaredType.Row.RECORD);
   }
 
   private void element(Variable target, long subscript, Value value) {
@@ -117,14 +118,15 @@ final class Assignments {
       if (targets.size() == 1 && target instanceof Variable.Fields fields) {
         fields.assign(row, context);
       } else {
-        scalar(target).assign(row.get(i), context);
+        assign(target, row.get(i));
       }
     }
   }
 
   void assign(List<String> target, Value value, Scope scope) {
-    scalar(scope.require(target)).assign(value, statements.context());
-  }
+    assign(scope.require(target), value); }
+
+private void assign(Variable target, Value value) { if (target instanceof Variable.Fields fields && value.type().row() instanceof RowType row) { fields.assign(Row.of(DeclaredType.Row.of(row), value.boxed()), statements.context()); } else { scalar(target).assign(value, statements.context()); } }
 
   private static Variable.Scalar scalar(Variable variable) {
     if (variable instanceof Variable.Scalar scalar) {

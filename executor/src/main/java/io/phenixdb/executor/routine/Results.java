@@ -1,5 +1,6 @@
 package io.phenixdb.executor.routine;
 
+import java.util.function.Supplier;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.routine.DeclaredType;
@@ -16,7 +17,7 @@ final class Results implements AutoCloseable {
   private static final int BYTES_PER_VALUE = 32;
 
   private final DeclaredType type;
-  private final List<Variable.Scalar> outputs;
+  private final List<Supplier<Value>> outputs;
   private final Statements statements;
   private final List<Row> rows = new ArrayList<>();
   private final Buffer memory;
@@ -26,7 +27,7 @@ final class Results implements AutoCloseable {
    *
    * @param outputs the output parameters, or empty
    */
-  Results(DeclaredType type, List<Variable.Scalar> outputs, Statements statements) {
+  Results(DeclaredType type, List<Supplier<Value>> outputs, Statements statements) {
     this.type = type;
     this.outputs = outputs;
     this.statements = statements;
@@ -60,7 +61,7 @@ final class Results implements AutoCloseable {
   }
 
   /** Adds a row; 42804 when it has another number of columns than the result. */
-  void add(Row row) {
+  void add(Row given) { Row row = type instanceof DeclaredType.Row fields && !fields.fields().isEmpty() ? given.unpacked(fields) : given;
     DeclaredType.Row wanted =
         switch (type) {
           case DeclaredType.Scalar scalar -> single(scalar.type());

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.routine;
 
+import java.util.function.Supplier;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -88,8 +89,7 @@ public final class RoutineRunner implements Routines {
     if (row.values() == null) {
       return null;
     }
-    return (row.width() == 1 ? row.get(0) : Value.of(Value.rowText(row.all(), context)))
-        .as(type, context);
+    boolean single = row.width() == 1 && (type.row() == null || row.get(0).type().row() != null); return (single ? row.get(0) : row.packed()).as(type, context);
   }
 
   private static byte[] packed(List<Value> row, ExecutionContext context) {
@@ -138,7 +138,7 @@ public final class RoutineRunner implements Routines {
     FunctionDefinition function = frame.definition();
     Statements statements = new Statements(this, host, cache, frame);
     Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
-    List<Variable.Scalar> outputs = new ArrayList<>();
+    List<Supplier<Value>> outputs = new ArrayList<>();
     List<DeclaredType.Field> fields = new ArrayList<>();
     boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
     int given = 0;
@@ -148,9 +148,7 @@ public final class RoutineRunner implements Routines {
       boolean column = number >= function.parameters().size();
       boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
       boolean passed = input || function.traits().procedure();
-      DataType type = ((DeclaredType.Scalar) statements.type(parameter.type())).type();
-      Variable.Scalar variable =
-          new Variable.Scalar(parameter.name(), type, input ? arguments[given] : null);
+      Variable variable = variable(parameter, input ? arguments[given] : null, statements);
       given += passed ? 1 : 0;
       number++;
       if (procedural || input) {
@@ -158,8 +156,7 @@ public final class RoutineRunner implements Routines {
         scope.declare(parameter.name(), variable);
       }
       if (column || parameter.isOutput()) {
-        outputs.add(variable);
-        fields.add(new DeclaredType.Field(parameter.name(), type));
+        outputs.add(() -> valueOf(variable)); fields.add(new DeclaredType.Field(parameter.name(), valueOf(variable).type()));
       }
     }
     DeclaredType result =
@@ -169,7 +166,13 @@ public final class RoutineRunner implements Routines {
     return interpret(frame, statements, scope, new Results(result, outputs, statements));
   }
 
-  private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
+  private static Variable variable(FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
+return switch (statements.type(parameter.type())) { case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar.type(), value);
+case DeclaredType.Row row -> { Variable.Fields fields = new Variable.Fields(parameter.name(), row); fields.assign(Row.of(row, value), statements.context()); yield fields; } }; }
+
+private static Value valueOf(Variable parameter) { return parameter instanceof Variable.Fields row ? row.get().packed() : ((Variable.Scalar) parameter).get(); }
+
+private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
     FunctionDefinition function = frame.definition();
     FunctionDefinition.Options options = function.traits();
     depth++;

@@ -117,7 +117,7 @@ sealed interface Variable {
           type, absent && Arrays.stream(values).allMatch(Objects::isNull) ? null : values);
     }
 
-    void assign(Row row, ExecutionContext context) {
+    void assign(Row given, ExecutionContext context) { Row row = fixed ? given.unpacked(type) : given;
       if (!fixed && !row.type().equals(type)) {
         shape(row.type());
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.system.postgres.ColumnDefaults;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -127,8 +128,7 @@ final class InformationSchemaRows {
         described.schema(),
         described.table(),
         column.name(),
-        described.position(),
-        column.defaultSql(),
+        described.position(), reading.execution().postgresOutput() == null ? column.defaultSql() : ColumnDefaults.text(column),
         column.nullable() ? "YES" : "NO",
         words.name(),
         words.length(),

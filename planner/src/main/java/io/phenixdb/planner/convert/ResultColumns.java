@@ -1,5 +1,7 @@
 package io.phenixdb.planner.convert;
 
+import java.util.stream.Stream;
+import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The columns of a result with the tables that they come from. Stateless. */
 final class ResultColumns {
-  private ResultColumns() {}
+  /** What an array of large integers is taken for when it was computed from pg_type and no table of users. */
+private static final Origin OBJECT_IDS = new Origin(SystemTableDefinitions.PG_CATALOG, "pg_class", "oid");
+
+private ResultColumns() {}
 
   /** A query whose values have the form in which they leave it: objects by their names. */
   static BoundQuery shown(BoundQuery query, ExpressionBinder binder) {
@@ -58,7 +63,9 @@ final class ResultColumns {
               : ObjectNames.isShownAsText(declared)
                   ? DataType.VARCHAR
                   : TypeMapping.expressionType(declared);
-      columns.add(column(query.columns().get(i), type, declared.isNullable(), catalog));
+      BoundQuery.Output output = query.columns().get(i);
+if (output.origin() == null && type.equals(DataType.array(DataType.BIGINT)) && plan != null && readsOnlyCatalog(plan)) { output = new BoundQuery.Output(output.name(), OBJECT_IDS, null); }
+columns.add(column(output, type, declared.isNullable(), catalog));
     }
     return columns;
   }
@@ -86,4 +93,9 @@ final class ResultColumns {
         origin.column(),
         column != null && column.identity() != IdentityKind.NONE);
   }
+
+private static boolean readsOnlyCatalog(PhysicalPlan plan) { List<PhysicalPlan> leaves = leaves(plan).toList();
+return leaves.stream().noneMatch(leaf -> leaf instanceof PhysicalPlan.SegmentScan || leaf instanceof PhysicalPlan.IndexScan) && leaves.stream().anyMatch(leaf -> leaf instanceof PhysicalPlan.SystemScan scan && scan.table().equals("pg_type")); }
+
+private static Stream<PhysicalPlan> leaves(PhysicalPlan plan) { return plan.inputs().isEmpty() ? Stream.of(plan) : plan.inputs().stream().flatMap(ResultColumns::leaves); }
 }

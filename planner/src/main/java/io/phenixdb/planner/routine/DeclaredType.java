@@ -1,5 +1,6 @@
 package io.phenixdb.planner.routine;
 
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -20,7 +21,11 @@ public sealed interface DeclaredType {
       fields = List.copyOf(fields);
     }
 
-    /** The rows of a table, without its hidden columns. */
+    /** The fields of a row value. */ public static Row of(RowType type) { return new Row(type.fields().stream().map(field -> new Field(field.name(), field.type())).toList()); }
+
+/** The type of such a row as one value. */ public RowType asValue() { return RowType.of(fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList()); }
+
+/** The rows of a table, without its hidden columns. */
     public static Row of(TableDefinition table) {
       return new Row(
           table.columns().stream()

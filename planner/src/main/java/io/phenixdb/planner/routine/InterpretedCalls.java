@@ -87,14 +87,11 @@ public final class InterpretedCalls {
   /** The value of a call in an expression; for a function that returns rows, a call of UNNEST. */
   public SqlNode value(FunctionDefinition function, SqlCall call) {
     DeclaredType result = result(function, call);
-    DataType only =
-        switch (result) {
-          case DeclaredType.Scalar scalar -> scalar.type();
-          case DeclaredType.Row row ->
-              row.fields().size() == 1 ? row.fields().getFirst().type() : null;
-        };
-    // Several columns come as the text of their row.
-    DataType type = only == null ? DataType.VARCHAR : only;
+    DataType type = switch (result) { case DeclaredType.Scalar scalar -> scalar.type();
+// A record of unknown columns comes as its text.
+case DeclaredType.Row row when row.fields().isEmpty() -> DataType.VARCHAR;
+case DeclaredType.Row row when function.outputs().size() == 1 -> row.fields().getFirst().type();
+case DeclaredType.Row row -> DataType.of(row.asValue()); };
     if (!function.rows()) {
       return call(function, InterpretedFunction.Shape.VALUE, type, call);
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.routine;
 
+import io.phenixdb.storage.type.RowType;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.PhenixParser;
@@ -51,8 +52,7 @@ public final class RoutineTypes {
       return new DeclaredType.Scalar(DataType.VARCHAR);
     }
     try {
-      SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")");
-      return new DeclaredType.Scalar(queries.type(cast.operand(1)));
+      DataType type = resolved(text); return type.row() instanceof RowType row ? DeclaredType.Row.of(row) : new DeclaredType.Scalar(type);
     } catch (RuntimeException noType) {
       DeclaredType.Row row = names.isEmpty() ? null : row(names);
       if (row == null) {
@@ -62,14 +62,14 @@ public final class RoutineTypes {
     }
   }
 
-  /** The type of a parameter; 0A000 for a row. */
+  private DataType resolved(String text) { SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")"); return queries.type(cast.operand(1)); }
+
+/** The type of a parameter; 0A000 for a record. */
   public DataType scalar(String text) {
-    if (of(text) instanceof DeclaredType.Scalar scalar) {
-      return scalar.type();
-    }
+    DeclaredType type = of(text); if (type instanceof DeclaredType.Scalar scalar) { return scalar.type(); } else if (!type.equals(DeclaredType.Row.RECORD)) { return resolved(text); }
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED,
-        "parameters of the row type " + text + " are not supported; pass its fields");
+        "parameters of type record are not supported; name a composite type");
   }
 
   /** What a function returns: one value, or a row of its output parameters or its result type. */

@@ -57,11 +57,11 @@ class ScriptTest {
         script(
             TABLE
                 + """
-                CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $body$
+                CREATE FUNCTION f() RETURNS void LANGUAGE plperl AS $body$
                 BEGIN
                   DELETE FROM t; -- $$ ; $$
                 END $body$;
-                CREATE FUNCTION g() RETURNS void AS $$ BEGIN DELETE FROM t; END $$ LANGUAGE plpgsql;
+                CREATE FUNCTION g() RETURNS void AS $$ BEGIN DELETE FROM t; END $$ LANGUAGE plperl;
                 INSERT INTO t VALUES (2, 'b');
                 """);
     assertEquals(1, run.exitCode());

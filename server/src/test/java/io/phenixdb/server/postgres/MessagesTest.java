@@ -111,7 +111,7 @@ class MessagesTest {
     "SELECT $, 42601",
     "SELECT 'x, 42601",
     "SELECT * FROM nowhere, 42P01",
-    "DO $$ $$, 0A000",
+    "DO $$ $$, 42601",
     "VACUUM FULL nonsense here, 42601",
     "DELIMITER //, 42601",
   })

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system.postgres;
 
+import java.util.UUID;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +78,10 @@ record Attribute(
   }
 
   /** A default: PostgreSQL says of a text in quotes what it is. */
-  private static @Nullable String defaultValue(ColumnDefinition column) {
+  static @Nullable String defaultValue(ColumnDefinition column) {
     String sql = column.defaultSql();
-    EnumType labels = column.type().enumeration();
-    String type =
-        labels != null ? labels.sql() : column.type().equals(DataType.VARCHAR) ? "VARCHAR" : "";
+    DataType own = column.type();
+String type = switch (own.kind()) { case ENUM, JSON, ARRAY, UUID -> own.toString(); case VARCHAR -> own.precision() == DataType.UNBOUNDED ? "VARCHAR" : ""; default -> ""; };
     return sql == null || type.isEmpty() || !sql.startsWith("'")
         ? sql
         : "CAST(" + sql + " AS " + type + ")";

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.access.SecuredObject;
+import java.util.stream.Stream;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -422,10 +424,12 @@ final class TypeRows {
   private void function(CatalogRows rows, long oid, FunctionDefinition function) {
     List<Long> types = new ArrayList<>();
     List<String> parameters = new ArrayList<>();
-    for (FunctionDefinition.Parameter parameter : function.parameters()) {
-      types.add(Objects.requireNonNullElse(names.find(parameter.type()), 0L));
-      parameters.add(parameter.name());
-    }
+    function.inputs().forEach(input -> types.add(typeOid(input)));
+List<Long> allTypes = new ArrayList<>(); List<String> modes = new ArrayList<>();
+for (FunctionDefinition.Parameter parameter : Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
+modes.add(modes.size() >= function.parameters().size() ? "t" : switch (parameter.mode()) { case OUT -> "o"; case INOUT -> "b"; case VARIADIC -> "v"; case null -> "i"; });
+allTypes.add(typeOid(parameter)); parameters.add(parameter.name()); }
+boolean plain = modes.stream().allMatch("i"::equals); FunctionDefinition.Options options = function.traits();
     boolean named = parameters.stream().anyMatch(name -> !name.isEmpty());
     rows.add(
         "oid",
@@ -434,10 +438,8 @@ final class TypeRows {
         function.name().name(),
         "pronamespace",
         objects.schemaOid(function.name().schema()),
-        "proowner",
-        10,
-        "prolang",
-        switch (function.language()) {
+        "proowner", objects.principals().ownerOid(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())), "prosecdef", options.definer(), "proallargtypes", plain ? null : allTypes, "proargmodes", plain ? null : modes,
+"proconfig", options.settings().isEmpty() ? null : options.settings().entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).toList(), "prolang", switch (function.language()) {
           case SQL -> SQL_LANGUAGE;
           case PLPGSQL -> PLPGSQL_LANGUAGE;
         },
@@ -445,14 +447,10 @@ final class TypeRows {
         100,
         "prorows",
         function.rows() ? 1000 : 0,
-        "prokind",
-        'f',
-        "proisstrict",
-        function.strict(),
+        "prokind", options.procedure() ? 'p' : 'f', "proisstrict", function.strict(),
         "proretset",
         function.rows(),
-        "provolatile",
-        'v',
+        "provolatile", function.isVolatile() ? 'v' : options.volatility() == FunctionDefinition.Volatility.STABLE ? 's' : 'i',
         "proparallel",
         'u',
         "pronargs",
@@ -478,4 +476,6 @@ final class TypeRows {
         ? PostgresType.VOID.oid()
         : Objects.requireNonNullElse(names.find(type), 0L);
   }
+
+private long typeOid(FunctionDefinition.Parameter parameter) { return Objects.requireNonNullElse(names.find(parameter.type()), 0L); }
 }

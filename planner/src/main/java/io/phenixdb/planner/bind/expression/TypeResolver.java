@@ -1,6 +1,10 @@
 package io.phenixdb.planner.bind.expression;
 
 import io.phenixdb.parser.type.ExtendedTypeNameSpec;
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.storage.type.RowType;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
@@ -124,7 +128,8 @@ public final class TypeResolver {
     if (type != null) {
       return type;
     }
-    String replacement = replacement(name.names.getLast());
+    if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) { return make.type(DataType.of(new RowType(table.id(), table.name().name(), ObjectText.name(table.name()), DeclaredType.Row.of(table).asValue().fields())), false); }
+String replacement = replacement(name.names.getLast());
     throw replacement != null
         ? StatementErrors.unsupported(name, name.names.getLast() + " is not supported", replacement)
         : StatementErrors.at(

@@ -158,7 +158,7 @@ final class CommonTables {
             WorkingTable.scan(
                 queries.expressions().algebra().cluster(), name, types, first.names());
         List<BoundQuery.Output> outputs =
-            first.names().stream().map(BoundQuery.Output::new).toList();
+            first.columns().stream().map(BoundQuery.Output::combined).toList();
         Scope step =
             around.with(
                 Map.of(

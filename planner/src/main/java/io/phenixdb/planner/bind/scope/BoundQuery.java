@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.scope;
 
+import io.phenixdb.planner.system.SystemTableDefinitions;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -24,6 +25,9 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
     public Output(String name) {
       this(name, null, null);
     }
+
+/** The column as other rows join it. One of pg_catalog keeps its origin, which tells clients its type. */
+public Output combined() { return origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG) ? new Output(name, origin, null) : new Output(name); }
   }
 
   /** Copies the list. */

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl.routine;
 
+import java.util.ArrayList;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
@@ -45,16 +47,17 @@ public final class FunctionPlanner {
   /** Plans CREATE FUNCTION and CREATE PROCEDURE. */
   public Command create(CreateFunction statement) {
     CreateFunction.Clauses clauses = statement.clauses();
-    QualifiedName name =
-        scope.names().created(new SqlIdentifier(clauses.name(), statement.getParserPosition()));
+    SqlIdentifier written = new SqlIdentifier(clauses.name(), statement.getParserPosition());
+boolean temporary = !written.isSimple() && written.names.getFirst().equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA);
+QualifiedName name = temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
     FunctionDefinition fresh = definition(0, name, clauses, null);
     check(statement, fresh);
     FunctionDefinition known = names.twin(fresh);
     if (known != null) {
       requireReplaceable(statement, known, fresh);
     }
-    return put(
-        statement, definition(known == null ? scope.newId() : known.id(), name, clauses, known));
+    List<CatalogChange> changes = new ArrayList<>(); if (temporary && !scope.names().hasTemporarySchema()) { changes.add(new CatalogChange.CreateSchema(name.schema())); }
+changes.add(new CatalogChange.PutFunction(definition(known == null ? scope.newId() : known.id(), name, clauses, known))); return DdlScope.changed(statement.title(), changes);
   }
 
   private static Command put(Statement statement, FunctionDefinition function) {

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -31,4 +32,7 @@ public interface ValueForm {
     write(out, column, row);
     out.endValue(from);
   }
+
+/** The binary form of arrays whose elements have a type and a form. */
+static ValueForm ofArrays(int elementOid, ValueForm element) { return (out, column, row) -> ArrayShape.of((ArrayColumn) column, row).write(out, elementOid, element); }
 }
