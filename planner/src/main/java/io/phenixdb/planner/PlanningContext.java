@@ -58,9 +58,10 @@ public record PlanningContext(
   /** What PostgreSQL calls the default schema. */
   public static final String POSTGRES_DEFAULT_SCHEMA = "public";
 
-  /** What a session calls the schema of its own temporary objects. */ public static final String POSTGRES_TEMPORARY_SCHEMA = "pg_temp";
+  /** What a session calls the schema of its own temporary objects. */
+  public static final String POSTGRES_TEMPORARY_SCHEMA = "pg_temp";
 
-/** What the names of schemas for temporary tables begin with; the session's number follows. */
+  /** What the names of schemas for temporary tables begin with; the session's number follows. */
   public static final String TEMPORARY_SCHEMA_PREFIX = Catalog.TEMPORARY_SCHEMA_PREFIX;
 
   /** A context with rewrites and without temporary tables. */
@@ -93,8 +94,11 @@ public record PlanningContext(
     if (definition != null) {
       return definition.schemas();
     }
-    if (laterSchemas.contains(POSTGRES_TEMPORARY_SCHEMA)) { return Stream.concat(Stream.of(schema), laterSchemas.stream().map(this::schemaNamed)).toList(); }
-List<String> first =
+    if (laterSchemas.contains(POSTGRES_TEMPORARY_SCHEMA)) {
+      return Stream.concat(Stream.of(schema), laterSchemas.stream().map(this::schemaNamed))
+          .toList();
+    }
+    List<String> first =
         catalog.schemas().contains(temporarySchema)
             ? List.of(temporarySchema, schema)
             : List.of(schema);
@@ -127,7 +131,10 @@ List<String> first =
    * The schema that a name means: itself, or the default schema for the name that PostgreSQL gives
    * it, unless there is a schema of that name.
    */
-  public String schemaNamed(String name) { if (name.equals(POSTGRES_TEMPORARY_SCHEMA) && !temporarySchema.isEmpty()) { return temporarySchema; }
+  public String schemaNamed(String name) {
+    if (name.equals(POSTGRES_TEMPORARY_SCHEMA) && !temporarySchema.isEmpty()) {
+      return temporarySchema;
+    }
     return name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.schemas().contains(name)
         ? Catalog.DEFAULT_SCHEMA
         : name;

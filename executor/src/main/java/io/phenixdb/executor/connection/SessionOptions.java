@@ -214,7 +214,10 @@ final class SessionOptions {
     }
   }
 
-  private String defaultOf(SettingDefinition setting) { if (posixOffsets && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) { return "read committed"; }
+  private String defaultOf(SettingDefinition setting) {
+    if (posixOffsets && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
+      return "read committed";
+    }
     return posixOffsets && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
         ? IntervalStyle.POSTGRES.settingValue()
         : services.defaults().get(setting);

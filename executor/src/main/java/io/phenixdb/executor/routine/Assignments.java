@@ -1,6 +1,5 @@
 package io.phenixdb.executor.routine;
 
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Sql;
@@ -10,6 +9,7 @@ import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,9 @@ final class Assignments {
       return fields.get();
     }
     Row row = statements.row(expression.spread(), scope);
-    return row.width() == 1 && row.get(0).boxed() == null ? new Row(row.type(), null) : row.unpacked(DeclaredType.Row.RECORD);
+    return row.width() == 1 && row.get(0).boxed() == null
+        ? new Row(row.type(), null)
+        : row.unpacked(DeclaredType.Row.RECORD);
   }
 
   private void element(Variable target, long subscript, Value value) {
@@ -124,9 +126,16 @@ final class Assignments {
   }
 
   void assign(List<String> target, Value value, Scope scope) {
-    assign(scope.require(target), value); }
+    assign(scope.require(target), value);
+  }
 
-private void assign(Variable target, Value value) { if (target instanceof Variable.Fields fields && value.type().row() instanceof RowType row) { fields.assign(Row.of(DeclaredType.Row.of(row), value.boxed()), statements.context()); } else { scalar(target).assign(value, statements.context()); } }
+  private void assign(Variable target, Value value) {
+    if (target instanceof Variable.Fields fields && value.type().row() instanceof RowType row) {
+      fields.assign(Row.of(DeclaredType.Row.of(row), value.boxed()), statements.context());
+    } else {
+      scalar(target).assign(value, statements.context());
+    }
+  }
 
   private static Variable.Scalar scalar(Variable variable) {
     if (variable instanceof Variable.Scalar scalar) {

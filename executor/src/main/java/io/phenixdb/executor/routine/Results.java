@@ -1,6 +1,5 @@
 package io.phenixdb.executor.routine;
 
-import java.util.function.Supplier;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.routine.DeclaredType;
@@ -10,6 +9,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What one call of a routine returns, as it is put together. Confined to that call. */
@@ -61,7 +61,11 @@ final class Results implements AutoCloseable {
   }
 
   /** Adds a row; 42804 when it has another number of columns than the result. */
-  void add(Row given) { Row row = type instanceof DeclaredType.Row fields && !fields.fields().isEmpty() ? given.unpacked(fields) : given;
+  void add(Row given) {
+    Row row =
+        type instanceof DeclaredType.Row fields && !fields.fields().isEmpty()
+            ? given.unpacked(fields)
+            : given;
     DeclaredType.Row wanted =
         switch (type) {
           case DeclaredType.Scalar scalar -> single(scalar.type());

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.routine;
 
-import java.util.function.Supplier;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,8 @@ public final class RoutineRunner implements Routines {
     if (row.values() == null) {
       return null;
     }
-    boolean single = row.width() == 1 && (type.row() == null || row.get(0).type().row() != null); return (single ? row.get(0) : row.packed()).as(type, context);
+    boolean single = row.width() == 1 && (type.row() == null || row.get(0).type().row() != null);
+    return (single ? row.get(0) : row.packed()).as(type, context);
   }
 
   private static byte[] packed(List<Value> row, ExecutionContext context) {
@@ -156,7 +157,8 @@ public final class RoutineRunner implements Routines {
         scope.declare(parameter.name(), variable);
       }
       if (column || parameter.isOutput()) {
-        outputs.add(() -> valueOf(variable)); fields.add(new DeclaredType.Field(parameter.name(), valueOf(variable).type()));
+        outputs.add(() -> valueOf(variable));
+        fields.add(new DeclaredType.Field(parameter.name(), valueOf(variable).type()));
       }
     }
     DeclaredType result =
@@ -166,13 +168,26 @@ public final class RoutineRunner implements Routines {
     return interpret(frame, statements, scope, new Results(result, outputs, statements));
   }
 
-  private static Variable variable(FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
-return switch (statements.type(parameter.type())) { case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar.type(), value);
-case DeclaredType.Row row -> { Variable.Fields fields = new Variable.Fields(parameter.name(), row); fields.assign(Row.of(row, value), statements.context()); yield fields; } }; }
+  private static Variable variable(
+      FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
+    return switch (statements.type(parameter.type())) {
+      case DeclaredType.Scalar scalar ->
+          new Variable.Scalar(parameter.name(), scalar.type(), value);
+      case DeclaredType.Row row -> {
+        Variable.Fields fields = new Variable.Fields(parameter.name(), row);
+        fields.assign(Row.of(row, value), statements.context());
+        yield fields;
+      }
+    };
+  }
 
-private static Value valueOf(Variable parameter) { return parameter instanceof Variable.Fields row ? row.get().packed() : ((Variable.Scalar) parameter).get(); }
+  private static Value valueOf(Variable parameter) {
+    return parameter instanceof Variable.Fields row
+        ? row.get().packed()
+        : ((Variable.Scalar) parameter).get();
+  }
 
-private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
+  private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
     FunctionDefinition function = frame.definition();
     FunctionDefinition.Options options = function.traits();
     depth++;

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.routine;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.executor.value.extended.RowCodec;
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,15 +30,26 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
     return values;
   }
 
-  /** The fields of a row value. */ static Row of(DeclaredType.Row type, @Nullable Object boxed) { return new Row(type, boxed == null ? null : RowCodec.fields((byte[]) boxed)); }
+  /** The fields of a row value. */
+  static Row of(DeclaredType.Row type, @Nullable Object boxed) {
+    return new Row(type, boxed == null ? null : RowCodec.fields((byte[]) boxed));
+  }
 
-/** The fields of its only column if that is a row, unless the wanted type nests so too. */
-Row unpacked(DeclaredType.Row wanted) { boolean nested = wanted.fields().size() == 1 && wanted.fields().getFirst().type().row() != null;
-return width() == 1 && !nested && get(0).type().row() instanceof RowType inner ? of(DeclaredType.Row.of(inner), get(0).boxed()) : this; }
+  /** The fields of its only column if that is a row, unless the wanted type nests so too. */
+  Row unpacked(DeclaredType.Row wanted) {
+    boolean nested = wanted.fields().size() == 1 && wanted.fields().getFirst().type().row() != null;
+    return width() == 1 && !nested && get(0).type().row() instanceof RowType inner
+        ? of(DeclaredType.Row.of(inner), get(0).boxed())
+        : this;
+  }
 
-/** The row as one value. */ Value packed() { DataType whole = DataType.of(type.asValue()); return new Value(whole, values == null ? null : RowCodec.box(values, whole)); }
+  /** The row as one value. */
+  Value packed() {
+    DataType whole = DataType.of(type.asValue());
+    return new Value(whole, values == null ? null : RowCodec.box(values, whole));
+  }
 
-int width() {
+  int width() {
     return type.fields().size();
   }
 

@@ -117,7 +117,8 @@ sealed interface Variable {
           type, absent && Arrays.stream(values).allMatch(Objects::isNull) ? null : values);
     }
 
-    void assign(Row given, ExecutionContext context) { Row row = fixed ? given.unpacked(type) : given;
+    void assign(Row given, ExecutionContext context) {
+      Row row = fixed ? given.unpacked(type) : given;
       if (!fixed && !row.type().equals(type)) {
         shape(row.type());
       }

@@ -77,7 +77,11 @@ public record SearchPath(String text, List<String> names) {
         : Stream.concat(
                 own.stream(),
                 all.stream()
-                    .filter(name -> name.equals("information_schema") || name.equals("sys") || (name.equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA) && !name.equals(all.getFirst()))))
+                    .filter(name ->
+                        name.equals("information_schema")
+                            || name.equals("sys")
+                            || (name.equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA)
+                                && !name.equals(all.getFirst()))))
             .toList();
   }
 

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.system.postgres.ColumnDefaults;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.ColumnDefaults;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.system.SystemTable;
@@ -128,7 +128,10 @@ final class InformationSchemaRows {
         described.schema(),
         described.table(),
         column.name(),
-        described.position(), reading.execution().postgresOutput() == null ? column.defaultSql() : ColumnDefaults.text(column),
+        described.position(),
+        reading.execution().postgresOutput() == null
+            ? column.defaultSql()
+            : ColumnDefaults.text(column),
         column.nullable() ? "YES" : "NO",
         words.name(),
         words.length(),

@@ -320,7 +320,7 @@ public final class CastText {
   private static float[] parseVector(String text, DataType type) {
     String trimmed = text.strip();
     if (type.element() == VectorElement.BINARY && !trimmed.isEmpty() && trimmed.charAt(0) != '[') {
-      return parseBits(trimmed, type);
+      return parseBits(trimmed.charAt(0) == 'x' ? bitsOfHex(trimmed, type) : trimmed, type);
     }
     if (trimmed.length() < 2 || trimmed.charAt(0) != '[' || !trimmed.endsWith("]")) {
       throw Errors.badText(text, type);
@@ -374,5 +374,19 @@ public final class CastText {
       throw Errors.badText(text, type);
     }
     return VectorValues.component(value, type);
+  }
+
+  /** The first bits of {@code x1f...}, by which applications make a number of a hash. */
+  private static String bitsOfHex(String text, DataType type) {
+    if (!text.chars().skip(1).allMatch(HexFormat::isHexDigit)) {
+      throw Errors.badText(text, type);
+    }
+    StringBuilder bits = new StringBuilder();
+    for (int i = 0; i < type.precision(); i++) {
+      int at = 1 + i / 4;
+      bits.append(
+          at < text.length() ? HexFormat.fromHexDigit(text.charAt(at)) >> (3 - i % 4) & 1 : 0);
+    }
+    return bits.toString();
   }
 }

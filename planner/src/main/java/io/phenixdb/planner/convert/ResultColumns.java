@@ -1,7 +1,5 @@
 package io.phenixdb.planner.convert;
 
-import java.util.stream.Stream;
-import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
@@ -9,6 +7,7 @@ import io.phenixdb.planner.bind.scope.Relation;
 import io.phenixdb.planner.bind.value.ObjectNames;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -19,16 +18,21 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a result with the tables that they come from. Stateless. */
 final class ResultColumns {
-  /** What an array of large integers is taken for when it was computed from pg_type and no table of users. */
-private static final Origin OBJECT_IDS = new Origin(SystemTableDefinitions.PG_CATALOG, "pg_class", "oid");
+  /**
+   * What an array of large integers is taken for when it was computed from pg_type and no table of
+   * users.
+   */
+  private static final Origin OBJECT_IDS =
+      new Origin(SystemTableDefinitions.PG_CATALOG, "pg_class", "oid");
 
-private ResultColumns() {}
+  private ResultColumns() {}
 
   /** A query whose values have the form in which they leave it: objects by their names. */
   static BoundQuery shown(BoundQuery query, ExpressionBinder binder) {
@@ -64,8 +68,13 @@ private ResultColumns() {}
                   ? DataType.VARCHAR
                   : TypeMapping.expressionType(declared);
       BoundQuery.Output output = query.columns().get(i);
-if (output.origin() == null && type.equals(DataType.array(DataType.BIGINT)) && plan != null && readsOnlyCatalog(plan)) { output = new BoundQuery.Output(output.name(), OBJECT_IDS, null); }
-columns.add(column(output, type, declared.isNullable(), catalog));
+      if (output.origin() == null
+          && type.equals(DataType.array(DataType.BIGINT))
+          && plan != null
+          && readsOnlyCatalog(plan)) {
+        output = new BoundQuery.Output(output.name(), OBJECT_IDS, null);
+      }
+      columns.add(column(output, type, declared.isNullable(), catalog));
     }
     return columns;
   }
@@ -94,8 +103,19 @@ columns.add(column(output, type, declared.isNullable(), catalog));
         column != null && column.identity() != IdentityKind.NONE);
   }
 
-private static boolean readsOnlyCatalog(PhysicalPlan plan) { List<PhysicalPlan> leaves = leaves(plan).toList();
-return leaves.stream().noneMatch(leaf -> leaf instanceof PhysicalPlan.SegmentScan || leaf instanceof PhysicalPlan.IndexScan) && leaves.stream().anyMatch(leaf -> leaf instanceof PhysicalPlan.SystemScan scan && scan.table().equals("pg_type")); }
+  private static boolean readsOnlyCatalog(PhysicalPlan plan) {
+    List<PhysicalPlan> leaves = leaves(plan).toList();
+    return leaves.stream()
+            .noneMatch(leaf ->
+                leaf instanceof PhysicalPlan.SegmentScan || leaf instanceof PhysicalPlan.IndexScan)
+        && leaves.stream()
+            .anyMatch(leaf ->
+                leaf instanceof PhysicalPlan.SystemScan scan && scan.table().equals("pg_type"));
+  }
 
-private static Stream<PhysicalPlan> leaves(PhysicalPlan plan) { return plan.inputs().isEmpty() ? Stream.of(plan) : plan.inputs().stream().flatMap(ResultColumns::leaves); }
+  private static Stream<PhysicalPlan> leaves(PhysicalPlan plan) {
+    return plan.inputs().isEmpty()
+        ? Stream.of(plan)
+        : plan.inputs().stream().flatMap(ResultColumns::leaves);
+  }
 }

@@ -51,13 +51,19 @@ public final class UserFunctionNames {
   }
 
   /**
-   * The functions and procedures of a name; a statement always finds those of the default schema. A temporary one needs its schema, so that it cannot replace one that a definer's function calls.
+   * The functions and procedures of a name; a statement always finds those of the default schema. A
+   * temporary one needs its schema, so that it cannot replace one that a definer's function calls.
    */
   public static List<FunctionDefinition> named(List<String> names, PlanningContext context) {
     Catalog catalog = context.catalog();
     FunctionDefinition oldest =
         context.find(
-            names, name -> catalog.hasFunction(name) && (names.size() > 1 || !name.schema().equals(context.temporarySchema())) ? catalog.overloads(name).getFirst() : null);
+            names,
+            name ->
+                catalog.hasFunction(name)
+                        && (names.size() > 1 || !name.schema().equals(context.temporarySchema()))
+                    ? catalog.overloads(name).getFirst()
+                    : null);
     if (oldest != null) {
       return catalog.overloads(oldest.name());
     }

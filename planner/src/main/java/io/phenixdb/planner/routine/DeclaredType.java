@@ -1,9 +1,9 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.storage.type.RowType;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 
@@ -21,11 +21,19 @@ public sealed interface DeclaredType {
       fields = List.copyOf(fields);
     }
 
-    /** The fields of a row value. */ public static Row of(RowType type) { return new Row(type.fields().stream().map(field -> new Field(field.name(), field.type())).toList()); }
+    /** The fields of a row value. */
+    public static Row of(RowType type) {
+      return new Row(
+          type.fields().stream().map(field -> new Field(field.name(), field.type())).toList());
+    }
 
-/** The type of such a row as one value. */ public RowType asValue() { return RowType.of(fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList()); }
+    /** The type of such a row as one value. */
+    public RowType asValue() {
+      return RowType.of(
+          fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList());
+    }
 
-/** The rows of a table, without its hidden columns. */
+    /** The rows of a table, without its hidden columns. */
     public static Row of(TableDefinition table) {
       return new Row(
           table.columns().stream()

@@ -87,11 +87,15 @@ public final class InterpretedCalls {
   /** The value of a call in an expression; for a function that returns rows, a call of UNNEST. */
   public SqlNode value(FunctionDefinition function, SqlCall call) {
     DeclaredType result = result(function, call);
-    DataType type = switch (result) { case DeclaredType.Scalar scalar -> scalar.type();
-// A record of unknown columns comes as its text.
-case DeclaredType.Row row when row.fields().isEmpty() -> DataType.VARCHAR;
-case DeclaredType.Row row when function.outputs().size() == 1 -> row.fields().getFirst().type();
-case DeclaredType.Row row -> DataType.of(row.asValue()); };
+    DataType type =
+        switch (result) {
+          case DeclaredType.Scalar scalar -> scalar.type();
+          // A record of unknown columns comes as its text.
+          case DeclaredType.Row row when row.fields().isEmpty() -> DataType.VARCHAR;
+          case DeclaredType.Row row when function.outputs().size() == 1 ->
+              row.fields().getFirst().type();
+          case DeclaredType.Row row -> DataType.of(row.asValue());
+        };
     if (!function.rows()) {
       return call(function, InterpretedFunction.Shape.VALUE, type, call);
     }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.storage.type.RowType;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.PhenixParser;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
@@ -52,7 +52,10 @@ public final class RoutineTypes {
       return new DeclaredType.Scalar(DataType.VARCHAR);
     }
     try {
-      DataType type = resolved(text); return type.row() instanceof RowType row ? DeclaredType.Row.of(row) : new DeclaredType.Scalar(type);
+      DataType type = resolved(text);
+      return type.row() instanceof RowType row
+          ? DeclaredType.Row.of(row)
+          : new DeclaredType.Scalar(type);
     } catch (RuntimeException noType) {
       DeclaredType.Row row = names.isEmpty() ? null : row(names);
       if (row == null) {
@@ -62,11 +65,19 @@ public final class RoutineTypes {
     }
   }
 
-  private DataType resolved(String text) { SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")"); return queries.type(cast.operand(1)); }
+  private DataType resolved(String text) {
+    SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")");
+    return queries.type(cast.operand(1));
+  }
 
-/** The type of a parameter; 0A000 for a record. */
+  /** The type of a parameter; 0A000 for a record. */
   public DataType scalar(String text) {
-    DeclaredType type = of(text); if (type instanceof DeclaredType.Scalar scalar) { return scalar.type(); } else if (!type.equals(DeclaredType.Row.RECORD)) { return resolved(text); }
+    DeclaredType type = of(text);
+    if (type instanceof DeclaredType.Scalar scalar) {
+      return scalar.type();
+    } else if (!type.equals(DeclaredType.Row.RECORD)) {
+      return resolved(text);
+    }
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED,
         "parameters of type record are not supported; name a composite type");

@@ -118,7 +118,10 @@ public final class RowVariables extends SqlShuttle {
       return super.visit(call);
     }
     List<SqlNode> values = call.<SqlCall>operand(0).getOperandList();
-if (call.getKind() == SqlKind.DOT) { int field = fields.type.asValue().position(call.operand(1).toString()); return field < 0 ? super.visit(call) : values.get(field); }
+    if (call.getKind() == SqlKind.DOT) {
+      int field = fields.type.asValue().position(call.operand(1).toString());
+      return field < 0 ? super.visit(call) : values.get(field);
+    }
     if (call.isA(Set.of(SqlKind.IS_NULL, SqlKind.IS_NOT_NULL))) {
       return joined(
           SqlStdOperatorTable.AND,

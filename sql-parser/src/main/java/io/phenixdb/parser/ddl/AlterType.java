@@ -12,7 +12,10 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ALTER TYPE name action}: of an enumeration or a composite type, or of any type for RENAME TO. */
+/**
+ * {@code ALTER TYPE name action}: of an enumeration or a composite type, or of any type for RENAME
+ * TO.
+ */
 public final class AlterType extends Statement {
 
   /** What changes. */
@@ -27,7 +30,8 @@ public final class AlterType extends Statement {
     RENAME_LABEL("RENAME VALUE", "TO"),
     /** {@code RENAME TO name}. */
     RENAME("RENAME TO", ""),
-/** {@code ALTER ATTRIBUTE field TYPE type}. */ FIELD_TYPE("ALTER ATTRIBUTE", "TYPE");
+    /** {@code ALTER ATTRIBUTE field TYPE type}. */
+    FIELD_TYPE("ALTER ATTRIBUTE", "TYPE");
 
     private final String words;
     private final String link;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import java.util.UUID;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,12 @@ record Attribute(
   static @Nullable String defaultValue(ColumnDefinition column) {
     String sql = column.defaultSql();
     DataType own = column.type();
-String type = switch (own.kind()) { case ENUM, JSON, ARRAY, UUID -> own.toString(); case VARCHAR -> own.precision() == DataType.UNBOUNDED ? "VARCHAR" : ""; default -> ""; };
+    String type =
+        switch (own.kind()) {
+          case ENUM, JSON, ARRAY, UUID -> own.toString();
+          case VARCHAR -> own.precision() == DataType.UNBOUNDED ? "VARCHAR" : "";
+          default -> "";
+        };
     return sql == null || type.isEmpty() || !sql.startsWith("'")
         ? sql
         : "CAST(" + sql + " AS " + type + ")";

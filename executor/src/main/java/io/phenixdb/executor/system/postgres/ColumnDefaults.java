@@ -1,20 +1,45 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.ColumnDefinition;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
-/** The defaults of columns as information_schema shows them to PostgreSQL's clients. Stateless. */
-public final class ColumnDefaults { private ColumnDefaults() {}
-/** Names stay as they were written. */
-private static final class Written implements ObjectNaming {
-@Override public List<String> parts(QualifiedName name) { return name.schema().isEmpty() || name.schema().equals(Catalog.DEFAULT_SCHEMA) ? List.of(name.name()) : List.of(name.schema(), name.name()); }
-@Override public List<String> functionParts(QualifiedName name) { return parts(name); }
-@Override public String quoted(String name) { return SchemaNames.quoted(name); }
-@Override public String relation(String text) { return text; } }
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The default of a column in PostgreSQL's words, or null. */
-public static @Nullable String text(ColumnDefinition column) { String sql = Attribute.defaultValue(column); return sql == null ? null : PostgresText.expression(sql, new Written()); } }
+/** The defaults of columns as information_schema shows them to PostgreSQL's clients. Stateless. */
+public final class ColumnDefaults {
+  private ColumnDefaults() {}
+
+  /** Names stay as they were written. */
+  private static final class Written implements ObjectNaming {
+    @Override
+    public List<String> parts(QualifiedName name) {
+      return name.schema().isEmpty() || name.schema().equals(Catalog.DEFAULT_SCHEMA)
+          ? List.of(name.name())
+          : List.of(name.schema(), name.name());
+    }
+
+    @Override
+    public List<String> functionParts(QualifiedName name) {
+      return parts(name);
+    }
+
+    @Override
+    public String quoted(String name) {
+      return SchemaNames.quoted(name);
+    }
+
+    @Override
+    public String relation(String text) {
+      return text;
+    }
+  }
+
+  /** The default of a column in PostgreSQL's words, or null. */
+  public static @Nullable String text(ColumnDefinition column) {
+    String sql = Attribute.defaultValue(column);
+    return sql == null ? null : PostgresText.expression(sql, new Written());
+  }
+}

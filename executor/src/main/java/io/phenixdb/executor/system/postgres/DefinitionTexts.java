@@ -41,7 +41,9 @@ final class DefinitionTexts {
               : "CHECK ("
                   + enclosed(
                       PostgresText.expression(
-                          Objects.requireNonNull(constraint.condition()), naming)) + (constraint.isValid() ? ")" : ") NOT VALID"); case TableConstraint.FOREIGN_KEY ->
+                          Objects.requireNonNull(constraint.condition()), naming))
+                  + (constraint.isValid() ? ")" : ") NOT VALID");
+      case TableConstraint.FOREIGN_KEY ->
           foreignKey(
               Objects.requireNonNull(constraint.foreign()),
               Objects.requireNonNull(table),

@@ -1,10 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.access.SecuredObject;
-import java.util.stream.Stream;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about types and functions. */
@@ -425,11 +425,24 @@ final class TypeRows {
     List<Long> types = new ArrayList<>();
     List<String> parameters = new ArrayList<>();
     function.inputs().forEach(input -> types.add(typeOid(input)));
-List<Long> allTypes = new ArrayList<>(); List<String> modes = new ArrayList<>();
-for (FunctionDefinition.Parameter parameter : Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
-modes.add(modes.size() >= function.parameters().size() ? "t" : switch (parameter.mode()) { case OUT -> "o"; case INOUT -> "b"; case VARIADIC -> "v"; case null -> "i"; });
-allTypes.add(typeOid(parameter)); parameters.add(parameter.name()); }
-boolean plain = modes.stream().allMatch("i"::equals); FunctionDefinition.Options options = function.traits();
+    List<Long> allTypes = new ArrayList<>();
+    List<String> modes = new ArrayList<>();
+    for (FunctionDefinition.Parameter parameter :
+        Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
+      modes.add(
+          modes.size() >= function.parameters().size()
+              ? "t"
+              : switch (parameter.mode()) {
+                case OUT -> "o";
+                case INOUT -> "b";
+                case VARIADIC -> "v";
+                case null -> "i";
+              });
+      allTypes.add(typeOid(parameter));
+      parameters.add(parameter.name());
+    }
+    boolean plain = modes.stream().allMatch("i"::equals);
+    FunctionDefinition.Options options = function.traits();
     boolean named = parameters.stream().anyMatch(name -> !name.isEmpty());
     rows.add(
         "oid",
@@ -438,8 +451,22 @@ boolean plain = modes.stream().allMatch("i"::equals); FunctionDefinition.Options
         function.name().name(),
         "pronamespace",
         objects.schemaOid(function.name().schema()),
-        "proowner", objects.principals().ownerOid(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())), "prosecdef", options.definer(), "proallargtypes", plain ? null : allTypes, "proargmodes", plain ? null : modes,
-"proconfig", options.settings().isEmpty() ? null : options.settings().entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue()).toList(), "prolang", switch (function.language()) {
+        "proowner",
+        objects.principals().ownerOid(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())),
+        "prosecdef",
+        options.definer(),
+        "proallargtypes",
+        plain ? null : allTypes,
+        "proargmodes",
+        plain ? null : modes,
+        "proconfig",
+        options.settings().isEmpty()
+            ? null
+            : options.settings().entrySet().stream()
+                .map(setting -> setting.getKey() + "=" + setting.getValue())
+                .toList(),
+        "prolang",
+        switch (function.language()) {
           case SQL -> SQL_LANGUAGE;
           case PLPGSQL -> PLPGSQL_LANGUAGE;
         },
@@ -447,10 +474,16 @@ boolean plain = modes.stream().allMatch("i"::equals); FunctionDefinition.Options
         100,
         "prorows",
         function.rows() ? 1000 : 0,
-        "prokind", options.procedure() ? 'p' : 'f', "proisstrict", function.strict(),
+        "prokind",
+        options.procedure() ? 'p' : 'f',
+        "proisstrict",
+        function.strict(),
         "proretset",
         function.rows(),
-        "provolatile", function.isVolatile() ? 'v' : options.volatility() == FunctionDefinition.Volatility.STABLE ? 's' : 'i',
+        "provolatile",
+        function.isVolatile()
+            ? 'v'
+            : options.volatility() == FunctionDefinition.Volatility.STABLE ? 's' : 'i',
         "proparallel",
         'u',
         "pronargs",
@@ -477,5 +510,7 @@ boolean plain = modes.stream().allMatch("i"::equals); FunctionDefinition.Options
         : Objects.requireNonNullElse(names.find(type), 0L);
   }
 
-private long typeOid(FunctionDefinition.Parameter parameter) { return Objects.requireNonNullElse(names.find(parameter.type()), 0L); }
+  private long typeOid(FunctionDefinition.Parameter parameter) {
+    return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
+  }
 }

@@ -1,25 +1,25 @@
 package io.phenixdb.planner.bind.expression;
 
 import io.phenixdb.parser.type.ExtendedTypeNameSpec;
-import io.phenixdb.planner.routine.DeclaredType;
-import io.phenixdb.planner.ddl.scope.ObjectText;
-import io.phenixdb.storage.type.RowType;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.IntervalRange;
+import io.phenixdb.storage.type.RowType;
 import java.util.Locale;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
@@ -128,8 +128,17 @@ public final class TypeResolver {
     if (type != null) {
       return type;
     }
-    if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) { return make.type(DataType.of(new RowType(table.id(), table.name().name(), ObjectText.name(table.name()), DeclaredType.Row.of(table).asValue().fields())), false); }
-String replacement = replacement(name.names.getLast());
+    if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
+      return make.type(
+          DataType.of(
+              new RowType(
+                  table.id(),
+                  table.name().name(),
+                  ObjectText.name(table.name()),
+                  DeclaredType.Row.of(table).asValue().fields())),
+          false);
+    }
+    String replacement = replacement(name.names.getLast());
     throw replacement != null
         ? StatementErrors.unsupported(name, name.names.getLast() + " is not supported", replacement)
         : StatementErrors.at(

@@ -1,8 +1,5 @@
 package io.phenixdb.planner.bind.query;
 
-import io.phenixdb.planner.resolve.RelationNames;
-import org.apache.calcite.sql.SqlSelect;
-import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.parser.expression.AllItems;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.macro.ItemNames;
@@ -12,6 +9,8 @@ import io.phenixdb.planner.bind.scope.Origin;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlStarExclude;
 import org.apache.calcite.sql.SqlUtil;
 import org.jspecify.annotations.Nullable;
@@ -58,19 +58,51 @@ record SelectList(List<Item> items) {
   }
 
   /** The column of pg_catalog that an item collects: clients expect an array of its own type. */
-private static @Nullable Origin collected(SqlNode item, Scope scope) {
-if (item instanceof SqlSelect query) { return collected(query); } if (collectedName(item) instanceof SqlIdentifier name) {
-return scope.names().sources().stream().filter(source -> name.isSimple() || name.names.getFirst().equals(source.alias())).flatMap(source -> source.columns().stream()).filter(column -> column.name().equals(name.names.getLast())).map(Column::origin).filter(origin -> origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG)).findFirst().orElse(null); } return null; }
+  private static @Nullable Origin collected(SqlNode item, Scope scope) {
+    if (item instanceof SqlSelect query) {
+      return collected(query);
+    }
+    if (collectedName(item) instanceof SqlIdentifier name) {
+      return scope.names().sources().stream()
+          .filter(source -> name.isSimple() || name.names.getFirst().equals(source.alias()))
+          .flatMap(source -> source.columns().stream())
+          .filter(column -> column.name().equals(name.names.getLast()))
+          .map(Column::origin)
+          .filter(
+              origin -> origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG))
+          .findFirst()
+          .orElse(null);
+    }
+    return null;
+  }
 
-/** The same for an item that is a subquery over tables that it names directly. */
-private static @Nullable Origin collected(SqlSelect query) {
-if (query.getSelectList().size() != 1 || query.getFrom() == null || !(collectedName(query.getSelectList().getFirst()) instanceof SqlIdentifier name)) { return null; }
-String column = name.names.getLast();
-return RelationNames.in(query).stream().map(table -> SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, table.names.getLast())).filter(table -> table != null && table.columnOrdinal(column) >= 0).map(table -> new Origin(table.schema(), table.name(), column)).findFirst().orElse(null); }
+  /** The same for an item that is a subquery over tables that it names directly. */
+  private static @Nullable Origin collected(SqlSelect query) {
+    if (query.getSelectList().size() != 1
+        || query.getFrom() == null
+        || !(collectedName(query.getSelectList().getFirst()) instanceof SqlIdentifier name)) {
+      return null;
+    }
+    String column = name.names.getLast();
+    return RelationNames.in(query).stream()
+        .map(table ->
+            SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, table.names.getLast()))
+        .filter(table -> table != null && table.columnOrdinal(column) >= 0)
+        .map(table -> new Origin(table.schema(), table.name(), column))
+        .findFirst()
+        .orElse(null);
+  }
 
-private static @Nullable SqlIdentifier collectedName(SqlNode item) { return SqlUtil.stripAs(item) instanceof SqlCall call && call.getOperator().getName().equalsIgnoreCase("array_agg") && call.operandCount() > 0 && call.operand(0) instanceof SqlIdentifier name ? name : null; }
+  private static @Nullable SqlIdentifier collectedName(SqlNode item) {
+    return SqlUtil.stripAs(item) instanceof SqlCall call
+            && call.getOperator().getName().equalsIgnoreCase("array_agg")
+            && call.operandCount() > 0
+            && call.operand(0) instanceof SqlIdentifier name
+        ? name
+        : null;
+  }
 
-/** The columns of {@code *}, {@code t.*} or {@code (row).*}; null for any other item. */
+  /** The columns of {@code *}, {@code t.*} or {@code (row).*}; null for any other item. */
   private static @Nullable List<Column> expanded(
       SqlNode item, Scope scope, ExpressionBinder binder) {
     return switch (item) {

@@ -26,8 +26,15 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
       this(name, null, null);
     }
 
-/** The column as other rows join it. One of pg_catalog keeps its origin, which tells clients its type. */
-public Output combined() { return origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG) ? new Output(name, origin, null) : new Output(name); }
+    /**
+     * The column as other rows join it. One of pg_catalog keeps its origin, which tells clients its
+     * type.
+     */
+    public Output combined() {
+      return origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG)
+          ? new Output(name, origin, null)
+          : new Output(name);
+    }
   }
 
   /** Copies the list. */

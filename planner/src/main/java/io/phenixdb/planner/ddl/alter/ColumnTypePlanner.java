@@ -76,7 +76,8 @@ final class ColumnTypePlanner {
     }
     boolean widens = ColumnChanges.widens(column.type(), type);
     if (using != null || (!widens && !type.equals(column.type()))) {
-      convert(alteration, set, ordinal, type); regenerate(alteration, set, column);
+      convert(alteration, set, ordinal, type);
+      regenerate(alteration, set, column);
     } else {
       draft.columns.set(ordinal, ColumnChanges.typed(column, type));
       if (!type.equals(column.type())) {
@@ -189,14 +190,23 @@ final class ColumnTypePlanner {
   }
 
   /** The hidden column of an index is computed anew with the rows, if it can hold the results. */
-private void regenerate(Alteration alteration, SetColumnType set, ColumnDefinition column) { TableDraft draft = alteration.draft;
-for (ColumnDefinition kept : draft.columns) { String sql = kept.generationSql();
-if (sql != null && Dependencies.namesIn(sql).contains(column.name())) {
-if (!kept.isHidden()) { refuseGenerating(draft, set, column); }
-DataType type = new GenerationPlanner(scope).expression(draft.definition(), sql).type();
-if (!type.equals(kept.type()) && !ColumnChanges.widens(type, kept.type())) { refuseGenerating(draft, set, column); } } } }
+  private void regenerate(Alteration alteration, SetColumnType set, ColumnDefinition column) {
+    TableDraft draft = alteration.draft;
+    for (ColumnDefinition kept : draft.columns) {
+      String sql = kept.generationSql();
+      if (sql != null && Dependencies.namesIn(sql).contains(column.name())) {
+        if (!kept.isHidden()) {
+          refuseGenerating(draft, set, column);
+        }
+        DataType type = new GenerationPlanner(scope).expression(draft.definition(), sql).type();
+        if (!type.equals(kept.type()) && !ColumnChanges.widens(type, kept.type())) {
+          refuseGenerating(draft, set, column);
+        }
+      }
+    }
+  }
 
-/** Graphs and vector and full-text indexes are built on the values of the old type. */
+  /** Graphs and vector and full-text indexes are built on the values of the old type. */
   private void refuseBuiltOn(Alteration alteration, SetColumnType set, int ordinal) {
     long tableId = alteration.table.id();
     List<String> users = new ArrayList<>();

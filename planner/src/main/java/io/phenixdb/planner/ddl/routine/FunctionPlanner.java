@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl.routine;
 
-import java.util.ArrayList;
-import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
@@ -10,6 +8,7 @@ import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
@@ -23,6 +22,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +48,25 @@ public final class FunctionPlanner {
   public Command create(CreateFunction statement) {
     CreateFunction.Clauses clauses = statement.clauses();
     SqlIdentifier written = new SqlIdentifier(clauses.name(), statement.getParserPosition());
-boolean temporary = !written.isSimple() && written.names.getFirst().equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA);
-QualifiedName name = temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
+    boolean temporary =
+        !written.isSimple()
+            && written.names.getFirst().equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA);
+    QualifiedName name =
+        temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
     FunctionDefinition fresh = definition(0, name, clauses, null);
     check(statement, fresh);
     FunctionDefinition known = names.twin(fresh);
     if (known != null) {
       requireReplaceable(statement, known, fresh);
     }
-    List<CatalogChange> changes = new ArrayList<>(); if (temporary && !scope.names().hasTemporarySchema()) { changes.add(new CatalogChange.CreateSchema(name.schema())); }
-changes.add(new CatalogChange.PutFunction(definition(known == null ? scope.newId() : known.id(), name, clauses, known))); return DdlScope.changed(statement.title(), changes);
+    List<CatalogChange> changes = new ArrayList<>();
+    if (temporary && !scope.names().hasTemporarySchema()) {
+      changes.add(new CatalogChange.CreateSchema(name.schema()));
+    }
+    changes.add(
+        new CatalogChange.PutFunction(
+            definition(known == null ? scope.newId() : known.id(), name, clauses, known)));
+    return DdlScope.changed(statement.title(), changes);
   }
 
   private static Command put(Statement statement, FunctionDefinition function) {

@@ -109,7 +109,10 @@ public final class TypePlanner {
           "\"" + type.name().name() + "\" is a domain, no enumeration",
           "write ALTER DOMAIN");
     }
-    if (statement.action() == AlterType.Action.FIELD_TYPE) { return new CompositePlanner(scope).changeField(statement, type); } if (statement.action() == AlterType.Action.RENAME) {
+    if (statement.action() == AlterType.Action.FIELD_TYPE) {
+      return new CompositePlanner(scope).changeField(statement, type);
+    }
+    if (statement.action() == AlterType.Action.RENAME) {
       QualifiedName name =
           new QualifiedName(
               type.name().schema(), CatalogNames.last((SqlIdentifier) statement.subject()));

@@ -1,29 +1,29 @@
 package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.planner.embedding.LaterEmbedding;
-import java.util.Objects;
 import io.phenixdb.parser.PhenixParser;
-import org.apache.calcite.sql.util.SqlShuttle;
-import io.phenixdb.storage.catalog.SystemVersioning;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.parser.ddl.IndexColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.embedding.LaterEmbedding;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * The columns of an index in the making. An expression, the condition of a partial index and the
@@ -115,7 +115,8 @@ public final class IndexedColumns {
 
   /** The ordinal of the column that keeps an expression, which is made where there is none. */
   private int kept(SqlNode expression, String prefix) {
-    String sql = withoutGenerated(GenerationPlanner.text(expression, draft.name.name())); for (int i = 0; i < draft.columns.size(); i++) {
+    String sql = withoutGenerated(GenerationPlanner.text(expression, draft.name.name()));
+    for (int i = 0; i < draft.columns.size(); i++) {
       ColumnDefinition column = draft.columns.get(i);
       if (sql.equals(column.generationSql()) && column.name().startsWith(prefix)) {
         return i;
@@ -183,12 +184,26 @@ public final class IndexedColumns {
         DataType.BOOLEAN);
   }
 
-/** One generated column cannot read another, so an index computes such a value again. */
-private String withoutGenerated(String sql) { TableDefinition table = draft.definition();
-SqlShuttle inlining = new SqlShuttle() { @Override public SqlNode visit(SqlIdentifier name) {
-int ordinal = name.isSimple() ? table.columnOrdinal(name.getSimple()) : -1;
-ColumnDefinition column = ordinal < 0 ? null : table.columns().get(ordinal);
-if (column == null || !column.isGenerated() || LaterEmbedding.textOf(column) != null || SystemVersioning.words(table, column) != null) { return name; }
-return PhenixParser.parseExpression("CAST(" + column.generationSql() + " AS " + column.type() + ")"); } };
-return CanonicalText.of(Objects.requireNonNull(PhenixParser.parseExpression(sql).accept(inlining))); }
+  /** One generated column cannot read another, so an index computes such a value again. */
+  private String withoutGenerated(String sql) {
+    TableDefinition table = draft.definition();
+    SqlShuttle inlining =
+        new SqlShuttle() {
+          @Override
+          public SqlNode visit(SqlIdentifier name) {
+            int ordinal = name.isSimple() ? table.columnOrdinal(name.getSimple()) : -1;
+            ColumnDefinition column = ordinal < 0 ? null : table.columns().get(ordinal);
+            if (column == null
+                || !column.isGenerated()
+                || LaterEmbedding.textOf(column) != null
+                || SystemVersioning.words(table, column) != null) {
+              return name;
+            }
+            return PhenixParser.parseExpression(
+                "CAST(" + column.generationSql() + " AS " + column.type() + ")");
+          }
+        };
+    return CanonicalText.of(
+        Objects.requireNonNull(PhenixParser.parseExpression(sql).accept(inlining)));
+  }
 }

@@ -45,7 +45,10 @@ record ColumnOrigin(long tableOid, int number, @Nullable PostgresType type) {
     return new ColumnOrigin(ObjectIds.of(table.id()), ordinal - hidden + 1, null);
   }
 
-  /** What a column of pg_catalog holds where it is an OID, a name or a single letter; for an array of its values, what the elements are. */
+  /**
+   * What a column of pg_catalog holds where it is an OID, a name or a single letter; for an array
+   * of its values, what the elements are.
+   */
   static @Nullable PostgresType ownType(ResultColumn column) {
     SystemTable table =
         column.schema().equals(SystemTableDefinitions.PG_CATALOG)
@@ -57,7 +60,9 @@ record ColumnOrigin(long tableOid, int number, @Nullable PostgresType type) {
     }
     SystemTable.Column found = table.columns().get(ordinal);
     PostgresType type = found.postgres();
-    return type != null && (found.type().equals(column.type()) || found.type().equals(column.type().component()))
+    return type != null
+            && (found.type().equals(column.type())
+                || found.type().equals(column.type().component()))
         ? switch (type) {
           case OID, XID, NAME, CHAR -> type;
           default -> null;

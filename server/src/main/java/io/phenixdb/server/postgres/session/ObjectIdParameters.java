@@ -1,15 +1,39 @@
 package io.phenixdb.server.postgres.session;
 
-import java.util.Arrays;
 import io.phenixdb.planner.system.PostgresType;
-/** Finds the parameters that a text casts to {@code oid[]}. The engine takes them for arrays of BIGINT, but asyncpg must be told their own type: it looks up every other one with such a parameter. Stateless. */
-final class ObjectIdParameters { private static final String CAST = "::oid[]"; private static final int MAX_PARAMETERS = 65_535; private ObjectIdParameters() {}
+import java.util.Arrays;
 
-/** The OIDs that a client has declared, and those of such parameters. */
-static int[] declared(String text, int[] ofClient) { if (!text.contains(CAST)) { return ofClient; }
-int[] declared = ofClient; SqlScanner scanner = new SqlScanner(text);
-for (int at = 0, end; at < text.length(); at = end) { end = scanner.next(at);
-int number = scanner.part() == SqlScanner.Part.PARAMETER && text.startsWith(CAST, end) ? Integer.parseInt(text.substring(at + 1, end)) : 0;
-if (number > 0 && number <= MAX_PARAMETERS) { declared = Arrays.copyOf(declared, Math.max(declared.length, number));
-if (declared[number - 1] == 0) { declared[number - 1] = (int) PostgresType.OID.arrayOid(); } } }
-return declared; } }
+/**
+ * Finds the parameters that a text casts to {@code oid[]}. The engine takes them for arrays of
+ * BIGINT, but asyncpg must be told their own type: it looks up every other one with such a
+ * parameter. Stateless.
+ */
+final class ObjectIdParameters {
+  private static final String CAST = "::oid[]";
+  private static final int MAX_PARAMETERS = 65_535;
+
+  private ObjectIdParameters() {}
+
+  /** The OIDs that a client has declared, and those of such parameters. */
+  static int[] declared(String text, int[] ofClient) {
+    if (!text.contains(CAST)) {
+      return ofClient;
+    }
+    int[] declared = ofClient;
+    SqlScanner scanner = new SqlScanner(text);
+    for (int at = 0, end; at < text.length(); at = end) {
+      end = scanner.next(at);
+      int number =
+          scanner.part() == SqlScanner.Part.PARAMETER && text.startsWith(CAST, end)
+              ? Integer.parseInt(text.substring(at + 1, end))
+              : 0;
+      if (number > 0 && number <= MAX_PARAMETERS) {
+        declared = Arrays.copyOf(declared, Math.max(declared.length, number));
+        if (declared[number - 1] == 0) {
+          declared[number - 1] = (int) PostgresType.OID.arrayOid();
+        }
+      }
+    }
+    return declared;
+  }
+}

@@ -56,7 +56,8 @@ final class PreparedQueries implements AutoCloseable {
   /** Parse: name, text, OIDs of the first parameters. */
   void parse(ClientMessage message) {
     String name = message.string();
-    String text = message.string(); List<StatementText> texts = StatementText.of(text, true);
+    String text = message.string();
+    List<StatementText> texts = StatementText.of(text, true);
     int[] declared = new int[message.count()];
     for (int i = 0; i < declared.length; i++) {
       declared[i] = message.int32();
@@ -81,7 +82,12 @@ final class PreparedQueries implements AutoCloseable {
               + " statements prepared, as many as it may; close those that are done");
     }
     statements.put(
-        name, PreparedText.of(session, current, ObjectIdParameters.declared(text, declared), limits.get().statementMillis()));
+        name,
+        PreparedText.of(
+            session,
+            current,
+            ObjectIdParameters.declared(text, declared),
+            limits.get().statementMillis()));
     out.begin('1').end();
   }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,13 +192,18 @@ final class PreparedText implements AutoCloseable {
   }
 
   private @Nullable Object value(ClientMessage value, int index, boolean binary) {
-    if (binary) {
-      return ParameterValue.ofBinary(value, oids[index]);
-    }
     int place = text.parameters().indexOf(index + 1);
-    return ParameterValue.ofText(
-        value,
-        statement == null || place < 0 ? DataType.VARCHAR : statement.parameters().get(place));
+    DataType type =
+        statement == null || place < 0 ? DataType.VARCHAR : statement.parameters().get(place);
+    if (!binary) {
+      return ParameterValue.ofText(value, type);
+    }
+    boolean labels =
+        Objects.requireNonNullElse(type.component(), type).enumeration() != null
+            && oids[index] == WireType.oid(type);
+    return labels
+        ? ParameterValue.ofLabels(value, type)
+        : ParameterValue.ofBinary(value, oids[index]);
   }
 
   @Override

@@ -35,9 +35,13 @@ final class ResultWriter implements RowWriter {
     PostgresType own = binary ? ColumnOrigin.ownType(column) : null;
     boolean number = own == PostgresType.OID || own == PostgresType.XID;
     ValueForm oid = (out, values, row) -> out.int32((int) ((LongColumn) values).get(row));
-DataType element = column.type().component();
-if (own != null && element != null) { return ValueForm.ofArrays((int) own.oid(), number ? oid : ValueForm.of(element, true, datetimes)); }
-return number ? oid : ValueForm.of(column.type(), binary, datetimes); }
+    DataType element = column.type().component();
+    if (own != null && element != null) {
+      return ValueForm.ofArrays(
+          (int) own.oid(), number ? oid : ValueForm.of(element, true, datetimes));
+    }
+    return number ? oid : ValueForm.of(column.type(), binary, datetimes);
+  }
 
   /**
    * Tells the columns of a result.
@@ -50,11 +54,13 @@ return number ? oid : ValueForm.of(column.type(), binary, datetimes); }
     for (int i = 0; i < columns.size(); i++) {
       DataType type = columns.get(i).type();
       ColumnOrigin origin = ColumnOrigin.of(columns.get(i), catalog);
-      PostgresType own = origin.type(); boolean array = type.component() != null;
+      PostgresType own = origin.type();
+      boolean array = type.component() != null;
       out.string(columns.get(i).label())
           .int32((int) origin.tableOid())
           .int16(origin.number())
-          .int32(own == null ? WireType.oid(type) : (int) (array ? own.arrayOid() : own.oid())) .int16(own == null || array ? WireType.lengthBytes(type) : own.lengthBytes())
+          .int32(own == null ? WireType.oid(type) : (int) (array ? own.arrayOid() : own.oid()))
+          .int16(own == null || array ? WireType.lengthBytes(type) : own.lengthBytes())
           .int32(PostgresType.modifier(type))
           .int16(formats.binary(i) ? 1 : 0);
     }

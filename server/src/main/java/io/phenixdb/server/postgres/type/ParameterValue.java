@@ -37,9 +37,18 @@ public final class ParameterValue {
    */
   public static Object ofText(ClientMessage value, DataType type) {
     String text = value.text(value.remaining());
-    return type.kind() == TypeKind.VECTOR && text.startsWith("{")
-        ? SparseVector.ofText(text)
-        : text;
+    if (type.kind() != TypeKind.VECTOR || !text.startsWith("{")) {
+      return text;
+    }
+    // A sparse vector ends with its dimension; an array does not.
+    return text.endsWith("}")
+        ? "[" + text.substring(1, text.length() - 1) + "]"
+        : SparseVector.ofText(text);
+  }
+
+  /** The binary form of an enumeration or of an array of one: labels as text. */
+  public static Object ofLabels(ClientMessage value, DataType type) {
+    return type.component() == null ? value.text(value.remaining()) : array(value, true);
   }
 
   /**
@@ -51,7 +60,7 @@ public final class ParameterValue {
   public static @Nullable Object ofBinary(ClientMessage value, int oid) {
     boolean array = WireType.elementOf(oid) != null || PostgresType.elementOf(oid) != null;
     try {
-      Object read = array ? array(value) : scalar(value, oid);
+      Object read = array ? array(value, false) : scalar(value, oid);
       if (value.remaining() == 0) {
         return read;
       }
@@ -187,10 +196,11 @@ public final class ParameterValue {
         "a binary value announces " + count + " elements and has fewer");
   }
 
-  private static @Nullable Object[] array(ClientMessage value) {
+  private static @Nullable Object[] array(ClientMessage value, boolean ofTexts) {
     int dimensions = value.int32();
     value.int32();
-    int oid = value.int32();
+    int named = value.int32();
+    int oid = ofTexts ? WireType.TEXT.oid() : named;
     if (dimensions == 0) {
       return new Object[0];
     }

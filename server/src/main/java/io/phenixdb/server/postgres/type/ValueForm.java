@@ -1,8 +1,8 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
+import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 
@@ -33,6 +33,9 @@ public interface ValueForm {
     out.endValue(from);
   }
 
-/** The binary form of arrays whose elements have a type and a form. */
-static ValueForm ofArrays(int elementOid, ValueForm element) { return (out, column, row) -> ArrayShape.of((ArrayColumn) column, row).write(out, elementOid, element); }
+  /** The binary form of arrays whose elements have a type and a form. */
+  static ValueForm ofArrays(int elementOid, ValueForm element) {
+    return (out, column, row) ->
+        ArrayShape.of((ArrayColumn) column, row).write(out, elementOid, element);
+  }
 }
