@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * recovered from a copy of its open files.
  */
 final class AccessPathModel {
+  /** New rows are copies of so many different ones. */
+  private static final int POOL_ROWS = 1_999;
+
   private final long seed;
   private final RandomGenerator random;
   private final Path folder;
@@ -80,6 +83,14 @@ final class AccessPathModel {
             .collect(Collectors.joining(", "));
     execute("CREATE TABLE indexed (id BIGINT PRIMARY KEY, " + columns + ")");
     execute("CREATE TABLE plain (id BIGINT NOT NULL, " + columns + ")");
+    execute("CREATE TABLE pool (id BIGINT NOT NULL, " + columns + ")");
+    String values =
+        ModelColumn.ALL.stream()
+            .map(column -> column.valueOfRow(random))
+            .collect(Collectors.joining(", "));
+    execute(
+        "INSERT INTO pool SELECT i - 1, %s FROM generate_series(1, %d) g(i)"
+            .formatted(values, POOL_ROWS));
     insert(rows / 2);
     for (List<String> index : ModelQueries.INDEXES.subList(0, ModelQueries.INDEXES.size() - 1)) {
       execute("CREATE INDEX ON indexed (" + String.join(", ", index) + ")");
@@ -122,13 +133,14 @@ final class AccessPathModel {
 
   private void insert(int count) throws SQLException {
     String values =
-        ModelColumn.ALL.stream()
-            .map(column -> column.valueOfRow(random))
-            .collect(Collectors.joining(", "));
+        ModelColumn.ALL.stream().map(ModelColumn::name).collect(Collectors.joining(", "));
     // The ids are a permutation of the next numbers.
     change(
-        "INSERT INTO $t SELECT %d + CAST(i AS BIGINT) * 1000003 %% %d, %s FROM generate_series(1, %d) g(i)"
-            .formatted(nextId, count, values, count));
+        """
+        INSERT INTO $t SELECT %d + CAST(i AS BIGINT) * 1000003 %% %d, %s
+        FROM generate_series(1, %d) g(i) JOIN pool ON pool.id = (i + %d) %% %d\
+        """
+            .formatted(nextId, count, values, count, random.nextInt(POOL_ROWS), POOL_ROWS));
     nextId += count;
   }
 

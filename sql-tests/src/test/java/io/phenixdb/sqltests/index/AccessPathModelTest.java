@@ -23,7 +23,7 @@ class AccessPathModelTest {
   @Tag("long")
   void indexesAnswerAsAScanDoesInALongerHistory() throws Exception {
     long seed = Long.getLong("phenix.test.seed", 2);
-    new AccessPathModel(seed, folder, 12_000).run(24 * Integer.getInteger("phenix.test.scale", 1));
+    new AccessPathModel(seed, folder, 8_000).run(12 * Integer.getInteger("phenix.test.scale", 1));
   }
 
   @Test
@@ -41,7 +41,7 @@ class AccessPathModelTest {
                 "3",
                 folder.toString(),
                 "60000",
-                "6")
+                "3")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

@@ -153,8 +153,29 @@ public final class HashIndex {
       var unused = replace(old, hash, larger);
       return;
     }
-    HashShard low = new HashShard(longKeys, old.depth + 1, old.keyCount() - 1);
-    HashShard high = new HashShard(longKeys, old.depth + 1, old.keyCount() - 1);
+    split(old, hash, old.keyCount() - 1);
+  }
+
+  /**
+   * Makes room for many rows at once, so that their keys are not copied as it grows. Writer only.
+   */
+  void reserve(long rows) {
+    int depth = Math.min(MAX_DEPTH, Long.SIZE - Long.numberOfLeadingZeros(rows / MAX_SHARD_KEYS));
+    int hash = 0;
+    do {
+      HashShard shard = shard(hash);
+      if (shard.depth < depth) {
+        split(shard, hash, shard.depth + 1 < depth ? shard.keyCount() : MAX_SHARD_KEYS);
+      } else {
+        hash = (int) (hash + (1L << (Integer.SIZE - shard.depth)));
+      }
+    } while (hash != 0 || shard(0).depth < depth);
+  }
+
+  /** Replaces a shard with two that each have room for so many keys. */
+  private void split(HashShard old, int hash, int keys) {
+    HashShard low = new HashShard(longKeys, old.depth + 1, keys);
+    HashShard high = new HashShard(longKeys, old.depth + 1, keys);
     int bit = Integer.MIN_VALUE >>> old.depth;
     old.copyTo(each -> (each & bit) == 0 ? low : high, rowId -> false);
     HashShard[] shards = directory;

@@ -24,7 +24,7 @@ public interface IndexedRows {
   /** Whether the sorted keys of so many more rows may stay in memory. */
   boolean fitInMemory(long rows);
 
-  /** About how much memory a sort into files may take. */
+  /** About how much memory a sort may take. */
   long sortBytes();
 
   /** Called by any thread after the memory of the index has changed. */

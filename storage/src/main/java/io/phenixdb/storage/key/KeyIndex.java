@@ -107,6 +107,13 @@ public final class KeyIndex {
     };
   }
 
+  /** Prepares the hash table, if there is one, for so many more rows. Writer only. */
+  public void reserve(long rows) {
+    if (hash != null) {
+      hash.reserve(rows);
+    }
+  }
+
   /** Adds a row to the hash table, if there is one. Writer only. */
   public void add(ColumnVector[] key, int row, KeyEncoder encoder, long rowId) {
     if (hash != null) {

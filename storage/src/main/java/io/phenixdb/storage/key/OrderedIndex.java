@@ -101,7 +101,7 @@ public final class OrderedIndex {
         moveToFiles(below);
         return;
       }
-      KeyRunBuilder builder = new KeyRunBuilder(null, Long.MAX_VALUE);
+      KeyRunBuilder builder = new KeyRunBuilder(null, rows.sortBytes());
       rows.addKeys(before.below, below, builder);
       List<KeyRun> heap = new ArrayList<>(before.heap);
       heap.addAll(builder.finishInHeap());

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public record ColumnSelection(
     int[] ids, DataType[] types, @Nullable ColumnVector @Nullable [] initial) {
 
+  private static final int SAMPLED_READS = 16;
+
   /** The columns with the given ordinals or pseudo-columns. */
   public static ColumnSelection of(TableDefinition table, int[] columns) {
     int[] ids = new int[columns.length];
@@ -161,10 +163,31 @@ public record ColumnSelection(
     return Batch.of(count, columns);
   }
 
+  /**
+   * Counts one read in {@value #SAMPLED_READS} for all of them, if those are in memory. Exact
+   * counts are worth their time only where blocks are missing.
+   */
+  private boolean countSample(
+      RowBlock[] blocks, int[] offsets, int count, ThreadLocalRandom random) {
+    int first = random.nextInt(SAMPLED_READS);
+    for (int i = first; i < count; i += SAMPLED_READS) {
+      if (!blocks[i].isResident(ids)) {
+        return false;
+      }
+    }
+    for (int i = first; i < count; i += SAMPLED_READS) {
+      blocks[i].countRead(offsets[i], SAMPLED_READS, random.nextInt());
+    }
+    return true;
+  }
+
   /** Counts that rows are read by their ids, before they are gathered. */
   public void countReads(RowBlock[] blocks, int[] offsets, int count) {
     Set<RowBlock> missing = Set.of();
     ThreadLocalRandom random = ThreadLocalRandom.current();
+    if (count >= 4 * SAMPLED_READS && countSample(blocks, offsets, count, random)) {
+      return;
+    }
     for (int i = 0; i < count; i++) {
       RowBlock block = blocks[i];
       block.countRead(offsets[i], 1, random.nextInt());

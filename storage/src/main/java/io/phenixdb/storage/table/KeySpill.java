@@ -76,7 +76,7 @@ public final class KeySpill {
     return hot;
   }
 
-  /** The memory that a sort into files may take. */
+  /** The memory that a sort of keys may take. */
   long sortBytes() {
     return Math.min(MAX_SORT_BYTES, hot.keyLimitBytes() / 2);
   }

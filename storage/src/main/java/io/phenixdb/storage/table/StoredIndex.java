@@ -56,6 +56,7 @@ public final class StoredIndex {
       if (spill.isFull(saved == 0 ? store.liveRows() : store.appliedBelow() - saved)) {
         ordered.moveToFiles(store.appliedBelow());
       } else if (index.isHashed()) {
+        index.reserve(saved == 0 ? store.liveRows() : 0);
         hash(saved);
       } else {
         ordered.sortNewRows();

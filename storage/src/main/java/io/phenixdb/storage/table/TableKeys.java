@@ -247,6 +247,15 @@ public final class TableKeys {
     return spill.goesToFiles(newRows, spilled);
   }
 
+  /** Prepares the hash tables for the rows of one commit. Writer only. */
+  void reserve(long rows) {
+    if (rows >= BULK_LOAD_ROWS) {
+      for (StoredIndex index : indexes) {
+        index.index().reserve(rows);
+      }
+    }
+  }
+
   /** Adds the rows from position {@code first} on to the hash tables. Writer only. */
   void add(int[] columnIds, ColumnVector[] columns, long[] rowIds, int first) {
     for (StoredIndex stored : indexes) {

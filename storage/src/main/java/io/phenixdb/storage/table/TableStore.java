@@ -250,6 +250,9 @@ public final class TableStore {
       recentEnds.add(timestamp, effects.ended());
     }
     boolean keysInMemory = !keys.goToFiles(effects.insertedCount());
+    if (keysInMemory) {
+      keys.reserve(effects.insertedCount());
+    }
     List<DeltaChunk> copied = new ArrayList<>(0);
     for (InsertedRows rows : effects.inserted()) {
       append(timestamp, rows, keysInMemory);

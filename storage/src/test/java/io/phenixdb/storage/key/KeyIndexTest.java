@@ -95,7 +95,11 @@ class KeyIndexTest {
   @Test
   void deletedKeysAreRemovedOneShardAtATime() {
     ListedRows rows = new ListedRows(false, true, null);
-    LongStream.range(0, 50_000).forEach(rows::add);
+    LongStream.range(0, 9_000).forEach(rows::add);
+    rows.index.reserve(41_000);
+    LongStream.range(9_000, 50_000).forEach(rows::add);
+    LongStream.range(0, 50_000)
+        .forEach(value -> assertEquals(List.of(value + 1), rows.found(value)));
     rows.index.ordered().sortNewRows();
     long full = rows.index.memoryBytes();
     LongStream.rangeClosed(11, 50_000).forEach(rows.dead::add);
