@@ -1,5 +1,8 @@
 package io.phenixdb.executor.system;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -48,7 +51,11 @@ final class ReferenceRows {
         sink.add(name.toLowerCase(Locale.ROOT), "SCALAR", category(function), null);
       }
     }
-    for (AggregateFunction function : AggregateFunction.values()) {
+    Set<String> listed = ScalarFunction.all().stream().flatMap(function -> function.declaration().written().stream()).collect(Collectors.toCollection(HashSet::new));
+ for (ScalarFunction function : ExtendedFunction.all()) {
+ for (String name : function.declaration().written()) {
+ if (Character.isLetter(name.charAt(0)) && listed.add(name)) { sink.add(name.toLowerCase(Locale.ROOT), "SCALAR", category(function), null); } } }
+ for (AggregateFunction function : AggregateFunction.values()) {
       sink.add(function.name().toLowerCase(Locale.ROOT), "AGGREGATE", "AGGREGATE", null);
     }
     for (String function : TABLE_FUNCTIONS) {

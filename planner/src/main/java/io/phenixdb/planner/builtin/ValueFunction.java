@@ -18,10 +18,7 @@ public enum ValueFunction implements ScalarFunction {
   NUM_NULLS(takes(ANY).repeating().gives(INTEGER).seesNulls()),
   /** How many arguments are not NULL. */
   NUM_NONNULLS(takes(ANY).repeating().gives(INTEGER).seesNulls()),
-  /** The digits behind the point that a DECIMAL has. */
-  SCALE(takes(ANY).gives(INTEGER)),
-  /** Those that it needs. */
-  MIN_SCALE(takes(ANY).gives(INTEGER)),
+  
   /** A value as the PostgreSQL port writes it. */
   POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
   /** Argument: a number of bytes. */

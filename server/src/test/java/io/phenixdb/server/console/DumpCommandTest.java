@@ -89,6 +89,29 @@ class DumpCommandTest {
   }
 
   @Test
+  void extendedValuesComeBackExactly() {
+    String source = folder.resolve("source").toString();
+    String target = folder.resolve("target").toString();
+    Path file = folder.resolve("dump.sql");
+    out(source, "-e", """
+        CREATE TYPE part AS (n TEXT, p NUMERIC);
+        CREATE TABLE x (n NUMERIC PRIMARY KEY, i INTERVAL, r part, g DATERANGE, a INET, c CITEXT,
+          h HSTORE, w TSVECTOR, v VECTOR, s SPARSEVEC(3), b VARBIT(5), z TIMETZ, ns NUMERIC[],
+          narrow INTERVAL DAY TO SECOND, fixed DECIMAL(38, 16));
+        INSERT INTO x VALUES (1.50, '1 mon -2 days 25:00', ROW('a,b', 2.0), '[2024-01-01,)',
+          '10.0.0.1/8', 'Ab', 'a=>1', 'a:1 b:2', '[1,2]', '{1:1}/3', B'101', '10:00+02',
+          '{1.0,NaN}', '1 day', 1);
+        INSERT INTO x (n, i, g) VALUES ('NaN', '25 hours', 'empty');
+        CHECKPOINT""");
+    out(source, "-e", ".dump > " + file);
+    out(target, "-f", file.toString());
+
+    String question = "SHOW CREATE TABLE x; SELECT *, EXTRACT(HOUR FROM i) FROM x ORDER BY n";
+    assertEquals(out(source, "-e", question), out(target, "-e", question));
+    assertTrue(out(target, "-e", question).contains("1.50,1 mon -2 days +25:00:00,"));
+  }
+
+  @Test
   void aServerIsDumpedAndLoadedOverItsUrl() throws Exception {
     try (Database source = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         Database target = EmbeddedDatabase.open(DatabaseOptions.inMemory());

@@ -80,7 +80,7 @@ class ParameterValueTest extends BothUrls {
     check("7.5", "SELECT GREATEST(n, ?) FROM item WHERE id = 1", exact("7.5"));
     check("7", "SELECT CAST(NULLIF(n, ?) AS INT) FROM item WHERE id = 1", exact("7.4"));
     check("0.123456789012345678", "SELECT CAST(? AS NUMERIC)", exact("0.123456789012345678"));
-    check("92.50 0.25", "SELECT * FROM UNNEST(CAST(? AS NUMERIC[]))", "{92.5,0.25}");
+    check("92.5 0.25", "SELECT * FROM UNNEST(CAST(? AS NUMERIC[]))", "{92.5,0.25}");
     check("1.01", "SELECT CAST(? AS DECIMAL(5, 2))", exact("1.005"));
   }
 

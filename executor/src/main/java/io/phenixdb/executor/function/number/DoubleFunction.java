@@ -90,7 +90,8 @@ public final class DoubleFunction implements Evaluator {
     if (base == 0 && exponent < 0) {
       throw Errors.invalidArgument("POWER(0, " + exponent + ") is not defined");
     }
-    double result = Math.pow(base, exponent);
+    // IEEE 754 gives 1 here, where Java gives NaN.
+ double result = base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
     if (Double.isInfinite(result) && Double.isFinite(base) && Double.isFinite(exponent)) {
       throw Errors.resultOutOfRange("POWER(" + base + ", " + exponent + ")", DataType.DOUBLE);
     }

@@ -33,8 +33,6 @@ public final class ValueFunctions {
       case NUM_NULLS -> args -> (row, out) -> out.appendLong(nulls(args, row));
       case NUM_NONNULLS -> args -> (row, out) -> out.appendLong(args.count() - nulls(args, row));
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
-      case SCALE -> args -> (row, out) -> out.appendLong(Math.max(0, args.type(0).scale()));
-      case MIN_SCALE -> args -> (row, out) -> out.appendLong(minScale(args, row));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case DOMAIN_VALUE -> DomainValues::of;
     };
@@ -89,11 +87,6 @@ public final class ValueFunctions {
     return Math.round(size) + " " + SIZE_UNITS[unit];
   }
 
-  /** The digits after the point that a number of any type needs. */
-  private static int minScale(Arguments args, int row) {
-    String text = Objects.requireNonNull(EncodingFunctions.text(args, 0, row));
-    return Math.max(0, CastText.parseDecimal(text, args.type(0)).stripTrailingZeros().scale());
-  }
 
   private static RowFunction postgresText(Arguments args) {
     DatetimeOutput styles = args.context().postgresOutput();

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.value;
 
+import io.phenixdb.storage.type.Layout;
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.planner.builtin.ArithmeticOperator;
@@ -94,7 +95,8 @@ final class Arithmetic {
   @Nullable RexNode apply(ArithmeticOperator operator, RexNode left, RexNode right) {
     DataType first = typeOf(left);
     DataType second = typeOf(right);
-    if (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED) {
+    boolean inexact = first.isNumeric() && second.isNumeric() && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
+ if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
       return postgresTypes ? null : wholeDays(operator, left, right);
     }
     if (RexLiteral.isNullLiteral(left)

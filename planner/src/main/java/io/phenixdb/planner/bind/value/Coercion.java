@@ -258,9 +258,8 @@ public final class Coercion {
     labels.computed(typeOf(node), to);
     if (postgresTypes
         && Casts.isText(to)
-        && hasOtherText(typeOf(node))
-        && !ObjectNames.isShownAsText(node.getType())) {
-      return convert(make.call(ValueFunction.POSTGRES_TEXT, DataType.VARCHAR, node), target, safe);
+        && PostgresTexts.differs(node)) {
+      return convert(PostgresTexts.of(make, node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);
     RexNode named = same == null ? ObjectNames.converted(this, node, target, safe) : same;
@@ -273,15 +272,6 @@ public final class Coercion {
             new ConversionOperator(make.type(result, safe || result.isNullable()), safe),
             make.type(result, safe || result.isNullable()),
             List.of(node));
-  }
-
-  /** Whether PostgreSQL writes the values of a type in another way than the console does. */
-  private static boolean hasOtherText(DataType type) {
-    return type.layout() == Layout.DOUBLE
-        || switch (type.kind()) {
-          case ARRAY, VECTOR, INTERVAL_MONTH, INTERVAL_MICROS -> true;
-          default -> false;
-        };
   }
 
   /** Whether Calcite's rules may treat the converted value as the value itself. */

@@ -38,12 +38,13 @@ final class OperatorForms {
         Form.of(2, (functions, call) -> arithmetic(functions, call, ArithmeticOperator.SUBTRACT)));
     forms.put("*", (functions, call) -> arithmetic(functions, call, ArithmeticOperator.MULTIPLY));
     forms.put("/", (functions, call) -> arithmetic(functions, call, ArithmeticOperator.DIVIDE));
-    forms.put("%", (functions, call) -> arithmetic(functions, call, ArithmeticOperator.MODULO));
+    forms.put("%", OperatorForms::remainderOrSimilar);
     forms.put(
         "MOD",
         Form.of(2, (functions, call) -> arithmetic(functions, call, ArithmeticOperator.MODULO)));
     forms.put("||", OperatorForms::concatenation);
-    forms.put("ITEM", OperatorForms::subscript);
+    for (String name : List.of("HAMMING_DISTANCE", "JACCARD_DISTANCE", "<~>", "<%>")) { forms.put(name, Form.of(2, OperatorForms::ofBits)); }
+ forms.put("ITEM", OperatorForms::subscript);
     forms.put("<=>", OperatorForms::cosineOrEqual);
     forms.put(
         "<->",
@@ -61,7 +62,19 @@ final class OperatorForms {
     forms.put("JSON_PATH_MATCHED", Form.of(2, OperatorForms::matches));
   }
 
-  private static RexNode plus(Functions functions, Call call) {
+  /** Two string literals of digits are bit strings. */
+ private static @Nullable RexNode ofBits(Functions functions, Call call) {
+ boolean digits = call.arguments().stream().allMatch(side -> Untyped.of(side) instanceof Untyped untyped && untyped.text() != null && !untyped.text().contains("["));
+ return digits ? functions.declared(call.to(call.name(), functions.coercion().convert(call.get(0), DataType.VARBIT), functions.coercion().convert(call.get(1), DataType.VARBIT))) : null;
+ }
+
+ /** Between two string literals that are no numbers it is the similarity of trigrams. */
+ private static @Nullable RexNode remainderOrSimilar(Functions functions, Call call) {
+ boolean words = call.arguments().stream().allMatch(side -> Untyped.of(side) instanceof Untyped untyped && untyped.text() != null && Literals.decimalType(untyped.text()).kind() != TypeKind.DECIMAL);
+ return words ? null : arithmetic(functions, call, ArithmeticOperator.MODULO);
+ }
+
+ private static RexNode plus(Functions functions, Call call) {
     RexNode value =
         functions.coercion().like(call.get(0), functions.make().type(DataType.DOUBLE, false));
     DataType type = typeOf(value);

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
@@ -168,7 +169,7 @@ public final class OverloadResolver {
       if (given.kind() == TypeKind.NULL) {
         boolean sameAsOther =
             arguments.size() == 2
-                && (!isName(overload.name()) || parameter.extension() != null)
+                && (!isName(overload.name()) || parameter.equals(parameter(overload, 1 - i)))
                 && typeOf(arguments.get(1 - i)).equals(parameter);
         cost = new Cost(0, 0, sameAsOther ? 0 : untypedDistance(parameter));
       } else if (parameter.equals(Parameters.ELEMENT) || parameter.equals(Parameters.ELEMENTS)) {
@@ -176,8 +177,7 @@ public final class OverloadResolver {
             element != null && (parameter.equals(Parameters.ELEMENT) || given.component() != null);
         cost = fits ? new Cost(0, 0, 1) : null;
       } else if (parameter.equals(Parameters.ANY_VECTOR)
-          && given.is(ExtendedKind.VECTOR)
-          && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
+          && given.is(ExtendedKind.VECTOR) && RexUtil.isConstant(arguments.get(i)) && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
         // It takes the dimension of the other vector, whose index may then serve.
         cost = Cost.EXACT;
       } else {

@@ -1,0 +1,89 @@
+package io.phenixdb.server.postgres;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The types and texts that only PostgreSQL's clients get. PostgreSQL 15 gives the same. */
+class ExtendedTypesTest {
+  private static RunningServer server;
+
+  @BeforeAll
+  static void start() {
+    server = RunningServer.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+      1.0 / 3                                                   # 0.33333333333333333333 # numeric
+      sqrt(2.0)                                                 # 1.414213562373095      # numeric
+      1e3                                                       # 1000                   # numeric
+      round(1.5, 3)                                             # 1.500                  # numeric
+      date_part('second', TIME '10:00:01.5')                    # 1.5                    # float8
+      INTERVAL '25 hours'                                       # 25:00:00               # interval
+      INTERVAL '13 hours' * 2                                   # 26:00:00               # interval
+      INTERVAL '1 day' - INTERVAL '1 hour'                      # 1 day -01:00:00        # interval
+      '1 day 02:03:04'::interval::interval minute               # 1 day 02:03:00         # interval
+      ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
+      concat(100::float8, ' ', INTERVAL '1 day')                # 100 1 day              # text
+      to_json(INTERVAL '1 day')                                 # "1 day"                # json
+      """)
+  void anExpressionHasPostgresTextAndType(String expression, String text, String type) throws SQLException {
+    try (Connection connection = server.connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT " + expression)) {
+      assertTrue(rows.next());
+      assertEquals(text, rows.getString(1));
+      assertEquals(type, rows.getMetaData().getColumnTypeName(1));
+    }
+  }
+
+  /** Threshold -1 makes the driver ask for binary values. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "-1"})
+  void aNumericParameterKeepsItsDigits(String threshold) throws SQLException {
+    try (Connection connection = server.connect("prepareThreshold", threshold);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TEMPORARY TABLE amount (v NUMERIC)");
+      for (String text : new String[] {"1.50", "0.000", "-1" + "0".repeat(60) + ".1234567890123456789"}) {
+        for (String sql : new String[] {"SELECT ?::numeric", "INSERT INTO amount VALUES (?) RETURNING v"}) {
+          try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setBigDecimal(1, new BigDecimal(text));
+            ResultSet rows = query.executeQuery();
+            assertTrue(rows.next());
+            assertEquals(new BigDecimal(text), rows.getBigDecimal(1));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void aGeneratedColumnDoesNotDependOnThePort() throws SQLException {
+    server.run("CREATE TABLE shown (v DOUBLE, t TEXT GENERATED ALWAYS AS (CAST(v AS TEXT)) STORED)", "INSERT INTO shown (v) VALUES (100)");
+    try (Connection connection = server.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("INSERT INTO shown (v) VALUES (100)");
+      ResultSet rows = statement.executeQuery("SELECT string_agg(DISTINCT t, ',') FROM shown");
+      assertTrue(rows.next());
+      assertEquals("100.0", rows.getString(1));
+    }
+  }
+}
