@@ -1,8 +1,5 @@
 package io.phenixdb.executor.system;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -34,8 +31,11 @@ import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.storage.type.VectorElement;
 import java.sql.DatabaseMetaData;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that are the same in every database: functions and types. */
@@ -51,11 +51,18 @@ final class ReferenceRows {
         sink.add(name.toLowerCase(Locale.ROOT), "SCALAR", category(function), null);
       }
     }
-    Set<String> listed = ScalarFunction.all().stream().flatMap(function -> function.declaration().written().stream()).collect(Collectors.toCollection(HashSet::new));
- for (ScalarFunction function : ExtendedFunction.all()) {
- for (String name : function.declaration().written()) {
- if (Character.isLetter(name.charAt(0)) && listed.add(name)) { sink.add(name.toLowerCase(Locale.ROOT), "SCALAR", category(function), null); } } }
- for (AggregateFunction function : AggregateFunction.values()) {
+    Set<String> listed =
+        ScalarFunction.all().stream()
+            .flatMap(function -> function.declaration().written().stream())
+            .collect(Collectors.toCollection(HashSet::new));
+    for (ScalarFunction function : ExtendedFunction.all()) {
+      for (String name : function.declaration().written()) {
+        if (Character.isLetter(name.charAt(0)) && listed.add(name)) {
+          sink.add(name.toLowerCase(Locale.ROOT), "SCALAR", category(function), null);
+        }
+      }
+    }
+    for (AggregateFunction function : AggregateFunction.values()) {
       sink.add(function.name().toLowerCase(Locale.ROOT), "AGGREGATE", "AGGREGATE", null);
     }
     for (String function : TABLE_FUNCTIONS) {

@@ -18,7 +18,7 @@ public enum ValueFunction implements ScalarFunction {
   NUM_NULLS(takes(ANY).repeating().gives(INTEGER).seesNulls()),
   /** How many arguments are not NULL. */
   NUM_NONNULLS(takes(ANY).repeating().gives(INTEGER).seesNulls()),
-  
+
   /** A value as the PostgreSQL port writes it. */
   POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
   /** Argument: a number of bytes. */

@@ -30,9 +30,12 @@ final class ExtendedCasts {
           new Row(kind(TypeKind.TIME), kind(ExtendedKind.TIMETZ), CastContext.IMPLICIT),
           new Row(kind(ExtendedKind.TIMETZ), kind(TypeKind.TIME), CastContext.ASSIGNMENT),
           new Row(kind(TypeKind.TIMESTAMP_TZ), kind(ExtendedKind.TIMETZ), CastContext.ASSIGNMENT),
-          new Row(kind(TypeKind.JSON), kind(ExtendedKind.NUMERIC).or(kind(ExtendedKind.INTERVAL)).or(VECTORS), CastContext.ASSIGNMENT),
- new Row(kind(ExtendedKind.HSTORE), kind(TypeKind.JSON), CastContext.EXPLICIT),
- new Row(kind(ExtendedKind.CIDR), kind(ExtendedKind.INET), CastContext.IMPLICIT),
+          new Row(
+              kind(TypeKind.JSON),
+              kind(ExtendedKind.NUMERIC).or(kind(ExtendedKind.INTERVAL)).or(VECTORS),
+              CastContext.ASSIGNMENT),
+          new Row(kind(ExtendedKind.HSTORE), kind(TypeKind.JSON), CastContext.EXPLICIT),
+          new Row(kind(ExtendedKind.CIDR), kind(ExtendedKind.INET), CastContext.IMPLICIT),
           new Row(kind(ExtendedKind.INET), kind(ExtendedKind.CIDR), CastContext.ASSIGNMENT),
           new Row(FLOATS, kind(ExtendedKind.VECTOR), CastContext.IMPLICIT),
           new Row(

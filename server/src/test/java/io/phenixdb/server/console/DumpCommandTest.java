@@ -93,7 +93,10 @@ class DumpCommandTest {
     String source = folder.resolve("source").toString();
     String target = folder.resolve("target").toString();
     Path file = folder.resolve("dump.sql");
-    out(source, "-e", """
+    out(
+        source,
+        "-e",
+        """
         CREATE TYPE part AS (n TEXT, p NUMERIC);
         CREATE TABLE x (n NUMERIC PRIMARY KEY, i INTERVAL, r part, g DATERANGE, a INET, c CITEXT,
           h HSTORE, w TSVECTOR, v VECTOR, s SPARSEVEC(3), b VARBIT(5), z TIMETZ, ns NUMERIC[],
@@ -102,7 +105,8 @@ class DumpCommandTest {
           '10.0.0.1/8', 'Ab', 'a=>1', 'a:1 b:2', '[1,2]', '{1:1}/3', B'101', '10:00+02',
           '{1.0,NaN}', '1 day', 1);
         INSERT INTO x (n, i, g) VALUES ('NaN', '25 hours', 'empty');
-        CHECKPOINT""");
+        CHECKPOINT\
+        """);
     out(source, "-e", ".dump > " + file);
     out(target, "-f", file.toString());
 

@@ -31,21 +31,26 @@ class ExtendedTypesTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-      1.0 / 3                                                   # 0.33333333333333333333 # numeric
-      sqrt(2.0)                                                 # 1.414213562373095      # numeric
-      1e3                                                       # 1000                   # numeric
-      round(1.5, 3)                                             # 1.500                  # numeric
-      date_part('second', TIME '10:00:01.5')                    # 1.5                    # float8
-      INTERVAL '25 hours'                                       # 25:00:00               # interval
-      INTERVAL '13 hours' * 2                                   # 26:00:00               # interval
-      INTERVAL '1 day' - INTERVAL '1 hour'                      # 1 day -01:00:00        # interval
-      '1 day 02:03:04'::interval::interval minute               # 1 day 02:03:00         # interval
-      ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
-      concat(100::float8, ' ', INTERVAL '1 day')                # 100 1 day              # text
-      to_json(INTERVAL '1 day')                                 # "1 day"                # json
-      """)
-  void anExpressionHasPostgresTextAndType(String expression, String text, String type) throws SQLException {
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          1.0 / 3                                                   # 0.33333333333333333333 # numeric
+          sqrt(2.0)                                                 # 1.414213562373095      # numeric
+          1e3                                                       # 1000                   # numeric
+          round(1.5, 3)                                             # 1.500                  # numeric
+          date_part('second', TIME '10:00:01.5')                    # 1.5                    # float8
+          INTERVAL '25 hours'                                       # 25:00:00               # interval
+          INTERVAL '13 hours' * 2                                   # 26:00:00               # interval
+          INTERVAL '1 day' - INTERVAL '1 hour'                      # 1 day -01:00:00        # interval
+          '1 day 02:03:04'::interval::interval minute               # 1 day 02:03:00         # interval
+          ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
+          concat(100::float8, ' ', INTERVAL '1 day')                # 100 1 day              # text
+          to_json(INTERVAL '1 day')                                 # "1 day"                # json
+          """)
+  void anExpressionHasPostgresTextAndType(String expression, String text, String type)
+      throws SQLException {
     try (Connection connection = server.connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT " + expression)) {
@@ -62,8 +67,10 @@ class ExtendedTypesTest {
     try (Connection connection = server.connect("prepareThreshold", threshold);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TEMPORARY TABLE amount (v NUMERIC)");
-      for (String text : new String[] {"1.50", "0.000", "-1" + "0".repeat(60) + ".1234567890123456789"}) {
-        for (String sql : new String[] {"SELECT ?::numeric", "INSERT INTO amount VALUES (?) RETURNING v"}) {
+      for (String text :
+          new String[] {"1.50", "0.000", "-1" + "0".repeat(60) + ".1234567890123456789"}) {
+        for (String sql :
+            new String[] {"SELECT ?::numeric", "INSERT INTO amount VALUES (?) RETURNING v"}) {
           try (PreparedStatement query = connection.prepareStatement(sql)) {
             query.setBigDecimal(1, new BigDecimal(text));
             ResultSet rows = query.executeQuery();
@@ -77,7 +84,9 @@ class ExtendedTypesTest {
 
   @Test
   void aGeneratedColumnDoesNotDependOnThePort() throws SQLException {
-    server.run("CREATE TABLE shown (v DOUBLE, t TEXT GENERATED ALWAYS AS (CAST(v AS TEXT)) STORED)", "INSERT INTO shown (v) VALUES (100)");
+    server.run(
+        "CREATE TABLE shown (v DOUBLE, t TEXT GENERATED ALWAYS AS (CAST(v AS TEXT)) STORED)",
+        "INSERT INTO shown (v) VALUES (100)");
     try (Connection connection = server.connect();
         Statement statement = connection.createStatement()) {
       statement.execute("INSERT INTO shown (v) VALUES (100)");

@@ -93,9 +93,13 @@ class ReferenceTablesTest {
     query("SELECT function_name, function_kind FROM sys.functions")
         .forEach(row -> missing.add(row.getFirst()));
     missing.removeAll(listed.keySet());
- String extended = String.join("\n", Manual.prose(Manual.ROOT.resolve("reference").resolve("extended-types.md")));
- missing.removeIf(name -> extended.contains('`' + name + '`') || extended.contains('`' + name + '('));
- assertEquals(Set.of(), missing); List<String> wrong = new ArrayList<>();
+    String extended =
+        String.join(
+            "\n", Manual.prose(Manual.ROOT.resolve("reference").resolve("extended-types.md")));
+    missing.removeIf(
+        name -> extended.contains('`' + name + '`') || extended.contains('`' + name + '('));
+    assertEquals(Set.of(), missing);
+    List<String> wrong = new ArrayList<>();
     for (ScalarFunction function : ScalarFunction.all()) {
       Declaration declaration = function.declaration();
       /* A function with several signatures is described in words. */

@@ -91,7 +91,8 @@ public final class DoubleFunction implements Evaluator {
       throw Errors.invalidArgument("POWER(0, " + exponent + ") is not defined");
     }
     // IEEE 754 gives 1 here, where Java gives NaN.
- double result = base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
+    double result =
+        base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
     if (Double.isInfinite(result) && Double.isFinite(base) && Double.isFinite(exponent)) {
       throw Errors.resultOutOfRange("POWER(" + base + ", " + exponent + ")", DataType.DOUBLE);
     }

@@ -87,7 +87,6 @@ public final class ValueFunctions {
     return Math.round(size) + " " + SIZE_UNITS[unit];
   }
 
-
   private static RowFunction postgresText(Arguments args) {
     DatetimeOutput styles = args.context().postgresOutput();
     return (row, out) ->

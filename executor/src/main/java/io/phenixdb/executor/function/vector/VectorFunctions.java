@@ -135,11 +135,13 @@ public final class VectorFunctions {
     return (row, out) -> {
       int start = args.position(0, row) * dimension;
       // The squares of large and small components do not fit floats.
- double squares = 0;
- for (int i = start; i < start + dimension; i++) { squares += (double) vectors.values()[i] * vectors.values()[i]; }
- double norm = Math.sqrt(squares);
- for (int i = 0; i < dimension; i++) {
- // The zero vector has no direction and stays as it is.
+      double squares = 0;
+      for (int i = start; i < start + dimension; i++) {
+        squares += (double) vectors.values()[i] * vectors.values()[i];
+      }
+      double norm = Math.sqrt(squares);
+      for (int i = 0; i < dimension; i++) {
+        // The zero vector has no direction and stays as it is.
         result[i] = norm == 0 ? 0 : (float) (vectors.values()[start + i] / norm);
       }
       out.appendVector(result, 0);

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.bind.value;
 
-import io.phenixdb.storage.type.Layout;
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.planner.builtin.ArithmeticOperator;
@@ -12,6 +11,7 @@ import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
@@ -95,8 +95,11 @@ final class Arithmetic {
   @Nullable RexNode apply(ArithmeticOperator operator, RexNode left, RexNode right) {
     DataType first = typeOf(left);
     DataType second = typeOf(right);
-    boolean inexact = first.isNumeric() && second.isNumeric() && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
- if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
+    boolean inexact =
+        first.isNumeric()
+            && second.isNumeric()
+            && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
+    if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
       return postgresTypes ? null : wholeDays(operator, left, right);
     }
     if (RexLiteral.isNullLiteral(left)

@@ -6,7 +6,6 @@ import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.TextFunction;
-import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConversionOperator;
@@ -17,7 +16,6 @@ import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
@@ -256,9 +254,7 @@ public final class Coercion {
     }
     DataType to = TypeMapping.dataType(target);
     labels.computed(typeOf(node), to);
-    if (postgresTypes
-        && Casts.isText(to)
-        && PostgresTexts.differs(node)) {
+    if (postgresTypes && Casts.isText(to) && PostgresTexts.differs(node)) {
       return convert(PostgresTexts.of(make, node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.bind.value;
 
-import io.phenixdb.storage.type.TypeKind;
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.parser.expression.IntervalLiterals;
@@ -11,6 +10,7 @@ import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.DatetimeField;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,8 +61,8 @@ final class DatetimeForms {
     forms.put(TimeBucketCalls.WITH_ORIGIN, DatetimeForms::bucket);
     forms.put("TIME_BUCKETS", DatetimeForms::buckets);
     forms.put("DATE_TRUNC", Form.of(2, DatetimeForms::ofInstant));
- forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
- forms.put("MAKE_INTERVAL", DatetimeForms::interval);
+    forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
+    forms.put("MAKE_INTERVAL", DatetimeForms::interval);
     forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
     forms.put("OVERLAPS", Form.of(4, DatetimeForms::overlaps));
     for (String name :
@@ -99,13 +99,20 @@ final class DatetimeForms {
         DatetimeFunction.EXTRACT, make.type(type, true), ((RexCall) resolved).getOperands());
   }
 
-  /** For PostgreSQL's clients a date as the second argument is its midnight in the session's zone. */
- private static @Nullable RexNode ofInstant(Functions functions, Call call) {
- return functions.coercion().hasPostgresTypes() && call.type(1).kind() == TypeKind.DATE
- ? functions.declared(call.to(call.name(), call.get(0), functions.coercion().convert(call.get(1), DataType.TIMESTAMP_TZ))) : null;
- }
+  /**
+   * For PostgreSQL's clients a date as the second argument is its midnight in the session's zone.
+   */
+  private static @Nullable RexNode ofInstant(Functions functions, Call call) {
+    return functions.coercion().hasPostgresTypes() && call.type(1).kind() == TypeKind.DATE
+        ? functions.declared(
+            call.to(
+                call.name(),
+                call.get(0),
+                functions.coercion().convert(call.get(1), DataType.TIMESTAMP_TZ)))
+        : null;
+  }
 
- private static DataType fieldType(DatetimeField field) {
+  private static DataType fieldType(DatetimeField field) {
     return DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, field.scale());
   }
 

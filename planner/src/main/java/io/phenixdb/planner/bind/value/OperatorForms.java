@@ -43,8 +43,10 @@ final class OperatorForms {
         "MOD",
         Form.of(2, (functions, call) -> arithmetic(functions, call, ArithmeticOperator.MODULO)));
     forms.put("||", OperatorForms::concatenation);
-    for (String name : List.of("HAMMING_DISTANCE", "JACCARD_DISTANCE", "<~>", "<%>")) { forms.put(name, Form.of(2, OperatorForms::ofBits)); }
- forms.put("ITEM", OperatorForms::subscript);
+    for (String name : List.of("HAMMING_DISTANCE", "JACCARD_DISTANCE", "<~>", "<%>")) {
+      forms.put(name, Form.of(2, OperatorForms::ofBits));
+    }
+    forms.put("ITEM", OperatorForms::subscript);
     forms.put("<=>", OperatorForms::cosineOrEqual);
     forms.put(
         "<->",
@@ -63,18 +65,34 @@ final class OperatorForms {
   }
 
   /** Two string literals of digits are bit strings. */
- private static @Nullable RexNode ofBits(Functions functions, Call call) {
- boolean digits = call.arguments().stream().allMatch(side -> Untyped.of(side) instanceof Untyped untyped && untyped.text() != null && !untyped.text().contains("["));
- return digits ? functions.declared(call.to(call.name(), functions.coercion().convert(call.get(0), DataType.VARBIT), functions.coercion().convert(call.get(1), DataType.VARBIT))) : null;
- }
+  private static @Nullable RexNode ofBits(Functions functions, Call call) {
+    boolean digits =
+        call.arguments().stream()
+            .allMatch(side ->
+                Untyped.of(side) instanceof Untyped untyped
+                    && untyped.text() != null
+                    && !untyped.text().contains("["));
+    return digits
+        ? functions.declared(
+            call.to(
+                call.name(),
+                functions.coercion().convert(call.get(0), DataType.VARBIT),
+                functions.coercion().convert(call.get(1), DataType.VARBIT)))
+        : null;
+  }
 
- /** Between two string literals that are no numbers it is the similarity of trigrams. */
- private static @Nullable RexNode remainderOrSimilar(Functions functions, Call call) {
- boolean words = call.arguments().stream().allMatch(side -> Untyped.of(side) instanceof Untyped untyped && untyped.text() != null && Literals.decimalType(untyped.text()).kind() != TypeKind.DECIMAL);
- return words ? null : arithmetic(functions, call, ArithmeticOperator.MODULO);
- }
+  /** Between two string literals that are no numbers it is the similarity of trigrams. */
+  private static @Nullable RexNode remainderOrSimilar(Functions functions, Call call) {
+    boolean words =
+        call.arguments().stream()
+            .allMatch(side ->
+                Untyped.of(side) instanceof Untyped untyped
+                    && untyped.text() != null
+                    && Literals.decimalType(untyped.text()).kind() != TypeKind.DECIMAL);
+    return words ? null : arithmetic(functions, call, ArithmeticOperator.MODULO);
+  }
 
- private static RexNode plus(Functions functions, Call call) {
+  private static RexNode plus(Functions functions, Call call) {
     RexNode value =
         functions.coercion().like(call.get(0), functions.make().type(DataType.DOUBLE, false));
     DataType type = typeOf(value);

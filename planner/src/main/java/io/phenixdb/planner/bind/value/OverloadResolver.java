@@ -177,7 +177,9 @@ public final class OverloadResolver {
             element != null && (parameter.equals(Parameters.ELEMENT) || given.component() != null);
         cost = fits ? new Cost(0, 0, 1) : null;
       } else if (parameter.equals(Parameters.ANY_VECTOR)
-          && given.is(ExtendedKind.VECTOR) && RexUtil.isConstant(arguments.get(i)) && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
+          && given.is(ExtendedKind.VECTOR)
+          && RexUtil.isConstant(arguments.get(i))
+          && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
         // It takes the dimension of the other vector, whose index may then serve.
         cost = Cost.EXACT;
       } else {

@@ -1,24 +1,38 @@
 package io.phenixdb.planner.bind.value;
 
-import org.apache.calcite.rex.RexNode;
+import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
-import java.util.Set;
 import io.phenixdb.storage.type.TypeKind;
-import io.phenixdb.planner.builtin.ValueFunction;
-/** Gives PostgreSQL's clients its texts of the values that the console writes in another way. Stateless. */
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+
+/**
+ * Gives PostgreSQL's clients its texts of the values that the console writes in another way.
+ * Stateless.
+ */
 final class PostgresTexts {
-  private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "FORMAT", "QUOTE_LITERAL");
-  private static final Set<String> OF_JSON = Set.of("TO_JSON", "TO_JSONB", "JSON_BUILD_ARRAY", "JSONB_BUILD_ARRAY", "JSON_BUILD_OBJECT", "JSONB_BUILD_OBJECT");
+  private static final Set<String> OF_TEXTS =
+      Set.of("CONCAT", "CONCAT_WS", "FORMAT", "QUOTE_LITERAL");
+  private static final Set<String> OF_JSON =
+      Set.of(
+          "TO_JSON",
+          "TO_JSONB",
+          "JSON_BUILD_ARRAY",
+          "JSONB_BUILD_ARRAY",
+          "JSON_BUILD_OBJECT",
+          "JSONB_BUILD_OBJECT");
 
   private PostgresTexts() {}
 
   /** Whether the text of a value differs. */
   static boolean differs(RexNode value) {
     DataType type = Expressions.typeOf(value);
-    return isInterval(type) || type.layout() == Layout.DOUBLE || type.kind() == TypeKind.VECTOR
+    return isInterval(type)
+        || type.layout() == Layout.DOUBLE
+        || type.kind() == TypeKind.VECTOR
         || (type.kind() == TypeKind.ARRAY && !ObjectNames.isShownAsText(value.getType()));
   }
 
@@ -27,12 +41,23 @@ final class PostgresTexts {
     return make.call(ValueFunction.POSTGRES_TEXT, DataType.VARCHAR, value);
   }
 
-  /** A call of a function that writes its arguments, with the client's texts for those that differ. */
-  static Call written(Coercion coercion, Call call) { boolean texts = coercion.hasPostgresTypes() && OF_TEXTS.contains(call.name());
+  /**
+   * A call of a function that writes its arguments, with the client's texts for those that differ.
+   */
+  static Call written(Coercion coercion, Call call) {
+    boolean texts = coercion.hasPostgresTypes() && OF_TEXTS.contains(call.name());
     if (!texts && !OF_JSON.contains(call.name())) {
       return call;
     }
-    return new Call(call.name(), call.arguments().stream().map(value -> (texts ? differs(value) : isInterval(Expressions.typeOf(value))) ? coercion.convert(value, DataType.VARCHAR) : value).toList(), call.place());
+    return new Call(
+        call.name(),
+        call.arguments().stream()
+            .map(value ->
+                (texts ? differs(value) : isInterval(Expressions.typeOf(value)))
+                    ? coercion.convert(value, DataType.VARCHAR)
+                    : value)
+            .toList(),
+        call.place());
   }
 
   private static boolean isInterval(DataType type) {

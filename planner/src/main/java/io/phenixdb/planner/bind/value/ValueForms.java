@@ -71,8 +71,23 @@ final class ValueForms {
                         call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
                     : null));
     forms.put("SERIES", ValueForms::series);
- for (String name : List.of("ROUND", "TRUNC")) {
- forms.put(name, Form.of(2, (functions, call) -> functions.coercion().hasPostgresTypes() && (Casts.isInteger(call.type(0)) || call.type(0).kind() == TypeKind.DECIMAL) && !hasDigits(call) ? functions.declared(call.to(name, functions.coercion().convert(call.get(0), DataType.NUMERIC), call.get(1))) : null)); }
+    for (String name : List.of("ROUND", "TRUNC")) {
+      forms.put(
+          name,
+          Form.of(
+              2,
+              (functions, call) ->
+                  functions.coercion().hasPostgresTypes()
+                          && (Casts.isInteger(call.type(0))
+                              || call.type(0).kind() == TypeKind.DECIMAL)
+                          && !hasDigits(call)
+                      ? functions.declared(
+                          call.to(
+                              name,
+                              functions.coercion().convert(call.get(0), DataType.NUMERIC),
+                              call.get(1)))
+                      : null));
+    }
     for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
       forms.put(name, ValueForms::exactly);
     }
@@ -114,11 +129,15 @@ final class ValueForms {
   }
 
   /** Whether a number has all the fractional digits that the second argument asks for. */
- private static boolean hasDigits(Call call) {
- return call.get(1) instanceof RexLiteral digits && Casts.isInteger(call.type(1)) && !digits.isNull() && digits.getValueAs(Long.class) instanceof Long wanted && wanted <= call.type(0).scale();
- }
+  private static boolean hasDigits(Call call) {
+    return call.get(1) instanceof RexLiteral digits
+        && Casts.isInteger(call.type(1))
+        && !digits.isNull()
+        && digits.getValueAs(Long.class) instanceof Long wanted
+        && wanted <= call.type(0).scale();
+  }
 
- private static List<RexNode> unified(Functions functions, Call call) {
+  private static List<RexNode> unified(Functions functions, Call call) {
     return new CommonTypes(functions.coercion()).unify(call.arguments(), call.name(), call.place());
   }
 

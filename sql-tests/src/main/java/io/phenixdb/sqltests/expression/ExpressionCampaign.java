@@ -1,0 +1,134 @@
+package io.phenixdb.sqltests.expression;
+
+import io.phenixdb.sqltests.expression.ExpressionRunner.Outcome;
+import io.phenixdb.sqltests.expression.RandomExpression.Form;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Runs random expressions and collects those whose results differ. Confined to one thread. */
+public final class ExpressionCampaign {
+  /** How two results differ. */
+  public enum Difference {
+    INTERNAL_ERROR,
+    /** Both have a value. */
+    VALUE,
+    /** The values are equal. */
+    TYPE,
+    /** Both are errors. */
+    SQLSTATE,
+    /** Only the reference has a value. */
+    REFUSED,
+    /** Only the reference has an error. */
+    ACCEPTED
+  }
+
+  private final ExpressionGenerator generator;
+  private final Set<String> meaningless = new HashSet<>();
+  private final Map<Difference, Map<String, String>> examples = new EnumMap<>(Difference.class);
+
+  /** A campaign whose expressions follow from a seed. */
+  public ExpressionCampaign(long seed) {
+    this.generator = new ExpressionGenerator(seed);
+  }
+
+  /** One example for each combination of an operation and types that differed in a way. */
+  public List<String> found(Difference difference) {
+    return List.copyOf(examples.getOrDefault(difference, Map.of()).values());
+  }
+
+  /** Compares so many valid expressions over columns with the same over constants. */
+  public void compareConstantsWithColumns(Connection database, int count) throws SQLException {
+    ExpressionRunner runner = new ExpressionRunner(database);
+    for (int done = 0; done < count; ) {
+      RandomExpression expression = next();
+      Outcome ofColumns = runner.run(expression, Form.COLUMN);
+      if (ofColumns.isRefusal() && !ofColumns.state().equals("0A000")) {
+        meaningless.add(expression.shape());
+      } else {
+        Form form = done++ % 4 == 0 ? Form.TYPED_PARAMETER : Form.LITERAL;
+        Outcome ofConstants = runner.run(expression, form);
+        // A constant NULL spares the conversion of the other operand, which may fail.
+        boolean spared =
+            !ofConstants.failed()
+                && ofConstants.text() == null
+                && ofColumns.state().startsWith("22")
+                && expression.toString().contains("NULL AS");
+        if (!spared) {
+          compare(expression, form, ofConstants, ofColumns);
+        }
+      }
+    }
+  }
+
+  /** Compares so many expressions that PostgreSQL has a meaning for, in all forms by turns. */
+  public void compareWithPostgres(Connection database, Connection postgres, int count)
+      throws SQLException {
+    ExpressionRunner runner = new ExpressionRunner(database);
+    ExpressionRunner reference = new ExpressionRunner(postgres);
+    Form[] forms = Form.values();
+    for (int done = 0; done < count; ) {
+      RandomExpression expression = next();
+      Form form = forms[done % forms.length];
+      Outcome expected = reference.run(expression, form);
+      if (!expected.isRefusal()) {
+        done++;
+        compare(expression, form, runner.run(expression, form), expected);
+      } else if (form == Form.COLUMN) {
+        meaningless.add(expression.shape());
+      }
+    }
+  }
+
+  private RandomExpression next() {
+    RandomExpression expression = generator.next();
+    while (meaningless.contains(expression.shape())) {
+      expression = generator.next();
+    }
+    return expression;
+  }
+
+  private void compare(RandomExpression expression, Form form, Outcome actual, Outcome expected) {
+    Difference difference = difference(actual, expected);
+    if (difference != null) {
+      examples
+          .computeIfAbsent(difference, _ -> new TreeMap<>())
+          .putIfAbsent(
+              expression.shape(),
+              expression + " as " + form + " gave " + actual + ", not " + expected);
+    }
+  }
+
+  private static @Nullable Difference difference(Outcome actual, Outcome expected) {
+    if (actual.state().startsWith("XX") || expected.state().startsWith("XX")) {
+      return Difference.INTERNAL_ERROR;
+    } else if (actual.failed() != expected.failed()) {
+      return actual.failed() ? Difference.REFUSED : Difference.ACCEPTED;
+    } else if (actual.failed()) {
+      return actual.state().equals(expected.state()) ? null : Difference.SQLSTATE;
+    } else if (!Objects.equals(actual.text(), expected.text()) && !areNear(actual, expected)) {
+      return Difference.VALUE;
+    }
+    return actual.type().equals(expected.type()) ? null : Difference.TYPE;
+  }
+
+  /** Mathematical libraries differ in the last bits. */
+  private static boolean areNear(Outcome actual, Outcome expected) {
+    if (!expected.type().equals("float8")
+        || !actual.type().equals("float8")
+        || actual.text() == null
+        || expected.text() == null) {
+      return false;
+    }
+    double wanted = Double.parseDouble(expected.text());
+    return Math.abs(Double.parseDouble(actual.text()) - wanted) <= 4 * Math.ulp(wanted)
+        && Double.isFinite(wanted);
+  }
+}
