@@ -187,7 +187,11 @@ final class ForeignKeys {
   }
 
   private static int[] toArray(List<Integer> ordinals) {
-    return ordinals.stream().mapToInt(Integer::intValue).toArray();
+    int[] array = new int[ordinals.size()];
+for (int i = 0; i < array.length; i++) {
+array[i] = ordinals.get(i);
+}
+return array;
   }
 
   /**
