@@ -62,7 +62,21 @@ final class StatementPreparer {
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
 
-  private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {}
+  private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {
+    /** The text alone spreads the keys, and this runs for every statement. */
+    @Override
+    public int hashCode() {
+      return sql.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key
+          && sql.equals(key.sql)
+          && generatedKeys.equals(key.generatedKeys)
+          && casts.equals(key.casts);
+    }
+  }
 
   /**
    * No plans yet.

@@ -122,7 +122,7 @@ public final class TimeZones {
   /** The value of PostgreSQL's setting TimeZone for a zone. */
   public static String toPostgres(ZoneId zone) {
     String id = zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
-    if (id.equals("UTC") || !POSIX.matcher(id).matches()) {
+    if (!Character.isDigit(id.charAt(id.length() - 1)) || !POSIX.matcher(id).matches()) {
       return id;
     }
     return id.contains("+") ? id.replace('+', '-') : id.replace('-', '+');

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement with parameters in the place of some literals, and the values of those literals.
@@ -34,6 +35,20 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   public record Key(String text, List<DataType> types, int rowCountDigits) {
     public Key {
       types = List.copyOf(types);
+    }
+
+    /** The text alone spreads the keys, and this runs for every statement. */
+    @Override
+    public int hashCode() {
+      return text.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key
+          && rowCountDigits == key.rowCountDigits
+          && text.equals(key.text)
+          && types.equals(key.types);
     }
 
     /** The types as casts of the parameters. */

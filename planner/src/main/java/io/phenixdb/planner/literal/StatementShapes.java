@@ -71,7 +71,8 @@ public final class StatementShapes {
       }
       differs |= shape.varies[i];
       boolean wanted =
-          literal.role() == Literal.Role.VALUE || (shape.varies[i] && !shape.valuesOnly);
+          literal.role() == Literal.Role.VALUE
+              || (shape.varies[i] && !shape.valuesOnly && !isRepeatedString(literal, literals));
       if (wanted && LiteralTemplate.canReplace(literal) && !kept.contains(literal.text())) {
         replaced.add(literal);
       }
@@ -83,6 +84,18 @@ public final class StatementShapes {
     String text =
         replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
     return LiteralTemplate.of(sql, text, replaced);
+  }
+
+  /**
+   * Two parameters would hide that two calls are the same, as in a MATCH that filters and sorts.
+   */
+  private static boolean isRepeatedString(Literal literal, List<Literal> all) {
+    return literal.kind() == Literal.Kind.STRING
+        && all.stream()
+            .anyMatch(other ->
+                other.start() != literal.start()
+                    && other.role() == Literal.Role.OTHER
+                    && other.text().equals(literal.text()));
   }
 
   /** Takes note that a template cannot stand for its statement. */

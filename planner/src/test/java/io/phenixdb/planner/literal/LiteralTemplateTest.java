@@ -108,6 +108,7 @@ class LiteralTemplateTest {
         "SELECT a FROM t ORDER BY a DESC, 5 NULLS FIRST, (5)",
         "SELECT a FROM t GROUP BY ROLLUP (a, 5), GROUPING SETS ((5))",
         "SELECT DISTINCT ON (a, 5) a FROM t",
+        "SELECT a FROM t WHERE f(a, 'x') ORDER BY f(a, 'x')",
         "SELECT a FROM t WHERE v = X'05'",
         "SELECT a FROM t WHERE v = N'x'",
         "SELECT a FROM t WHERE v = E'\\'x'",

@@ -66,7 +66,9 @@ final class ScatteredRows {
               ? selection.values(column, blocks[group], positions[group], positions[group].length)
               : whole[group];
     }
-    if (count > 0 && Arrays.stream(whole).allMatch(each -> each instanceof LongColumn && !each.mayHaveNulls())) {
+    if (count > 0
+        && Arrays.stream(whole)
+            .allMatch(each -> each instanceof LongColumn && !each.mayHaveNulls())) {
       return longs(selection.types()[column], sources);
     }
     ColumnBuilder builder = new ColumnBuilder(selection.types()[column], count);

@@ -188,10 +188,10 @@ final class ForeignKeys {
 
   private static int[] toArray(List<Integer> ordinals) {
     int[] array = new int[ordinals.size()];
-for (int i = 0; i < array.length; i++) {
-array[i] = ordinals.get(i);
-}
-return array;
+    for (int i = 0; i < array.length; i++) {
+      array[i] = ordinals.get(i);
+    }
+    return array;
   }
 
   /**
