@@ -32,7 +32,12 @@ class PostgresExpressionsTest {
               // Blanks in JSON, and floating-point numbers in it.
               "^(JSONB?_BUILD_|JSON_STRIP_NULLS|TO_JSON|ARRAY_TO_JSON|ROW_TO_JSON)",
               // A DECIMAL(p, s) or CHAR(n) gives its scale or length to the values beside it.
-              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST|NULLIF).*(numeric\\(|char\\(|\\[])",
+              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST|NULLIF|SIGN).*(numeric\\(|char\\(|\\[])",
+              // A REAL beside an exact number is a DOUBLE, and a whole number stays whole.
+              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST|NULLIF).*real",
+              "^(CEIL|FLOOR|ROUND|TRUNC).*bigint",
+              // Search values are ordered as their texts are, and have no escapes.
+              "AS ts(vector|query)\\)",
               // Formats without fields, zones that are bare numbers, and the words of a text.
               "^(TO_CHAR|TO_DATE|TO_TIMESTAMP|TIMEZONE|TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE)\\("));
 

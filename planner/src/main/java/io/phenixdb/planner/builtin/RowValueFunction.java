@@ -29,7 +29,12 @@ public enum RowValueFunction implements ExtendedFunction {
           .named("JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD")),
   /** The same for each object of a JSON array; an array of rows. */
   JSON_POPULATE_RECORDS(
-      takes(ANY, JSON).gives(ResultType.Derived.ARRAY_OF_FIRST).nullable().seesNulls().hidden());
+      takes(ANY, JSON)
+          .gives(ResultType.Derived.ARRAY_OF_FIRST)
+          .nullable()
+          .seesNulls()
+          .named("JSON_POPULATE_RECORDS", "JSONB_POPULATE_RECORDS")
+          .hidden());
 
   private final Declaration declaration;
 

@@ -249,6 +249,11 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
     boolean system =
         names.size() == 1
             || (names.size() == 2 && names.getFirst().equals(SystemTableDefinitions.PG_CATALOG));
+    if (system && names.getLast().startsWith("_") && !names.getLast().startsWith("__")) {
+      // PostgreSQL's catalog names an array type after its elements.
+      RelDataType element = named(List.of(names.getLast().substring(1)));
+      return element == null ? null : createTypeWithNullability(createArrayType(element, -1), true);
+    }
     PostgresType type = system ? PostgresType.named(names.getLast()) : null;
     return switch (type) {
       case null -> null;

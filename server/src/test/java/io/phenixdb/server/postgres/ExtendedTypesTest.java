@@ -38,6 +38,7 @@ class ExtendedTypesTest {
           """
           1.0 / 3                                                   # 0.33333333333333333333 # numeric
           sqrt(2.0)                                                 # 1.414213562373095      # numeric
+          avg(v) FROM (VALUES (1), (2), (NULL)) AS t (v)            # 1.5000000000000000     # numeric
           1e3                                                       # 1000                   # numeric
           round(1.5, 3)                                             # 1.500                  # numeric
           date_part('second', TIME '10:00:01.5')                    # 1.5                    # float8
@@ -46,7 +47,7 @@ class ExtendedTypesTest {
           INTERVAL '1 day' - INTERVAL '1 hour'                      # 1 day -01:00:00        # interval
           '1 day 02:03:04'::interval::interval minute               # 1 day 02:03:00         # interval
           ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
-          concat(100::float8, ' ', INTERVAL '1 day')                # 100 1 day              # text
+          concat(100::float8, ' ', INTERVAL '1 day', true)          # 100 1 dayt             # text
           to_json(INTERVAL '1 day')                                 # "1 day"                # json
           """)
   void anExpressionHasPostgresTextAndType(String expression, String text, String type)

@@ -15,9 +15,11 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.function.Registry;
 import io.phenixdb.planner.lowering.ConstantFolder;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +27,7 @@ import java.util.function.Function;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlJsonConstructorNullClause;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -40,6 +43,9 @@ final class AggregateBinder {
   private static final Set<String> ORDERED_SET = Set.of("PERCENTILE_CONT", "PERCENTILE_DISC");
   private static final Set<AggregateFunction> ORDER_SENSITIVE =
       Set.of(AggregateFunction.ARRAY_AGG, AggregateFunction.LISTAGG);
+
+  /** The sum of ten billion such numbers still fits a DECIMAL. */
+  private static final int MAX_SUMMED_DIGITS = 28;
 
   private final ExpressionBinder binder;
   private final Expressions make;
@@ -110,6 +116,7 @@ final class AggregateBinder {
     }
     return switch (name) {
       case "COUNT" -> count();
+      case "AVG" -> average();
       case "JSON_AGG", "JSONB_AGG", "JSON_ARRAYAGG" -> json("_ARRAY_OF", 1);
       case "JSON_OBJECT_AGG", "JSONB_OBJECT_AGG", "JSON_OBJECTAGG" -> json("_OBJECT_OF", 2);
       case "MODE" ->
@@ -159,6 +166,25 @@ final class AggregateBinder {
         ? make.coalesce(
             List.of(result, binder.coercion().convert(make.integer(0), DataType.BIGINT)))
         : result;
+  }
+
+  /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */
+  private RexNode average() {
+    DataType type =
+        arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
+    boolean exact =
+        Casts.isInteger(type)
+            || (type.kind() == TypeKind.DECIMAL && type.precision() <= MAX_SUMMED_DIGITS);
+    if (!exact
+        || !binder.coercion().hasPostgresTypes()
+        || !RexUtil.isDeterministic(arguments.getFirst())) {
+      return plain("AVG", arguments);
+    }
+    return binder.call(
+        "/",
+        syntax.call(),
+        binder.coercion().convert(plain("SUM", arguments), DataType.NUMERIC),
+        count());
   }
 
   /** FILTER may be there to keep an argument from failing, so only its rows compute them. */

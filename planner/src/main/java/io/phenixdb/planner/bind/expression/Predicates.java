@@ -248,6 +248,11 @@ final class Predicates {
                     && !Expressions.typeOf(operands.getFirst()).is(ExtendedKind.CITEXT)
                 ? "LIKE"
                 : "ILIKE";
+    if (operands.stream()
+        .anyMatch(operand -> Expressions.typeOf(operand).kind() == TypeKind.VARBINARY)) {
+      throw StatementErrors.unsupported(
+          call, name + " of binary values is not supported", "use POSITION or SUBSTRING");
+    }
     RexNode matches = binder.functions().call(new Call(name, operands, call));
     if (BuiltinOperator.functionOf(matches) == PatternFunction.LIKE) {
       /* Calcite's rules and the access paths know this operator. */

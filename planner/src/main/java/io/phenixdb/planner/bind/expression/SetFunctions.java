@@ -117,7 +117,9 @@ public final class SetFunctions {
       return notifications(call);
     }
     if (call.name().endsWith("_RECORDSET")) {
-      return unnest(binder.functions().call(call.renamed("JSON_POPULATE_RECORDS")), call.place());
+      return unnest(
+          binder.functions().call(call.renamed(call.name().replace("RECORDSET", "RECORDS"))),
+          call.place());
     }
     if (call.size() != 1) {
       throw call.undefined();

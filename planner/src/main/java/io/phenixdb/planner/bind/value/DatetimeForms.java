@@ -90,7 +90,9 @@ final class DatetimeForms {
       type =
           call.name().equals("DATE_PART")
               ? DataType.DOUBLE
-              : field.scale() > 0 ? DataType.NUMERIC : type;
+              : field.scale() == 0 || call.type(1).kind() == TypeKind.DATE
+                  ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
+                  : DataType.NUMERIC;
     }
     if (BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
       return functions.coercion().convert(resolved, type);

@@ -14,8 +14,7 @@ import org.apache.calcite.rex.RexNode;
  * Stateless.
  */
 final class PostgresTexts {
-  private static final Set<String> OF_TEXTS =
-      Set.of("CONCAT", "CONCAT_WS", "FORMAT", "QUOTE_LITERAL");
+  private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "FORMAT");
   private static final Set<String> OF_JSON =
       Set.of(
           "TO_JSON",
@@ -51,13 +50,18 @@ final class PostgresTexts {
     }
     return new Call(
         call.name(),
-        call.arguments().stream()
-            .map(value ->
-                (texts ? differs(value) : isInterval(Expressions.typeOf(value)))
-                    ? coercion.convert(value, DataType.VARCHAR)
-                    : value)
-            .toList(),
+        call.arguments().stream().map(value -> written(coercion, value, texts)).toList(),
         call.place());
+  }
+
+  /** A function writes a BOOLEAN or an INET as a result has it, not as a cast does. */
+  private static RexNode written(Coercion coercion, RexNode value, boolean asText) {
+    DataType type = Expressions.typeOf(value);
+    if (asText
+        && (differs(value) || type.kind() == TypeKind.BOOLEAN || type.is(ExtendedKind.INET))) {
+      return of(coercion.make(), value);
+    }
+    return isInterval(type) ? coercion.convert(value, DataType.VARCHAR) : value;
   }
 
   private static boolean isInterval(DataType type) {

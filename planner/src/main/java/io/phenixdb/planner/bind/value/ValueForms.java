@@ -71,6 +71,18 @@ final class ValueForms {
                         call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
                     : null));
     forms.put("SERIES", ValueForms::series);
+    forms.put(
+        "DIV",
+        Form.of(
+            2,
+            (functions, call) ->
+                call.arguments().stream()
+                        .anyMatch(value ->
+                            Expressions.isFlexible(value)
+                                || Expressions.typeOf(value).layout() == Layout.DOUBLE
+                                || Expressions.typeOf(value).extension() != null)
+                    ? ofNumerics(functions, call)
+                    : null));
     for (String name : List.of("ROUND", "TRUNC")) {
       forms.put(
           name,
@@ -116,12 +128,16 @@ final class ValueForms {
         || types.stream().anyMatch(type -> type.layout() == Layout.DOUBLE)) {
       return null;
     }
+    return ofNumerics(functions, call);
+  }
+
+  private static RexNode ofNumerics(Functions functions, Call call) {
     return functions.declared(
         new Call(
             call.name(),
             call.arguments().stream()
                 .map(value ->
-                    Expressions.typeOf(value).isNumeric()
+                    Expressions.typeOf(value).isNumeric() || Expressions.isFlexible(value)
                         ? functions.coercion().convert(value, DataType.NUMERIC)
                         : value)
                 .toList(),
@@ -184,6 +200,9 @@ final class ValueForms {
   private static @Nullable RexNode substring(Functions functions, Call call) {
     boolean pattern =
         call.size() > 1
+            && call.type(0).kind() != TypeKind.VARBINARY
+            && call.type(0).kind() != TypeKind.VECTOR
+            && !call.type(0).is(ExtendedKind.VARBIT)
             && call.arguments().stream()
                 .skip(1)
                 .allMatch(
