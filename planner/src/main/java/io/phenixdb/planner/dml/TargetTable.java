@@ -342,4 +342,7 @@ record TargetTable(
       SqlNode condition, ModifyPlan.Check.Rule rule, StatementScope scope) {
     return new ModifyPlan.Check("row policies", condition(condition, scope), rule);
   }
+
+/** The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them. */
+List<ModifyPlan.Check> checksOfUpdate(StatementScope scope) { return checks(scope).stream().filter(check -> !scope.context().internal() || definition.checks().stream().noneMatch(own -> own.notValid() && own.name().equals(check.name()))).toList(); }
 }

@@ -64,7 +64,9 @@ public final class PostgresCatalog {
           "pg_ts_template",
           "pg_user_mapping");
 
-  private static final String PLPGSQL_VERSION = "1.0";
+  /** The OID of the extension that the vector types belong to. */ static final long PGVECTOR_OID = 16_000;
+
+private static final String PLPGSQL_VERSION = "1.0";
 
   /** The release of pgvector whose types and operators are understood. */
   private static final String PGVECTOR_VERSION = "0.7.0";
@@ -222,7 +224,7 @@ public final class PostgresCatalog {
         "extnamespace", 11,
         "extversion", PLPGSQL_VERSION);
     rows.add(
-        "oid", 16_000,
+        "oid", PGVECTOR_OID,
         "extname", "vector",
         "extowner", 10,
         "extnamespace", 11,

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -63,12 +64,7 @@ final class TypeRows {
     for (PostgresType type : PostgresType.values()) {
       builtIn(rows, type);
       if (type.arrayOid() != 0) {
-        array(
-            rows,
-            type.arrayOid(),
-            "_" + type.typeName(),
-            objects.schemaOid("pg_catalog"),
-            type.oid());
+        array(rows, type.arrayOid(), "_" + type.typeName(), schemaOf(type), type.oid());
       }
     }
     objects
@@ -145,8 +141,7 @@ final class TypeRows {
         };
     rows.add(
         "oid", type.oid(),
-        "typname", type.typeName(),
-        "typnamespace", objects.schemaOid("pg_catalog"),
+        "typname", type.typeName(), "typnamespace", schemaOf(type),
         "typowner", 10,
         "typlen", type.lengthBytes(),
         "typbyval", byValue(type),
@@ -513,4 +508,10 @@ final class TypeRows {
   private long typeOid(FunctionDefinition.Parameter parameter) {
     return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
   }
+
+/** Whether PostgreSQL has a type from the extension pgvector. */
+static boolean isOfPgvector(PostgresType type) { return type == PostgresType.VECTOR || type == PostgresType.HALFVEC || type == PostgresType.SPARSEVEC; }
+
+/** Clients look for the types of pgvector where its installation puts them. */
+private long schemaOf(PostgresType type) { return objects.schemaOid(isOfPgvector(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog"); }
 }

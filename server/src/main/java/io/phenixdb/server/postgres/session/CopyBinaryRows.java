@@ -3,7 +3,6 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.type.ParameterValue;
-import io.phenixdb.server.postgres.type.WireType;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -88,17 +87,17 @@ final class CopyBinaryRows implements BatchCursor {
     List<@Nullable Object> row = new ArrayList<>(fields);
     for (DataType type : types) {
       int length = in.readInt();
-      row.add(length < 0 ? null : value(length, WireType.oid(type)));
+      row.add(length < 0 ? null : value(length, type));
     }
     return row;
   }
 
-  private @Nullable Object value(int length, int oid) throws IOException {
+  private @Nullable Object value(int length, DataType type) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
       throw new EOFException();
     }
-    return ParameterValue.ofBinary(new ClientMessage('d', bytes, 0, length).in(charset), oid);
+    return ParameterValue.ofBinary(new ClientMessage('d', bytes, 0, length).in(charset), type);
   }
 
   private Batch batch(List<List<@Nullable Object>> rows) {

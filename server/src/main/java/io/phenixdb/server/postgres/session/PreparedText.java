@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,11 +197,7 @@ final class PreparedText implements AutoCloseable {
     if (!binary) {
       return ParameterValue.ofText(value, type);
     }
-    boolean labels =
-        Objects.requireNonNullElse(type.component(), type).enumeration() != null
-            && oids[index] == WireType.oid(type);
-    return labels
-        ? ParameterValue.ofLabels(value, type)
+    return oids[index] == WireType.oid(type) ? ParameterValue.ofBinary(value, type)
         : ParameterValue.ofBinary(value, oids[index]);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.type;
 
+import java.util.Objects;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.planner.system.PostgresType;
@@ -46,10 +47,9 @@ public final class ParameterValue {
         : SparseVector.ofText(text);
   }
 
-  /** The binary form of an enumeration or of an array of one: labels as text. */
-  public static Object ofLabels(ClientMessage value, DataType type) {
-    return type.component() == null ? value.text(value.remaining()) : array(value, true);
-  }
+  /** A value in the binary form of one of our types. That of an enumeration is its label. */
+public static @Nullable Object ofBinary(ClientMessage value, DataType type) { if (Objects.requireNonNullElse(type.component(), type).enumeration() == null) { return ofBinary(value, WireType.oid(type)); }
+return type.component() == null ? value.text(value.remaining()) : array(value, true); }
 
   /**
    * A value in its binary form.
