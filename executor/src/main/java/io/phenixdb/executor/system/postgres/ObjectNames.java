@@ -60,7 +60,7 @@ final class ObjectNames {
       List<String> parts, SchemaNames schemas, Function<QualifiedName, @Nullable T> lookup) {
     String name = parts.getLast();
     if (parts.size() > 1) {
-      String schema = parts.get(parts.size() - 2);
+      String schema = SchemaNames.stored(parts.get(parts.size() - 2));
       T found = lookup.apply(new QualifiedName(schema, name));
       return found == null && schema.equals(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
           ? lookup.apply(new QualifiedName(Catalog.DEFAULT_SCHEMA, name))

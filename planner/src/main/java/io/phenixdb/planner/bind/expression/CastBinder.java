@@ -102,7 +102,7 @@ final class CastBinder {
         typeOf(value).component() != null
             && !(array.getElementTypeName() instanceof JsonTypeNameSpec)
             && !(array.getElementTypeName() instanceof VectorTypeNameSpec);
-    return cast(value, subarray ? array : array.getElementTypeName(), false, place);
+    RexNode cast = cast(value, subarray ? array : array.getElementTypeName(), false, place); return Untyped.of(cast) == null ? cast : coercion.like(cast, type(array.getElementTypeName()));
   }
 
   private List<RexNode> unified(List<RexNode> elements, SqlNode place) {
