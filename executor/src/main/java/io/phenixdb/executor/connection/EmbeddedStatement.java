@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.executor.connection.StatementExecutor.Limits;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -120,4 +122,6 @@ final class EmbeddedStatement implements PreparedStatement {
   public void close() {
     closed = true;
   }
+
+@Override public int recordFields() { return plan.planned() instanceof PlannedStatement.Query query && query.plan() instanceof PhysicalPlan.Records records ? records.names().size() : 1; }
 }

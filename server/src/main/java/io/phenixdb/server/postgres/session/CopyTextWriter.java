@@ -14,13 +14,14 @@ final class CopyTextWriter implements RowWriter {
   private final ValueForm text =
       ValueForm.of(DataType.VARCHAR, true, DatetimeOutput.in(ZoneOffset.UTC));
 
-  CopyTextWriter(ServerOutput out) {
-    this.out = out;
+  private final int fields;
+
+CopyTextWriter(ServerOutput out, int fields) { this.out = out; this.fields = fields;
   }
 
   @Override
   public void begin() {
-    out.begin('H').int8(0).int16(1).int16(0).end();
+    out.begin('H').int8(0).int16(fields); for (int i = 0; i < fields; i++) { out.int16(0); } out.end();
   }
 
   @Override

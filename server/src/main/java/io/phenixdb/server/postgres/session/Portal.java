@@ -123,7 +123,7 @@ final class Portal implements AutoCloseable {
   Result run(ServerOutput out, DatetimeOutput datetimes, long timeoutMillis) {
     Result opened = statement().execute(values, 0, timeoutMillis);
     result = opened;
-    writer = RowWriter.of(statement().tag(), out, opened.columns(), formats, datetimes);
+    writer = RowWriter.of(statement(), out, opened.columns(), formats, datetimes);
     return opened;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.StatementTag;
@@ -39,13 +40,12 @@ interface RowWriter {
 
   /** The writer of a statement's rows. */
   static RowWriter of(
-      String tag,
-      ServerOutput out,
+      PreparedStatement statement, ServerOutput out,
       List<ResultColumn> columns,
       ResultFormats formats,
       DatetimeOutput datetimes) {
-    return switch (tag) {
-      case StatementTag.COPY, StatementTag.COPY_HEADER -> new CopyTextWriter(out);
+    return switch (statement.tag()) {
+      case StatementTag.COPY, StatementTag.COPY_HEADER -> new CopyTextWriter(out, statement.recordFields());
       case StatementTag.COPY_BINARY -> new CopyBinaryWriter(out, columns);
       default -> new ResultWriter(out, columns, formats, datetimes);
     };
