@@ -88,7 +88,7 @@ class RoutineSessionsTest {
       assertEquals(List.of("secret | "), Answers.rows(ann, "SELECT as_owner()"));
       assertEquals("42501", state(ann, "SELECT as_caller()"));
       assertEquals("42501", state(ann, "SELECT * FROM vault.note"));
-      assertEquals(List.of("public | "), Answers.rows(ann, "SELECT current_schema()"));
+      assertEquals(List.of("main | "), Answers.rows(ann, "SELECT current_schema()"));
       Answers.run(
           ann, "RESET ROLE", "REVOKE EXECUTE ON FUNCTION as_owner() FROM PUBLIC", "SET ROLE ann");
       assertEquals("42501", state(ann, "SELECT as_owner()"));
