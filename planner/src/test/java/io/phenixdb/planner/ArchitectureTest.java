@@ -71,6 +71,7 @@ class ArchitectureTest {
           List.of("ddl.follow"),
           List.of("ddl.alter"),
           List.of("ddl.schema"),
+          List.of("ddl.routine"),
           List.of("ddl.graph"),
           List.of("ddl.access"),
           List.of("ddl.session"),

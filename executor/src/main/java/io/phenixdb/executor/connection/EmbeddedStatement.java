@@ -1,13 +1,13 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.executor.connection.StatementExecutor.Limits;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -123,5 +123,11 @@ final class EmbeddedStatement implements PreparedStatement {
     closed = true;
   }
 
-@Override public int recordFields() { return plan.planned() instanceof PlannedStatement.Query query && query.plan() instanceof PhysicalPlan.Records records ? records.names().size() : 1; }
+  @Override
+  public int recordFields() {
+    return plan.planned() instanceof PlannedStatement.Query query
+            && query.plan() instanceof PhysicalPlan.Records records
+        ? records.names().size()
+        : 1;
+  }
 }

@@ -27,9 +27,11 @@ public interface PreparedStatement extends AutoCloseable {
   boolean returnsRows();
 
   /** How many values each record of a COPY TO STDOUT has, whose result is one text per record. */
-default int recordFields() { return 1; }
+  default int recordFields() {
+    return 1;
+  }
 
-/** Plans it again if the catalog has changed, so that {@link #columns} are the next result's. */
+  /** Plans it again if the catalog has changed, so that {@link #columns} are the next result's. */
   default void refresh() {}
 
   /** The short way to run it, or null when the statement is no lookup by a key. */

@@ -343,6 +343,15 @@ record TargetTable(
     return new ModifyPlan.Check("row policies", condition(condition, scope), rule);
   }
 
-/** The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them. */
-List<ModifyPlan.Check> checksOfUpdate(StatementScope scope) { return checks(scope).stream().filter(check -> !scope.context().internal() || definition.checks().stream().noneMatch(own -> own.notValid() && own.name().equals(check.name()))).toList(); }
+  /**
+   * The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them.
+   */
+  List<ModifyPlan.Check> checksOfUpdate(StatementScope scope) {
+    return checks(scope).stream()
+        .filter(check ->
+            !scope.context().internal()
+                || definition.checks().stream()
+                    .noneMatch(own -> own.notValid() && own.name().equals(check.name())))
+        .toList();
+  }
 }

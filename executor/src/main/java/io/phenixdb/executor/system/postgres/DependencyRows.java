@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -61,7 +61,12 @@ final class DependencyRows {
 
   void dependencies(CatalogRows rows) {
     new DumpRules(objects, schemas).dependencies(rows);
-for (PostgresType type : PostgresType.values()) { if (TypeRows.isOfPgvector(type)) { ofPgvector(rows, type.oid()); ofPgvector(rows, type.arrayOid()); } }
+    for (PostgresType type : PostgresType.values()) {
+      if (TypeRows.isOfPgvector(type)) {
+        ofPgvector(rows, type.oid());
+        ofPgvector(rows, type.arrayOid());
+      }
+    }
     for (Relation relation : objects.relations()) {
       if (isView(relation)) {
         view(rows, relation);
@@ -172,6 +177,18 @@ for (PostgresType type : PostgresType.values()) { if (TypeRows.isOfPgvector(type
     }
   }
 
-/** Dumps leave out the types of an extension. */
-private static void ofPgvector(CatalogRows rows, long type) { rows.add("classid", RelationRows.tableOid("pg_type"), "objid", type, "refclassid", RelationRows.tableOid("pg_extension"), "refobjid", PostgresCatalog.PGVECTOR_OID, "deptype", 'e'); }
+  /** Dumps leave out the types of an extension. */
+  private static void ofPgvector(CatalogRows rows, long type) {
+    rows.add(
+        "classid",
+        RelationRows.tableOid("pg_type"),
+        "objid",
+        type,
+        "refclassid",
+        RelationRows.tableOid("pg_extension"),
+        "refobjid",
+        PostgresCatalog.PGVECTOR_OID,
+        "deptype",
+        'e');
+  }
 }

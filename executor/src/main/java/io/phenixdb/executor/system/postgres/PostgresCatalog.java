@@ -64,9 +64,10 @@ public final class PostgresCatalog {
           "pg_ts_template",
           "pg_user_mapping");
 
-  /** The OID of the extension that the vector types belong to. */ static final long PGVECTOR_OID = 16_000;
+  /** The OID of the extension that the vector types belong to. */
+  static final long PGVECTOR_OID = 16_000;
 
-private static final String PLPGSQL_VERSION = "1.0";
+  private static final String PLPGSQL_VERSION = "1.0";
 
   /** The release of pgvector whose types and operators are understood. */
   private static final String PGVECTOR_VERSION = "0.7.0";
@@ -224,11 +225,16 @@ private static final String PLPGSQL_VERSION = "1.0";
         "extnamespace", 11,
         "extversion", PLPGSQL_VERSION);
     rows.add(
-        "oid", PGVECTOR_OID,
-        "extname", "vector",
-        "extowner", 10,
-        "extnamespace", 11,
-        "extversion", PGVECTOR_VERSION);
+        "oid",
+        PGVECTOR_OID,
+        "extname",
+        "vector",
+        "extowner",
+        10,
+        "extnamespace",
+        11,
+        "extversion",
+        PGVECTOR_VERSION);
   }
 
   private static void availableExtensions(CatalogRows rows) {

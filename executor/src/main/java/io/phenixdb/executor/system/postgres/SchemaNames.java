@@ -78,6 +78,10 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
     return EncodingFunctions.identifier(name);
   }
 
-/** What the catalog calls a schema that is shown under a name of a temporary one. */
-static String stored(String shown) { return shown.startsWith(TEMPORARY) ? PlanningContext.TEMPORARY_SCHEMA_PREFIX + shown.substring(TEMPORARY.length()) : shown; }
+  /** What the catalog calls a schema that is shown under a name of a temporary one. */
+  static String stored(String shown) {
+    return shown.startsWith(TEMPORARY)
+        ? PlanningContext.TEMPORARY_SCHEMA_PREFIX + shown.substring(TEMPORARY.length())
+        : shown;
+  }
 }

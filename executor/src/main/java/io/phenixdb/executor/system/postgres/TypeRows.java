@@ -1,10 +1,10 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -140,26 +140,48 @@ final class TypeRows {
           default -> false;
         };
     rows.add(
-        "oid", type.oid(),
-        "typname", type.typeName(), "typnamespace", schemaOf(type),
-        "typowner", 10,
-        "typlen", type.lengthBytes(),
-        "typbyval", byValue(type),
-        "typtype", pseudo ? 'p' : type.category() == 'R' ? 'r' : 'b',
-        "typcategory", type.category(),
-        "typispreferred", isPreferred(type),
-        "typisdefined", true,
-        "typdelim", ',',
-        "typelem", element == null ? 0 : element.oid(),
-        "typarray", type.arrayOid(),
-        "typinput", TypeFunctions.of(type, Use.INPUT),
-        "typoutput", TypeFunctions.of(type, Use.OUTPUT),
-        "typreceive", TypeFunctions.of(type, Use.RECEIVE),
-        "typsend", TypeFunctions.of(type, Use.SEND),
-        "typalign", alignment(type),
-        "typstorage", storage(type),
-        "typtypmod", -1,
-        "typcollation", collation(type));
+        "oid",
+        type.oid(),
+        "typname",
+        type.typeName(),
+        "typnamespace",
+        schemaOf(type),
+        "typowner",
+        10,
+        "typlen",
+        type.lengthBytes(),
+        "typbyval",
+        byValue(type),
+        "typtype",
+        pseudo ? 'p' : type.category() == 'R' ? 'r' : 'b',
+        "typcategory",
+        type.category(),
+        "typispreferred",
+        isPreferred(type),
+        "typisdefined",
+        true,
+        "typdelim",
+        ',',
+        "typelem",
+        element == null ? 0 : element.oid(),
+        "typarray",
+        type.arrayOid(),
+        "typinput",
+        TypeFunctions.of(type, Use.INPUT),
+        "typoutput",
+        TypeFunctions.of(type, Use.OUTPUT),
+        "typreceive",
+        TypeFunctions.of(type, Use.RECEIVE),
+        "typsend",
+        TypeFunctions.of(type, Use.SEND),
+        "typalign",
+        alignment(type),
+        "typstorage",
+        storage(type),
+        "typtypmod",
+        -1,
+        "typcollation",
+        collation(type));
   }
 
   private static boolean isPreferred(PostgresType type) {
@@ -509,9 +531,15 @@ final class TypeRows {
     return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
   }
 
-/** Whether PostgreSQL has a type from the extension pgvector. */
-static boolean isOfPgvector(PostgresType type) { return type == PostgresType.VECTOR || type == PostgresType.HALFVEC || type == PostgresType.SPARSEVEC; }
+  /** Whether PostgreSQL has a type from the extension pgvector. */
+  static boolean isOfPgvector(PostgresType type) {
+    return type == PostgresType.VECTOR
+        || type == PostgresType.HALFVEC
+        || type == PostgresType.SPARSEVEC;
+  }
 
-/** Clients look for the types of pgvector where its installation puts them. */
-private long schemaOf(PostgresType type) { return objects.schemaOid(isOfPgvector(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog"); }
+  /** Clients look for the types of pgvector where its installation puts them. */
+  private long schemaOf(PostgresType type) {
+    return objects.schemaOid(isOfPgvector(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
+  }
 }

@@ -102,7 +102,8 @@ final class CastBinder {
         typeOf(value).component() != null
             && !(array.getElementTypeName() instanceof JsonTypeNameSpec)
             && !(array.getElementTypeName() instanceof VectorTypeNameSpec);
-    RexNode cast = cast(value, subarray ? array : array.getElementTypeName(), false, place); return Untyped.of(cast) == null ? cast : coercion.like(cast, type(array.getElementTypeName()));
+    RexNode cast = cast(value, subarray ? array : array.getElementTypeName(), false, place);
+    return Untyped.of(cast) == null ? cast : coercion.like(cast, type(array.getElementTypeName()));
   }
 
   private List<RexNode> unified(List<RexNode> elements, SqlNode place) {

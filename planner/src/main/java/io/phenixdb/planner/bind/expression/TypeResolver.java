@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.expression;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
@@ -7,7 +8,6 @@ import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.value.Expressions;
-import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.type.PhenixTypeFactory;
@@ -134,7 +134,9 @@ public final class TypeResolver {
               new RowType(
                   table.id(),
                   table.name().name(),
-                  ObjectText.name(table.name()),
+                  Identifiers.text(table.name().schema())
+                      + "."
+                      + Identifiers.text(table.name().name()),
                   DeclaredType.Row.of(table).asValue().fields())),
           false);
     }

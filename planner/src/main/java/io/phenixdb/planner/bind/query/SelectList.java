@@ -1,10 +1,9 @@
 package io.phenixdb.planner.bind.query;
 
-import org.apache.calcite.sql.SqlDataTypeSpec;
-import io.phenixdb.planner.bind.expression.TypeResolver;
-import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.parser.expression.AllItems;
+import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
+import io.phenixdb.planner.bind.expression.TypeResolver;
 import io.phenixdb.planner.bind.macro.ItemNames;
 import io.phenixdb.planner.bind.scope.Column;
 import io.phenixdb.planner.bind.scope.OrderKey;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -50,7 +50,8 @@ record SelectList(List<Item> items) {
       Column column =
           expression instanceof SqlIdentifier name
               ? binder.columns().column(name, scope)
-              : new Column("", value(expression, scope, binder), collected(expression, scope), null);
+              : new Column(
+                  "", value(expression, scope, binder), collected(expression, scope), null);
       items.add(
           new Item(
               Objects.requireNonNullElse(ItemNames.of(node), "column" + (items.size() + 1)),
@@ -191,7 +192,15 @@ record SelectList(List<Item> items) {
     return binder.coercion().resolved(item != null ? item : binder.bind(node, scope));
   }
 
-/** A cast to a vector of any dimension leaves its operand untyped; nothing completes an item. */
-private static RexNode value(SqlNode item, Scope scope, ExpressionBinder binder) { RexNode value = binder.bind(item, scope);
-return item.getKind() == SqlKind.CAST && ((SqlCall) item).operand(1) instanceof SqlDataTypeSpec type && type.getTypeNameSpec() instanceof VectorTypeNameSpec vector ? binder.coercion().like(value, TypeResolver.resolve(vector, binder.make(), binder.relations().context())) : value; }
+  /** A cast to a vector of any dimension leaves its operand untyped; nothing completes an item. */
+  private static RexNode value(SqlNode item, Scope scope, ExpressionBinder binder) {
+    RexNode value = binder.bind(item, scope);
+    return item.getKind() == SqlKind.CAST
+            && ((SqlCall) item).operand(1) instanceof SqlDataTypeSpec type
+            && type.getTypeNameSpec() instanceof VectorTypeNameSpec vector
+        ? binder
+            .coercion()
+            .like(value, TypeResolver.resolve(vector, binder.make(), binder.relations().context()))
+        : value;
+  }
 }

@@ -16,12 +16,18 @@ final class CopyTextWriter implements RowWriter {
 
   private final int fields;
 
-CopyTextWriter(ServerOutput out, int fields) { this.out = out; this.fields = fields;
+  CopyTextWriter(ServerOutput out, int fields) {
+    this.out = out;
+    this.fields = fields;
   }
 
   @Override
   public void begin() {
-    out.begin('H').int8(0).int16(fields); for (int i = 0; i < fields; i++) { out.int16(0); } out.end();
+    out.begin('H').int8(0).int16(fields);
+    for (int i = 0; i < fields; i++) {
+      out.int16(0);
+    }
+    out.end();
   }
 
   @Override

@@ -197,7 +197,8 @@ final class PreparedText implements AutoCloseable {
     if (!binary) {
       return ParameterValue.ofText(value, type);
     }
-    return oids[index] == WireType.oid(type) ? ParameterValue.ofBinary(value, type)
+    return oids[index] == WireType.oid(type)
+        ? ParameterValue.ofBinary(value, type)
         : ParameterValue.ofBinary(value, oids[index]);
   }
 

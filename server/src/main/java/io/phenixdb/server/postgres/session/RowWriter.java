@@ -40,12 +40,14 @@ interface RowWriter {
 
   /** The writer of a statement's rows. */
   static RowWriter of(
-      PreparedStatement statement, ServerOutput out,
+      PreparedStatement statement,
+      ServerOutput out,
       List<ResultColumn> columns,
       ResultFormats formats,
       DatetimeOutput datetimes) {
     return switch (statement.tag()) {
-      case StatementTag.COPY, StatementTag.COPY_HEADER -> new CopyTextWriter(out, statement.recordFields());
+      case StatementTag.COPY, StatementTag.COPY_HEADER ->
+          new CopyTextWriter(out, statement.recordFields());
       case StatementTag.COPY_BINARY -> new CopyBinaryWriter(out, columns);
       default -> new ResultWriter(out, columns, formats, datetimes);
     };

@@ -1,6 +1,5 @@
 package io.phenixdb.server.postgres.type;
 
-import java.util.Objects;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.planner.system.PostgresType;
@@ -17,6 +16,7 @@ import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +48,12 @@ public final class ParameterValue {
   }
 
   /** A value in the binary form of one of our types. That of an enumeration is its label. */
-public static @Nullable Object ofBinary(ClientMessage value, DataType type) { if (Objects.requireNonNullElse(type.component(), type).enumeration() == null) { return ofBinary(value, WireType.oid(type)); }
-return type.component() == null ? value.text(value.remaining()) : array(value, true); }
+  public static @Nullable Object ofBinary(ClientMessage value, DataType type) {
+    if (Objects.requireNonNullElse(type.component(), type).enumeration() == null) {
+      return ofBinary(value, WireType.oid(type));
+    }
+    return type.component() == null ? value.text(value.remaining()) : array(value, true);
+  }
 
   /**
    * A value in its binary form.
