@@ -31,7 +31,6 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
@@ -199,9 +198,16 @@ public final class AlterTablePlanner {
       case ENABLE_TRIGGER, DISABLE_TRIGGER -> {
         String name = CatalogNames.last(action.name());
         List<TriggerDefinition> triggers =
-            name.equals("user")
-                ? scope.catalog().triggersOf(alteration.table.id())
-                : List.of(new TriggerPlanner(scope).required(action, alteration.table, name));
+            scope.catalog().triggersOf(alteration.table.id()).stream()
+                .filter(trigger -> name.equals("user") || trigger.name().equals(name))
+                .toList();
+        if (triggers.isEmpty() && !name.equals("user")) {
+          throw StatementErrors.at(
+              action,
+              SqlState.UNDEFINED_OBJECT,
+              "trigger \"%s\" for table \"%s\" does not exist"
+                  .formatted(name, alteration.table.name().name()));
+        }
         triggers.forEach(trigger ->
             alteration.after.add(
                 new CatalogChange.PutTrigger(

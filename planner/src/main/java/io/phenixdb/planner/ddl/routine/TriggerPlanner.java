@@ -160,7 +160,7 @@ public final class TriggerPlanner {
   }
 
   /** A trigger of a table; 42704 when there is none of the name. */
-  public TriggerDefinition required(SqlNode place, TableDefinition table, String name) {
+  private TriggerDefinition required(SqlNode place, TableDefinition table, String name) {
     TriggerDefinition trigger = find(table, name);
     if (trigger == null) {
       throw StatementErrors.at(

@@ -65,6 +65,8 @@ public final class ColumnPlanner {
     IdentityColumn identity = properties.identity();
     SqlNode defaultValue = properties.defaultValue();
     SqlNode generation = properties.generation();
+    TypeDefinition domain = scope.domain(node.type());
+    long domainId = domain == null ? 0 : domain.id();
     if (generation != null) {
       if (identity != null || defaultValue != null) {
         throw StatementErrors.at(
@@ -82,7 +84,9 @@ public final class ColumnPlanner {
               null,
               IdentityKind.NONE,
               0,
-              null);
+              null,
+              null,
+              domainId);
       draft.columns.add(
           ColumnChanges.generated(
               column,
@@ -93,7 +97,6 @@ public final class ColumnPlanner {
     }
     if (identity == null) {
       String defaultSql = defaultText(defaultValue, type);
-      TypeDefinition domain = scope.domain(node.type());
       draft.columns.add(
           new ColumnDefinition(
               columnId,
@@ -105,7 +108,7 @@ public final class ColumnPlanner {
               0,
               null,
               null,
-              domain == null ? 0 : domain.id()));
+              domainId));
       return;
     }
     if (defaultValue != null) {
