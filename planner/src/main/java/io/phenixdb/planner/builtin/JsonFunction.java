@@ -20,9 +20,19 @@ import io.phenixdb.storage.type.DataType;
 /** Functions of JSON. */
 public enum JsonFunction implements ScalarFunction {
   /** Arguments: JSON, name or position from 0 (negative from the end); JSON. */
-  JSON_FIELD(takes(JSON, ANY).gives(JSON).nullable().hidden()),
+  JSON_FIELD(
+      takes(JSON, VARCHAR)
+          .gives(JSON)
+          .or(takes(JSON, Parameters.WHOLE).gives(JSON))
+          .nullable()
+          .hidden()),
   /** The same as text. */
-  JSON_FIELD_TEXT(takes(JSON, ANY).gives(VARCHAR).nullable().hidden()),
+  JSON_FIELD_TEXT(
+      takes(JSON, VARCHAR)
+          .gives(VARCHAR)
+          .or(takes(JSON, Parameters.WHOLE).gives(VARCHAR))
+          .nullable()
+          .hidden()),
   /** Arguments: JSON, ARRAY of names and positions; JSON. */
   JSON_PATH(takes(JSON, TEXTS).gives(JSON).nullable().hidden()),
   /** The same as text. */
@@ -162,7 +172,8 @@ public enum JsonFunction implements ScalarFunction {
   /** The elements of an array as ARRAY of JSON. */
   JSON_ELEMENTS(takes(JSON).gives(array(JSON)).named("JSON_ELEMENTS", "JSONB_ELEMENTS").hidden()),
   /** The elements of an array as ARRAY of text. */
-  JSON_ELEMENTS_TEXT(takes(JSON).gives(TEXTS).hidden()),
+  JSON_ELEMENTS_TEXT(
+      takes(JSON).gives(TEXTS).named("JSON_ELEMENTS_TEXT", "JSONB_ELEMENTS_TEXT").hidden()),
   /** The names of an object's members as ARRAY of text. */
   JSON_KEYS(takes(JSON).gives(TEXTS).hidden()),
   /** The same in the order of JSONB, shorter ones first, each once. */

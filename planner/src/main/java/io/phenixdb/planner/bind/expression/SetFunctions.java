@@ -48,7 +48,7 @@ public final class SetFunctions {
           simple("JSON_ARRAY_ELEMENTS", "JSON_ELEMENTS", "value"),
           simple("JSONB_ARRAY_ELEMENTS", "JSONB_ELEMENTS", "value"),
           simple("JSON_ARRAY_ELEMENTS_TEXT", "JSON_ELEMENTS_TEXT", "value"),
-          simple("JSONB_ARRAY_ELEMENTS_TEXT", "JSON_ELEMENTS_TEXT", "value"),
+          simple("JSONB_ARRAY_ELEMENTS_TEXT", "JSONB_ELEMENTS_TEXT", "value"),
           simple("JSON_OBJECT_KEYS", "JSON_KEYS", ""),
           simple("JSONB_OBJECT_KEYS", "JSON_SORTED_KEYS", ""),
           simple("JSONB_PATH_QUERY", "JSONB_PATH_ELEMENTS", ""),
