@@ -14,9 +14,11 @@ class DeclarationsTest {
   @Test
   void noSignatureIsDeclaredTwice() {
     for (String name : Registry.SCALARS.names()) {
-      List<String> overloads =
+      // A vector of any dimension and the type VECTOR without one are written alike.
+      List<List<?>> overloads =
           Registry.SCALARS.named(name).stream()
-              .map(overload -> overload + " " + overload.result())
+              .<List<?>>map(overload ->
+                  List.of(overload.toString(), overload.parameters().types(), overload.result()))
               .toList();
       assertEquals(overloads.stream().distinct().toList(), overloads, name);
     }
