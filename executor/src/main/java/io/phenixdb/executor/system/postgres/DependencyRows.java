@@ -5,6 +5,7 @@ import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Rows about what needs what, from which dumps find their order: sequences, tables, views. */
 final class DependencyRows {
@@ -61,6 +63,7 @@ final class DependencyRows {
 
   void dependencies(CatalogRows rows) {
     new DumpRules(objects, schemas).dependencies(rows);
+    rowTypes(rows);
     for (PostgresType type : PostgresType.values()) {
       if (TypeRows.isOfPgvector(type)) {
         ofPgvector(rows, type.oid());
@@ -190,5 +193,20 @@ final class DependencyRows {
         PostgresCatalog.PGVECTOR_OID,
         "deptype",
         'e');
+  }
+
+  /** The tables whose rows functions take or return. */
+  private void rowTypes(CatalogRows rows) {
+    objects
+        .functions()
+        .forEach((oid, function) ->
+            Stream.concat(
+                    Stream.ofNullable(function.result()),
+                    function.parameters().stream().map(FunctionDefinition.Parameter::type))
+                .map(type -> ObjectNames.find(ObjectNames.parts(type), schemas, objects::relation))
+                .filter(relation -> relation != null && relation.table() != null)
+                .map(Relation::oid)
+                .distinct()
+                .forEach(table -> dependency(rows, "pg_proc", oid, table, NORMAL)));
   }
 }
