@@ -114,13 +114,6 @@ public final class DoubleFunction implements Evaluator {
     return Math.sqrt(x);
   }
 
-  private static double atLeast(double x, double limit, String name) {
-    if (x < limit) {
-      throw Errors.invalidArgument(name + " of " + x + ": the argument must be at least " + limit);
-    }
-    return x;
-  }
-
   private static double above(double x, String name) {
     if (x <= 0) {
       throw Errors.invalidArgument(name + " of " + x + ": the argument must be above 0");

@@ -38,12 +38,6 @@ public final class ValueFunctions {
     };
   }
 
-  private static String quoted(String field) {
-    boolean plain =
-        !field.isEmpty() && field.chars().noneMatch(c -> " \t\n\r,()\"\\".indexOf(c) >= 0);
-    return plain ? field : '"' + field.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
-  }
-
   private static long nulls(Arguments args, int row) {
     long nulls = 0;
     for (int i = 0; i < args.count(); i++) {
