@@ -163,7 +163,7 @@ final class CatalogRelations implements Relations {
       case SequenceDefinition sequence ->
           new Named(view(position(sequence), user.guard()), sequence.name().schema(), null);
       case null, default ->
-          systemTable(written, schema.isEmpty() ? SystemTableDefinitions.PG_CATALOG : schema);
+          systemTable(written, schema);
     };
   }
 
@@ -212,21 +212,34 @@ final class CatalogRelations implements Relations {
         sequence.id(), sequence.name(), sql.formatted(sequence.id(), sequence.id()), List.of());
   }
 
+  /** A name without a schema is looked up in the search path, and then in {@code pg_catalog}. */
   private Named systemTable(SqlIdentifier name, String schema) {
-    for (SystemTable table :
-        name.names.size() > 3 ? List.<SystemTable>of() : SystemTableDefinitions.all()) {
-      if (table.schema().equals(schema) && table.name().equals(name.names.getLast())) {
-        user.guard().read(table);
-        RelNode scan =
-            Scans.of(
-                cluster, List.of(schema, table.name()), new SystemTableAdapter(table), List.of());
-        return new Named(from(new QualifiedName(schema, table.name()), scan), schema, null);
-      }
+    String simple = name.names.getLast();
+    SystemTable table =
+        schema.isEmpty()
+            ? context().find(List.of(simple), found -> systemTable(found.schema(), simple))
+            : systemTable(schema, simple);
+    if (table == null && schema.isEmpty()) {
+      table = systemTable(SystemTableDefinitions.PG_CATALOG, simple);
     }
-    throw StatementErrors.at(
-        name,
-        SqlState.UNDEFINED_TABLE,
-        "table \"" + String.join(".", name.names) + "\" does not exist");
+    if (table == null || name.names.size() > 3) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_TABLE,
+          "table \"" + String.join(".", name.names) + "\" does not exist");
+    }
+    user.guard().read(table);
+    RelNode scan =
+        Scans.of(
+            cluster, List.of(table.schema(), simple), new SystemTableAdapter(table), List.of());
+    return new Named(from(new QualifiedName(table.schema(), simple), scan), table.schema(), null);
+  }
+
+  private static @Nullable SystemTable systemTable(String schema, String name) {
+    return SystemTableDefinitions.all().stream()
+        .filter(table -> table.schema().equals(schema) && table.name().equals(name))
+        .findFirst()
+        .orElse(null);
   }
 
   /** A name for rows that exist in this statement alone. They are bound for each reference. */

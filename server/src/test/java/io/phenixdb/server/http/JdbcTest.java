@@ -529,7 +529,7 @@ class JdbcTest {
           SQLException refused =
               assertThrows(
                   SQLFeatureNotSupportedException.class,
-                  () -> run(connection, "SELECT INTERVAL '1 month 2 days'"));
+                  () -> run(connection, "SELECT * FROM pooled TABLESAMPLE SUBSTITUTE('a')"));
           assertEquals("0AP01", refused.getSQLState());
           assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
           run(connection, "INSERT INTO pooled VALUES (2)");
