@@ -77,6 +77,9 @@
         [ LOOKAHEAD(2) tableRef = SystemTime(tableRef) ]
         tableRef = addLateral(tableRef, lateral)
     |
+        LOOKAHEAD({ getToken(1).kind == ROWS && getToken(2).kind == FROM })
+        tableRef = RowsFrom()
+    |
         LOOKAHEAD({ jsonTableAhead() })
         [ <LATERAL> ] tableRef = JsonTableReference()
     |
@@ -185,16 +188,16 @@
 ]]></replacevalue>
     </change-template>
 
-    <change-template why="LIMIT NULL is LIMIT ALL.">
+    <change-template why="LIMIT takes an expression, and LIMIT NULL is LIMIT ALL.">
       <replacetoken><![CDATA[        offsetFetch[1] = UnsignedNumericLiteralOrParam()
     |
         <ALL>
     )]]></replacetoken>
-      <replacevalue><![CDATA[        offsetFetch[1] = UnsignedNumericLiteralOrParam()
+      <replacevalue><![CDATA[        <ALL>
     |
-        <ALL>
+        LOOKAHEAD(1) <NULL>
     |
-        <NULL>
+        offsetFetch[1] = RowCount()
     )]]></replacevalue>
     </change-template>
 
@@ -269,6 +272,9 @@
                     GroupFrames.hasOffset(lowerBound) || GroupFrames.hasOffset(upperBound), s3.pos());
                 lowerBound = GroupFrames.marked(lowerBound);
                 upperBound = GroupFrames.marked(upperBound);
+            } else if (isRows.booleanValue()) {
+                lowerBound = GroupFrames.limited(lowerBound);
+                upperBound = GroupFrames.limited(upperBound);
             }
         }
 ]]></replacevalue>
@@ -1031,14 +1037,69 @@
     }]]></replacevalue>
     </change-template>
 
-    <change-template why="In VALUES (ROW(1, 2), 3) the row is the first value, not the whole list.">
+    <change-template why="VALUES (ROW(1, 2)) has one column, as in PostgreSQL.">
       <replacetoken><![CDATA[        LOOKAHEAD(3)
         <LPAREN> { s = span(); }
         <ROW>
+        valueList = ParenthesizedQueryOrCommaListWithDefault(ExprContext.ACCEPT_NONCURSOR)
+        <RPAREN> { s.add(this); }
+    |
 ]]></replacetoken>
-      <replacevalue><![CDATA[        LOOKAHEAD({ onlyRowAhead() })
-        <LPAREN> { s = span(); }
-        <ROW>
+      <replacevalue><![CDATA[]]></replacevalue>
+    </change-template>
+
+    <change-template why="The select list may be empty, as in EXISTS (SELECT FROM t).">
+      <replacetoken><![CDATA[    AddSelectItem(selectList)
+    ( <COMMA> AddSelectItem(selectList) )*
+<#if]]></replacetoken>
+      <replacevalue><![CDATA[    (
+        LOOKAHEAD({ keywords.isEmpty() && distinctOn == null && emptySelectListAhead() }) E()
+    |
+        AddSelectItem(selectList)
+        ( <COMMA> AddSelectItem(selectList) )*
+    )
+<#if]]></replacevalue>
+    </change-template>
+
+    <change-template why="The select list may be empty, as in EXISTS (SELECT FROM t).">
+      <replacetoken><![CDATA[new SqlNodeList(selectList, Span.of(selectList).pos()),
+            fromClause]]></replacetoken>
+      <replacevalue><![CDATA[new SqlNodeList(selectList, selectList.isEmpty() ? s.pos() : Span.of(selectList).pos()),
+            fromClause]]></replacevalue>
+    </change-template>
+
+    <change-template why="OFFSET takes an expression.">
+      <replacetoken><![CDATA[offsetFetch[0] = UnsignedNumericLiteralOrParam()
+    [ <ROW> | <ROWS> ]]]></replacetoken>
+      <replacevalue><![CDATA[offsetFetch[0] = RowCount()
+    [ <ROW> | <ROWS> ]]]></replacevalue>
+    </change-template>
+
+    <change-template why="OFFSET may follow FETCH.">
+      <replacetoken><![CDATA[    |
+        FetchClause(offsetFetch)
+    ]
+    {
+        if (orderBy]]></replacetoken>
+      <replacevalue><![CDATA[    |
+        FetchClause(offsetFetch)
+        [ OffsetClause(s, offsetFetch) ]
+    ]
+    {
+        if (orderBy]]></replacevalue>
+    </change-template>
+
+    <change-template why="VARIADIC before an argument.">
+      <replacetoken><![CDATA[    (
+        e = Default()
+    |
+]]></replacetoken>
+      <replacevalue><![CDATA[    (
+        LOOKAHEAD({ variadicAhead() })
+        e = VariadicArgument()
+    |
+        e = Default()
+    |
 ]]></replacevalue>
     </change-template>
   </target>

@@ -194,7 +194,7 @@ SqlNode MergeStatement() :
     final Span s;
     final SqlIdentifier table;
     SqlIdentifier alias = null;
-    final SqlNode source;
+    SqlNode source;
     final SqlNode condition;
     final List<SqlNode> actions = new ArrayList<SqlNode>();
     SqlNode action;
@@ -204,6 +204,7 @@ SqlNode MergeStatement() :
     <MERGE> { s = span(); } <INTO> table = CompoundTableIdentifier()
     [ LOOKAHEAD(2) [ <AS> ] alias = SimpleIdentifier() ]
     <USING> source = TableRef()
+    ( LOOKAHEAD({ joinAhead() }) source = JoinTable(source) )*
     <ON> condition = Expression(ExprContext.ACCEPT_SUB_QUERY)
     ( LOOKAHEAD(1) action = MergeWhen() { actions.add(action); } )+
     [ returning = ReturningClause() ]
@@ -271,8 +272,12 @@ SqlNode NotMatchedAction(Span s, SqlNode condition) :
 {
     (
         <INSERT> { kind = MergeAction.Kind.INSERT; }
-        [ columns = ParenthesizedSimpleIdentifierList() ]
-        <VALUES> values = ParenthesizedQueryOrCommaListWithDefault(ExprContext.ACCEPT_NONCURSOR)
+        (
+            <DEFAULT_> <VALUES> { values = SqlNodeList.of(SqlStdOperatorTable.DEFAULT.createCall(getPos())); }
+        |
+            [ columns = ParenthesizedSimpleIdentifierList() ]
+            <VALUES> values = ParenthesizedQueryOrCommaListWithDefault(ExprContext.ACCEPT_NONCURSOR)
+        )
     |
         <DO> <NOTHING> { kind = MergeAction.Kind.NOTHING; }
     )

@@ -223,17 +223,17 @@ SqlNode RecordColumns(SqlNode table) :
     SqlIdentifier alias = null;
     SqlIdentifier name;
     SqlDataTypeSpec type;
-    final List<JsonRecords.Column> columns = new ArrayList<JsonRecords.Column>();
+    final List<RecordColumns.Column> columns = new ArrayList<RecordColumns.Column>();
 }
 {
     { s = Span.of(table); }
     [ <AS> ]
     [ alias = SimpleIdentifier() ]
     <LPAREN>
-    name = SimpleIdentifier() type = DataType() { columns.add(new JsonRecords.Column(name, type)); }
-    ( <COMMA> name = SimpleIdentifier() type = DataType() { columns.add(new JsonRecords.Column(name, type)); } )*
+    name = SimpleIdentifier() type = DataType() { columns.add(new RecordColumns.Column(name, type)); }
+    ( <COMMA> name = SimpleIdentifier() type = DataType() { columns.add(new RecordColumns.Column(name, type)); } )*
     <RPAREN>
-    { return JsonRecords.rows(table, alias, columns, s.end(this)); }
+    { return RecordColumns.of(table, alias, columns, s.end(this)); }
 }
 
 /** INTERVAL, INTERVAL DAY TO SECOND, ... as the type of a column or cast. */
@@ -281,4 +281,46 @@ SqlNode OrderedUsing(SqlNode e) :
                 "the operator " + getToken(0).image + " orders nothing", "write USING < or USING >");
         }
     )
+}
+
+/** The number of rows of LIMIT, OFFSET or FETCH. */
+SqlNode RowCount() :
+{
+    final SqlNode count;
+}
+{
+    (
+        LOOKAHEAD({ getToken(1).kind == MINUS && getToken(2).kind == UNSIGNED_INTEGER_LITERAL })
+        count = UnsignedNumericLiteralOrParam()
+    |
+        count = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    )
+    { return count; }
+}
+
+/** VARIADIC array. */
+SqlNode VariadicArgument() :
+{
+    final Span s;
+    final SqlNode array;
+}
+{
+    SimpleIdentifier() { s = span(); }
+    array = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    { return Variadic.INSTANCE.createCall(s.end(this), array); }
+}
+
+/** ROWS FROM (function, ...). */
+SqlNode RowsFrom() :
+{
+    final Span s;
+    final List<SqlNode> functions = new ArrayList<SqlNode>();
+    SqlNode function;
+}
+{
+    <ROWS> { s = span(); } <FROM> <LPAREN>
+    function = TableRef() { functions.add(function); }
+    ( <COMMA> function = TableRef() { functions.add(function); } )*
+    <RPAREN>
+    { return RowsFrom.of(s.end(this), functions); }
 }

@@ -61,6 +61,9 @@ TransactionMode TransactionModes() :
             <READ> <ONLY> { mode = mode.withReadOnly(true); }
         |
             <READ> <WRITE> { mode = mode.withReadOnly(false); }
+        |
+            // A read-only transaction never fails to serialize, which is what DEFERRABLE asks for.
+            [ <NOT> ] <DEFERRABLE>
         )
     )*
     { return mode; }

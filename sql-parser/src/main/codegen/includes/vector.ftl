@@ -180,7 +180,7 @@ void FetchClause(SqlNode[] offsetFetch) :
         LOOKAHEAD(1) <EXACT> { accuracy = AccurateFetch.Accuracy.EXACT; }
     ]
     ( <FIRST> | <NEXT> )
-    [ count = UnsignedNumericLiteralOrParam() ]
+    [ LOOKAHEAD({ getToken(1).kind != ROW && getToken(1).kind != ROWS }) count = RowCount() ]
     ( <ROW> | <ROWS> )
     (
         <ONLY>

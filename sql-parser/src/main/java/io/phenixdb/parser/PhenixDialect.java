@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.expression.TiedFetch;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
@@ -14,6 +15,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,13 +61,13 @@ public final class PhenixDialect extends SqlDialect {
       return;
     }
     if (offset != null) {
-      Texts.clause(writer, "OFFSET", offset);
+      Texts.rowCount(writer, "OFFSET", offset);
       writer.keyword("ROWS");
     }
     if (fetch instanceof AccurateFetch || fetch instanceof TiedFetch) {
       Texts.write(writer, fetch);
     } else if (fetch != null) {
-      Texts.clause(writer, "FETCH FIRST", fetch);
+      Texts.rowCount(writer, "FETCH FIRST", fetch);
       writer.keyword("ROWS ONLY");
     }
   }
@@ -80,6 +82,10 @@ public final class PhenixDialect extends SqlDialect {
   public void unparseCall(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
     if (call.getKind() == SqlKind.LATERAL && call.operand(0) instanceof GraphTable) {
       Texts.clause(writer, "LATERAL", call.operand(0));
+    } else if (call.getOperator() == SqlStdOperatorTable.UNNEST_WITH_ORDINALITY
+        && isFunction(call.operand(0))) {
+      Texts.write(writer, call.operand(0));
+      writer.keyword("WITH ORDINALITY");
     } else {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
@@ -100,5 +106,12 @@ public final class PhenixDialect extends SqlDialect {
         writer.keyword("*/");
       }
     }
+  }
+
+  /** Whether the operand of UNNEST is an item of FROM, which is numbered, and not an array. */
+  private static boolean isFunction(SqlNode operand) {
+    return operand.getKind() == SqlKind.COLLECTION_TABLE
+        || operand.getKind() == SqlKind.LATERAL
+        || (operand instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE);
   }
 }

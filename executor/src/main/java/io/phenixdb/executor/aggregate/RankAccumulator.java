@@ -23,13 +23,13 @@ final class RankAccumulator implements Accumulator {
   private final boolean descending;
   private final DataType valueType;
   private final GroupedValues values;
-  private double fraction = 0.5;
+
+  /** The fraction of each group; unused by MEDIAN and MODE. */
+  private double[] fractions = new double[0];
 
   RankAccumulator(AggregateCall call, List<DataType> inputTypes) {
     this.call = call;
-    boolean ordered =
-        call.function() == AggregateFunction.PERCENTILE_CONT
-            || call.function() == AggregateFunction.PERCENTILE_DISC;
+    boolean ordered = takesFraction();
     if (ordered && call.ordering().size() != 1) {
       throw Errors.notSupported(call.function() + " takes one ORDER BY key in WITHIN GROUP");
     }
@@ -40,18 +40,33 @@ final class RankAccumulator implements Accumulator {
   }
 
   @Override
-  public void ensure(int groups) {}
+  public void ensure(int groups) {
+    fractions = Growth.to(fractions, groups);
+  }
 
   @Override
   public void add(Batch input, int[] groups) {
-    if (column != call.arguments().getFirst()) {
-      fraction = Doubles.get(input.column(call.arguments().getFirst()), 0);
-      if (!(fraction >= 0 && fraction <= 1)) {
-        throw Errors.invalidArgument(
-            call.function() + "(" + fraction + "): the fraction must be between 0 and 1");
+    if (takesFraction()) {
+      ColumnVector given = input.column(call.arguments().getFirst());
+      for (int row = 0; row < input.size(); row++) {
+        double fraction = Doubles.get(given, row);
+        if (!(fraction >= 0 && fraction <= 1)) {
+          throw Errors.invalidArgument(
+              call.function() + "(" + fraction + "): the fraction must be between 0 and 1");
+        }
+        fractions[groups[row]] = fraction;
       }
     }
     values.add(input.column(column), groups, input.size());
+  }
+
+  private boolean takesFraction() {
+    return call.function() == AggregateFunction.PERCENTILE_CONT
+        || call.function() == AggregateFunction.PERCENTILE_DISC;
+  }
+
+  private double fraction(int group) {
+    return takesFraction() ? fractions[group] : 0.5;
   }
 
   @Override
@@ -63,7 +78,10 @@ final class RankAccumulator implements Accumulator {
   public void merge(Accumulator other, int[] groups, int count) {
     RankAccumulator from = (RankAccumulator) other;
     if (from.values.sizeBytes() > 0) {
-      fraction = from.fraction;
+      for (int i = 0; i < count; i++) {
+        /* The side that has seen no row of the group has 0. */
+        fractions[groups[i]] = Math.max(fractions[groups[i]], from.fractions[i]);
+      }
       values.addAll(from.values, groups);
     }
   }
@@ -82,8 +100,8 @@ final class RankAccumulator implements Accumulator {
       int count = starts[group + 1] - starts[group];
       int rank =
           discrete
-              ? Math.max(0, (int) Math.ceil(fraction * count) - 1)
-              : (int) (fraction * (count - 1));
+              ? Math.max(0, (int) Math.ceil(fraction(group) * count) - 1)
+              : (int) (fraction(group) * (count - 1));
       neighbours[2 * group] = count == 0 ? -1 : starts[group] + rank;
       neighbours[2 * group + 1] = count == 0 ? -1 : starts[group] + Math.min(count - 1, rank + 1);
     }
@@ -99,11 +117,11 @@ final class RankAccumulator implements Accumulator {
         Interval low = IntervalCodec.get(selected, 2 * group);
         Interval gap = IntervalCodec.get(selected, 2 * group + 1).minus(low);
         IntervalCodec.append(
-            out, low.plus(IntervalArithmetic.times(gap, fraction * (count - 1) % 1)));
+            out, low.plus(IntervalArithmetic.times(gap, fraction(group) * (count - 1) % 1)));
       } else {
         double low = Doubles.get(selected, 2 * group);
         double high = Doubles.get(selected, 2 * group + 1);
-        double rest = fraction * (count - 1) % 1;
+        double rest = fraction(group) * (count - 1) % 1;
         Doubles.append(out, rest == 0 ? low : low + (high - low) * rest);
       }
     }

@@ -162,8 +162,7 @@ final class CatalogRelations implements Relations {
       case ViewDefinition view -> new Named(view(view, user.guard()), view.name().schema(), null);
       case SequenceDefinition sequence ->
           new Named(view(position(sequence), user.guard()), sequence.name().schema(), null);
-      case null, default ->
-          systemTable(written, schema);
+      case null, default -> systemTable(written, schema);
     };
   }
 

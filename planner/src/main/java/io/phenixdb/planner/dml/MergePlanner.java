@@ -13,6 +13,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -211,7 +212,14 @@ final class MergePlanner {
             .createCall(POSITION, rowId);
     return action.condition() == null
         ? matches
-        : SqlStdOperatorTable.AND.createCall(POSITION, matches, action.condition());
+        : SqlStdOperatorTable.AND.createCall(POSITION, matches, in(action, action.condition()));
+  }
+
+  /** An action for a row without a match reads the source, so its names are not ambiguous. */
+  private SqlNode in(MergeAction action, SqlNode expression) {
+    return action.match() == MergeAction.Match.NOT_MATCHED
+        ? Preferring.othersTo(target.alias(), expression)
+        : expression;
   }
 
   private SqlNode number(MergeAction action) {
@@ -265,7 +273,7 @@ final class MergePlanner {
       boolean isNew = action.match() == MergeAction.Match.NOT_MATCHED;
       results.add(
           value != null
-              ? Assigned.to(type, value)
+              ? in(action, Assigned.to(type, value))
               : isNew ? Assigned.to(type, SqlLiteral.createNull(POSITION)) : old);
     }
     return ChangePlanner.named(choose(conditions, results, old), "c" + ordinal);

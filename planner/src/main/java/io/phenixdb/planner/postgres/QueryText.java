@@ -1,6 +1,7 @@
 package io.phenixdb.planner.postgres;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.RowsFrom;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -221,6 +222,12 @@ final class QueryText {
 
   private String unnest(SqlCall unnest) {
     boolean numbered = unnest.getOperator().getName().endsWith("ORDINALITY");
+    if (unnest.operand(0).getKind() == SqlKind.COLLECTION_TABLE) {
+      return expressions.of(unnest.<SqlCall>operand(0).operand(0)) + " WITH ORDINALITY";
+    }
+    if (unnest.operand(0) instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE) {
+      return CanonicalText.of(unnest);
+    }
     return "unnest("
         + expressions.list(unnest.getOperandList())
         + (numbered ? ") WITH ORDINALITY" : ")");

@@ -1,56 +1,45 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.expression.RecordColumns.Column;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code json_to_record(x) AS t (a INT, b TEXT)} and {@code json_to_recordset} as a lateral query:
  * each column is the member of its name, converted to its type.
  */
-public final class JsonRecords {
+final class JsonRecords {
   private static final String ROW = "record";
+  private static final Set<String> FUNCTIONS =
+      Set.of("json_to_record", "jsonb_to_record", "json_to_recordset", "jsonb_to_recordset");
 
   private JsonRecords() {}
 
-  /** A column: its name and type. */
-  public record Column(SqlIdentifier name, SqlDataTypeSpec type) {}
+  /** Returns whether a call is one of a function that makes records of JSON. */
+  static boolean isCall(SqlCall call) {
+    return call.operandCount() == 1 && FUNCTIONS.contains(name(call));
+  }
 
-  /**
-   * The rows of a function in FROM.
-   *
-   * @param alias of the rows, or null for the function's name
-   */
-  public static SqlNode rows(
-      SqlNode table, @Nullable SqlIdentifier alias, List<Column> columns, SqlParserPos position) {
-    SqlCall call =
-        table.getKind() == SqlKind.COLLECTION_TABLE
-                && ((SqlCall) table).operand(0) instanceof SqlCall function
-            ? function
-            : null;
-    String name = call == null ? "" : call.getOperator().getName().toLowerCase(Locale.ROOT);
-    boolean set = name.equals("json_to_recordset") || name.equals("jsonb_to_recordset");
-    boolean one = name.equals("json_to_record") || name.equals("jsonb_to_record");
-    if (call == null || (!set && !one) || call.operandCount() != 1) {
-      throw ParseError.syntax(
-          position,
-          "only json_to_record and json_to_recordset take columns with types",
-          "write the names of the columns alone");
-    }
+  private static String name(SqlCall call) {
+    return call.getOperator().getName().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the rows of such a call. */
+  static SqlNode rows(
+      SqlCall call, SqlIdentifier alias, List<Column> columns, SqlParserPos position) {
     SqlNode objects =
-        set
+        name(call).endsWith("set")
             ? FunctionOperator.call("json_elements", position, call.getOperandList())
             : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
                 position, json(call.operand(0)));
@@ -81,9 +70,7 @@ public final class JsonRecords {
             null,
             SqlNodeList.EMPTY);
     return SqlStdOperatorTable.AS.createCall(
-        position,
-        SqlStdOperatorTable.LATERAL.createCall(position, select),
-        alias == null ? new SqlIdentifier(name, position) : alias);
+        position, SqlStdOperatorTable.LATERAL.createCall(position, select), alias);
   }
 
   private static SqlNode json(SqlNode value) {

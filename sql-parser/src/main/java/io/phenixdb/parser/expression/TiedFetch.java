@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code FETCH FIRST n ROWS WITH TIES}: the first rows, and those that the order does not tell from
  * the last of them. It stands as the {@code fetch} of a {@code SqlOrderBy}, where a plain FETCH has
- * its count; a planner takes it out before validation.
+ * its count.
  */
 public final class TiedFetch extends SyntaxNode {
 
   private final SqlNode count;
 
-  /** Creates a fetch; {@code count} is a literal or parameter. */
+  /** Creates a fetch. */
   public TiedFetch(SqlParserPos position, SqlNode count) {
     super(position);
     this.count = count;
@@ -46,7 +46,7 @@ public final class TiedFetch extends SyntaxNode {
 
   @Override
   protected void write(SqlWriter writer) {
-    Texts.clause(writer, "FETCH FIRST", count);
+    Texts.rowCount(writer, "FETCH FIRST", count);
     writer.keyword("ROWS WITH TIES");
   }
 }

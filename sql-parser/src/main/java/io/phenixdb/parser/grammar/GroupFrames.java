@@ -1,5 +1,6 @@
 package io.phenixdb.parser.grammar;
 
+import io.phenixdb.parser.ParseError;
 import java.math.BigDecimal;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlLiteral;
@@ -26,22 +27,40 @@ public final class GroupFrames {
             || call.getOperator() == SqlWindow.FOLLOWING_OPERATOR);
   }
 
-  /** The bound with its offset marked; other bounds as they are. */
+  /** The bound of a frame of GROUPS with its offset marked; 0A000 unless that is a number. */
   static @Nullable SqlNode marked(@Nullable SqlNode bound) {
-    if (!hasOffset(bound)) {
+    if (bound == null || !hasOffset(bound)) {
       return bound;
     }
-    SqlCall call = (SqlCall) java.util.Objects.requireNonNull(bound);
-    if (call.operand(0) instanceof SqlNumericLiteral literal && literal.isInteger()) {
-      BigDecimal offset = literal.bigDecimalValue();
-      if (offset.signum() >= 0 && offset.compareTo(BigDecimal.valueOf(MARK)) < 0) {
-        SqlLiteral marked =
-            SqlLiteral.createExactNumeric(
-                offset.add(BigDecimal.valueOf(MARK)).toPlainString(), literal.getParserPosition());
-        return call.getOperator().createCall(call.getParserPosition(), marked);
-      }
+    BigDecimal offset = offset(bound);
+    if (offset == null) {
+      throw ParseError.unsupported(
+          bound.getParserPosition(), "the offset of a GROUPS frame must be a whole number", null);
     }
-    return bound;
+    return offset.signum() < 0
+        ? bound
+        : withOffset(bound, offset.min(BigDecimal.valueOf(MARK)).add(BigDecimal.valueOf(MARK)));
+  }
+
+  /** The bound of a frame of ROWS with an offset that cannot be taken for a marked one. */
+  static @Nullable SqlNode limited(@Nullable SqlNode bound) {
+    return bound != null && isMarked(bound)
+        ? withOffset(bound, BigDecimal.valueOf(MARK - 1))
+        : bound;
+  }
+
+  private static @Nullable BigDecimal offset(SqlNode bound) {
+    return ((SqlCall) bound).operand(0) instanceof SqlNumericLiteral literal && literal.isInteger()
+        ? literal.bigDecimalValue()
+        : null;
+  }
+
+  private static SqlNode withOffset(SqlNode bound, BigDecimal offset) {
+    return ((SqlCall) bound)
+        .getOperator()
+        .createCall(
+            bound.getParserPosition(),
+            SqlLiteral.createExactNumeric(offset.toPlainString(), bound.getParserPosition()));
   }
 
   /** Whether a bound counts groups of peers. */
@@ -54,15 +73,7 @@ public final class GroupFrames {
 
   /** The bound as it was written. */
   public static SqlNode unmarked(SqlNode bound) {
-    if (!isMarked(bound)) {
-      return bound;
-    }
-    SqlCall call = (SqlCall) bound;
-    BigDecimal offset =
-        call.<SqlNumericLiteral>operand(0).bigDecimalValue().subtract(BigDecimal.valueOf(MARK));
-    return call.getOperator()
-        .createCall(
-            call.getParserPosition(),
-            SqlLiteral.createExactNumeric(offset.toPlainString(), call.getParserPosition()));
+    BigDecimal offset = isMarked(bound) ? offset(bound) : null;
+    return offset == null ? bound : withOffset(bound, offset.subtract(BigDecimal.valueOf(MARK)));
   }
 }

@@ -38,17 +38,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return nonReserved;
   }
 
-  /** Returns whether {@code (ROW(...))} follows, as Calcite writes a row of VALUES. */
-  boolean onlyRowAhead() {
-    if (kind(1) != LPAREN || kind(2) != ROW || kind(3) != LPAREN) {
-      return false;
-    }
-    int next = 4;
-    for (int depth = 1; depth > 0 && kind(next) != EOF; next++) {
-      depth += kind(next) == LPAREN ? 1 : kind(next) == RPAREN ? -1 : 0;
-    }
-    return kind(next) == RPAREN;
-  }
+
 
   /** Returns whether a join goes on here with one more table. */
   boolean joinAhead() {
@@ -267,6 +257,24 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   /** Returns whether a parameter of PREPARE, {@code $1} and so on, comes next. */
   boolean numberedParameterAhead() {
     return getToken(1).image.matches("(\"?)\\$[1-9][0-9]{0,3}\\1");
+  }
+
+  /** Returns whether the select list that would begin here has no items. */
+  boolean emptySelectListAhead() {
+    return switch (kind(1)) {
+      case FROM, WHERE, UNION, INTERSECT, EXCEPT -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns whether VARIADIC comes next and is no column of that name. */
+  boolean variadicAhead() {
+    return wordAhead("VARIADIC")
+        && switch (kind(2)) {
+          case ARRAY, NULL, CAST, QUOTED_STRING, IDENTIFIER, QUOTED_IDENTIFIER, HOOK, LPAREN ->
+              true;
+          default -> false;
+        };
   }
 
   /** Returns whether FOR UPDATE or its kin comes next. */

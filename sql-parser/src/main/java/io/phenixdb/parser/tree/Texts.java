@@ -1,6 +1,7 @@
 package io.phenixdb.parser.tree;
 
 import java.util.List;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.jspecify.annotations.Nullable;
@@ -86,5 +87,17 @@ public final class Texts {
     SqlWriter.Frame frame = writer.startList("", "");
     separated(writer, nodes);
     writer.endList(frame);
+  }
+
+  /** Writes words and a number of rows, which stands in parentheses if it is computed. */
+  public static void rowCount(SqlWriter writer, String words, SqlNode count) {
+    writer.keyword(words);
+    if (count instanceof SqlCall) {
+      SqlWriter.Frame frame = writer.startList(SqlWriter.FrameTypeEnum.PARENTHESES, "(", ")");
+      count.unparse(writer, 0, 0);
+      writer.endList(frame);
+    } else {
+      write(writer, count);
+    }
   }
 }

@@ -66,7 +66,7 @@ class TpchTest {
     try (Statement statement = connection.createStatement();
         ResultSet plan = statement.executeQuery("EXPLAIN " + TpchQueries.text(number))) {
       while (plan.next()) {
-        assertFalse(plan.getString(1).contains("RowProgram"), plan.getString(1));
+        assertFalse(plan.getString(1).contains("Apply"), plan.getString(1));
       }
     }
     assertTrue(rows(TpchQueries.text(number)).size() <= 10_000);

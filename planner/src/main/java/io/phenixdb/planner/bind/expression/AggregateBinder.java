@@ -34,6 +34,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlJsonArrayAggAggFunction;
 import org.apache.calcite.sql.fun.SqlJsonObjectAggAggFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Binds one call of an aggregate function, which may stand for several aggregates. */
@@ -50,35 +51,33 @@ final class AggregateBinder {
   private final ExpressionBinder binder;
   private final Expressions make;
   private final AggregateSyntax syntax;
-  private final Function<AggregateUse, RexNode> computed;
+  private final Scope scope;
+  private final @Nullable Function<AggregateUse, RexNode> overWindow;
   private final List<RexNode> arguments;
   private final List<OrderKey> order;
   private final @Nullable RexNode filter;
 
   /** An aggregate over the groups of a query. */
   AggregateBinder(ExpressionBinder binder, AggregateSyntax syntax, Scope scope) {
-    this(
-        binder,
-        syntax,
-        scope.in(Clause.AGGREGATE),
-        use -> ofGroups(binder.algebra(), use, syntax.call(), scope));
+    this(binder, syntax, scope, null);
   }
 
   /**
    * An aggregate.
    *
-   * @param inner the scope of its arguments
-   * @param computed gives the result of a plain aggregate
+   * @param overWindow gives the result of a plain aggregate with OVER; null without OVER
    */
   AggregateBinder(
       ExpressionBinder binder,
       AggregateSyntax syntax,
-      Scope inner,
-      Function<AggregateUse, RexNode> computed) {
+      Scope scope,
+      @Nullable Function<AggregateUse, RexNode> overWindow) {
     this.binder = binder;
     this.make = binder.make();
     this.syntax = syntax;
-    this.computed = computed;
+    this.scope = scope;
+    this.overWindow = overWindow;
+    Scope inner = overWindow == null ? scope.in(Clause.AGGREGATE) : scope;
     this.arguments =
         syntax.isOfAllRows() && syntax.name().equals("COUNT")
             ? List.of()
@@ -91,10 +90,17 @@ final class AggregateBinder {
         syntax.filter() == null ? null : binder.condition(syntax.filter(), inner, "FILTER");
   }
 
-  /** An aggregate belongs to the innermost query whose columns it reads. */
-  private static RexNode ofGroups(Algebra algebra, AggregateUse use, SqlNode place, Scope scope) {
-    Scope owner = scope.ownerOf(algebra.columnsOf(use.inputs()));
-    owner.clause().requireAggregates(place);
+  /** An aggregate belongs to the innermost query whose columns it names. */
+  private RexNode computed(AggregateUse use) {
+    if (overWindow != null) {
+      return overWindow.apply(use);
+    }
+    Algebra algebra = binder.algebra();
+    ImmutableBitSet read = algebra.columnsOf(use.inputs()).union(algebra.columnsOf(arguments));
+    Scope owner = scope.ownerOf(read);
+    boolean nested =
+        algebra.columnsOf(List.copyOf(owner.level().aggregates().values())).intersects(read);
+    (nested ? Clause.AGGREGATE : owner.clause()).requireAggregates(syntax.call());
     return owner.level().aggregates().computeIfAbsent(use, _ -> algebra.newColumn(use.type()));
   }
 
@@ -119,6 +125,7 @@ final class AggregateBinder {
       case "AVG" -> average();
       case "JSON_AGG", "JSONB_AGG", "JSON_ARRAYAGG" -> json("_ARRAY_OF", 1);
       case "JSON_OBJECT_AGG", "JSONB_OBJECT_AGG", "JSON_OBJECTAGG" -> json("_OBJECT_OF", 2);
+      case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, arguments);
       case "MODE" ->
           plain(
               name, arguments.isEmpty() ? order.stream().map(OrderKey::value).toList() : arguments);
@@ -139,7 +146,7 @@ final class AggregateBinder {
     OverloadResolver.Resolved<AggregateFunction> resolved = resolve(name, values);
     AggregateFunction function = resolved.overload().function();
     if (function == AggregateFunction.GROUPING) {
-      return computed.apply(
+      return computed(
           new AggregateUse(
               function,
               resolved.arguments(),
@@ -151,7 +158,7 @@ final class AggregateBinder {
     RexNode condition =
         syntax.ignoreNulls() ? and(filter, isKnown(resolved.arguments().getFirst())) : filter;
     RexNode result =
-        computed.apply(
+        computed(
             new AggregateUse(
                 function,
                 guarded(resolved.arguments()),
@@ -198,6 +205,19 @@ final class AggregateBinder {
         .toList();
   }
 
+  private boolean isBinary() {
+    return !arguments.isEmpty()
+        && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.VARBINARY;
+  }
+
+  /** Binary values are joined as their hexadecimal digits. */
+  private RexNode joinedBytes() {
+    RexNode hex = make.text("hex");
+    List<RexNode> digits =
+        arguments.stream().map(bytes -> binder.call("ENCODE", syntax.call(), bytes, hex)).toList();
+    return binder.call("DECODE", syntax.call(), plain("STRING_AGG", digits), hex);
+  }
+
   private RexNode count() {
     if (arguments.isEmpty() && !syntax.isOfAllRows()) {
       throw error(SqlState.WRONG_OBJECT_TYPE, "%s(*) must be used to count all rows");
@@ -219,7 +239,7 @@ final class AggregateBinder {
   }
 
   private RexNode count(List<RexNode> values, boolean distinct, @Nullable RexNode condition) {
-    return computed.apply(
+    return computed(
         new AggregateUse(
             values.isEmpty() ? AggregateFunction.COUNT_ROWS : AggregateFunction.COUNT,
             values,
@@ -282,7 +302,7 @@ final class AggregateBinder {
     if (RexLiteral.isNullLiteral(fraction)) {
       return make.builder().makeNullLiteral(resolved.type());
     }
-    return computed.apply(
+    return computed(
         new AggregateUse(
             resolved.overload().function(),
             resolved.arguments().subList(0, 1),

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.expression;
 
+import io.phenixdb.parser.expression.Variadic;
 import io.phenixdb.parser.type.TypeNames;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.scope.Scope;
@@ -76,6 +77,9 @@ final class CallBinder {
           "DISTINCT or ORDER BY is specified, but "
               + name.toLowerCase(Locale.ROOT)
               + " is not an aggregate function");
+    }
+    if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
+      return new VariadicCalls(binder).bind(name, call, scope);
     }
     SqlCall arranged =
         name.equals("TIME_BUCKET")

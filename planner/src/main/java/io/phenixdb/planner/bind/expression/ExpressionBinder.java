@@ -16,6 +16,7 @@ import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalQualifier;
@@ -108,6 +110,11 @@ public final class ExpressionBinder {
   private RexNode call(SqlCall call, Scope scope) {
     if (call.getOperator() instanceof Assigned assigned) {
       return casts.assigned(call.operand(0), assigned.type(), scope);
+    }
+    if (call.getOperator() instanceof Preferring preferring) {
+      return bind(
+          call.<SqlNode>operand(0),
+          scope.with(scope.names().preferringOthersTo(preferring.alias())));
     }
     if (IntervalSum.is(call)) {
       return literals.sum(call);
@@ -245,6 +252,11 @@ public final class ExpressionBinder {
   /** Compares values. */
   public Comparisons comparisons() {
     return new Comparisons(coercion);
+  }
+
+  /** A value cast to a type. */
+  public RexNode cast(RexNode value, SqlDataTypeSpec type) {
+    return casts.cast(value, type.getTypeNameSpec(), false, type);
   }
 
   CastBinder casts() {

@@ -172,9 +172,11 @@ final class Predicates {
     boolean in = call.getKind() == SqlKind.IN || call.getKind() == SqlKind.NOT_IN;
     if (!in
         && list.size() == 1
-        && left.size() == 1
+        && list.getFirst().getKind() != SqlKind.ROW
         && !(list.getFirst() instanceof SqlNumericLiteral)) {
-      return inArray(left.getFirst(), comparison, all, binder.bind(list.getFirst(), scope), call);
+      RexNode value =
+          call.operand(0).getKind() == SqlKind.ROW ? binder.rows().row(left) : left.getFirst();
+      return inArray(value, comparison, all, binder.bind(list.getFirst(), scope), call);
     }
     if (left.size() == 1
         && list.size() > 1
@@ -238,6 +240,10 @@ final class Predicates {
   private RexNode like(SqlCall call, Scope scope) {
     SqlLikeOperator operator = (SqlLikeOperator) call.getOperator();
     List<RexNode> operands = new ArrayList<>(binder.bind(call.getOperandList(), scope));
+    if (operands.stream().anyMatch(operand -> typeOf(operand).kind() == TypeKind.VARBINARY)) {
+      /* In Latin-1 each byte is one character. */
+      operands.replaceAll(bytes -> binder.call("CONVERT_FROM", call, bytes, make.text("LATIN1")));
+    }
     if (operands.size() > 2 && "".equals(Untyped.textOf(operands.get(2)))) {
       operands.set(2, make.text(NO_ESCAPE));
     }

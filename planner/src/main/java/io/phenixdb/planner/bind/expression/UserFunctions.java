@@ -157,7 +157,7 @@ public final class UserFunctions {
             columns.set(i, cast(columns.get(i), function.columns().get(i).type(), call));
             names.set(i, function.columns().get(i).name());
           }
-          if (function.result() != null && !isRelation(function.result())) {
+          if (function.result() != null && !hasColumnsOfQuery(function.result())) {
             columns.set(0, cast(columns.getFirst(), function.result(), call));
             names.set(0, function.name().name());
           }
@@ -172,10 +172,12 @@ public final class UserFunctions {
         });
   }
 
-  private boolean isRelation(String type) {
+  /** Whether a result type leaves the columns of the function's query as they are. */
+  private boolean hasColumnsOfQuery(String type) {
     PlanningContext context = binder.relations().context();
     List<String> names = Identifiers.folded(type);
-    return context.find(names, context.catalog()::table) != null
+    return names.equals(List.of("record"))
+        || context.find(names, context.catalog()::table) != null
         || context.find(names, context.catalog()::view) != null;
   }
 

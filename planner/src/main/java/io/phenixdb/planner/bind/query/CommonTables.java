@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalRepeatUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
@@ -175,6 +177,7 @@ final class CommonTables {
                         queries.bind(union.operand(1), step, true),
                         new BoundQuery(previous, outputs)),
                     union);
+        requireEnd(parts.get(1), union);
         List<RelDataType> wider = typesOf(parts.getLast());
         if (wider.equals(types)) {
           return new BoundQuery(
@@ -192,6 +195,22 @@ final class CommonTables {
           SqlState.DATATYPE_MISMATCH,
           "the types of the recursive query " + item.name + " change with each step",
           "cast the columns of its first part");
+    }
+
+    /** An aggregate without GROUP BY has a row even for no input, so no step would be the last. */
+    private static void requireEnd(RelNode step, SqlCall union) {
+      RelNode rel = step;
+      while (rel instanceof Project project) {
+        rel = project.getInput();
+      }
+      if (rel instanceof Aggregate aggregate
+          && aggregate.getGroupCount() == 0
+          && ((SqlSetOperator) union.getOperator()).isAll()) {
+        throw StatementErrors.at(
+            union.operand(1),
+            SqlState.INVALID_RECURSION,
+            "aggregate functions without GROUP BY are not allowed in the recursive part of a query");
+      }
     }
 
     private static RelNode nullable(RelNode part, RelNode like) {

@@ -2,6 +2,8 @@ package io.phenixdb.planner.bind.query;
 
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.parser.expression.MergedAlias;
+import io.phenixdb.parser.expression.RecordColumns;
+import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.scope.Algebra;
@@ -82,6 +84,9 @@ final class FromBinder {
       return query(queries.bind(call, outer), "");
     }
     Scope lateral = outer.child(before, Clause.FROM);
+    if (call.getOperator() == RowsFrom.INSTANCE || call.getOperator() == RecordColumns.INSTANCE) {
+      return new TableFunctions(queries, lateral).bind(call);
+    }
     return switch (call.getKind()) {
       case AS ->
           call.getOperator() == MergedAlias.INSTANCE

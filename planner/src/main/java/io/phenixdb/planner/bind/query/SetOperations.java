@@ -38,6 +38,13 @@ final class SetOperations {
     List<BoundQuery> inputs =
         operands.stream().map(operand -> queries.bind(operand, scope, true)).toList();
     List<RelNode> rels = unified(inputs, call);
+    boolean empty = inputs.getFirst().columns().isEmpty();
+    if (empty) {
+      /* Rows without columns are all equal, as those with one constant are. */
+      List<RexNode> constant = List.of(queries.expressions().make().truth(true));
+      rels =
+          rels.stream().map(rel -> algebra.project(algebra.relation(rel), constant, null)).toList();
+    }
     boolean all = ((SqlSetOperator) call.getOperator()).isAll();
     RelNode rel =
         switch (call.getKind()) {
@@ -46,7 +53,8 @@ final class SetOperations {
           default -> LogicalMinus.create(rels, all);
         };
     return new BoundQuery(
-        rel, inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
+        empty ? algebra.project(algebra.relation(rel), List.of(), null) : rel,
+        inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
   }
 
   /** A chain of one kind of UNION is one operation, so that all of its inputs decide the types. */

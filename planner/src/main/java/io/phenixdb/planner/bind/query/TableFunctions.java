@@ -1,5 +1,7 @@
 package io.phenixdb.planner.bind.query;
 
+import io.phenixdb.parser.expression.RecordColumns;
+import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.expression.SetFunctions;
 import io.phenixdb.planner.bind.expression.WindowBinder;
@@ -22,13 +24,17 @@ import io.phenixdb.planner.graph.TableOperator;
 import io.phenixdb.planner.physical.WindowFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -53,10 +59,16 @@ final class TableFunctions {
     this.scope = scope;
   }
 
-  /** {@code TABLE(f(...))} or {@code UNNEST(...)}; the latter also numbers the former's rows. */
+  /** A function, UNNEST or ROWS FROM. WITH ORDINALITY behind the others is parsed as UNNEST. */
   FromBinder.Bound bind(SqlCall item) {
     if (item.getKind() == SqlKind.COLLECTION_TABLE) {
       return function(item.operand(0), false);
+    }
+    if (item.getOperator() == RecordColumns.INSTANCE) {
+      return withColumns(item);
+    }
+    if (item.getOperator() == RowsFrom.INSTANCE) {
+      return sideBySide(item, false);
     }
     boolean ordinality = ((SqlUnnestOperator) item.getOperator()).withOrdinality;
     SqlNode first =
@@ -66,12 +78,79 @@ final class TableFunctions {
     if (first.getKind() == SqlKind.COLLECTION_TABLE) {
       return function(((SqlCall) first).operand(0), ordinality);
     }
+    if (first instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE) {
+      return sideBySide(call, ordinality);
+    }
     return elements(
         "unnest",
         item.getOperandList().stream()
             .map(array -> new SetFunctions(binder).unnest(binder.bind(array, scope), array))
             .toList(),
         ordinality);
+  }
+
+  /** The columns of a function with the names and types that the query declares. */
+  private FromBinder.Bound withColumns(SqlCall item) {
+    FromBinder.Bound function = bind(item.operand(0));
+    List<Column> given = function.names().columns();
+    List<RecordColumns.Column> declared = RecordColumns.columns(item);
+    if (given.size() != declared.size()) {
+      throw StatementErrors.at(
+          item,
+          SqlState.DATATYPE_MISMATCH,
+          "the function returns "
+              + given.size()
+              + " columns, but "
+              + declared.size()
+              + " are declared");
+    }
+    List<String> names = declared.stream().map(column -> column.name().getSimple()).toList();
+    List<RexNode> values =
+        IntStream.range(0, given.size())
+            .mapToObj(i -> binder.cast(given.get(i).value(), declared.get(i).type()))
+            .toList();
+    return rows(RecordColumns.alias(item).getSimple(), function.rows(), values, names);
+  }
+
+  /** ROWS FROM: a full join of the functions by the numbers of their rows. */
+  private FromBinder.Bound sideBySide(SqlCall item, boolean ordinality) {
+    Expressions make = binder.make();
+    Relation rows = algebra.oneRow();
+    RexNode number = null;
+    List<Column> columns = new ArrayList<>();
+    for (SqlNode function : item.getOperandList()) {
+      FromBinder.Bound next = new FromBinder(queries, scope).bind(function);
+      RexNode counted = WindowBinder.ranking(make, WindowFunction.ROW_NUMBER, List.of(), List.of());
+      RexInputRef own = algebra.newColumn(make.type(DataType.BIGINT, true));
+      Relation numbered = algebra.extend(next.rows(), Map.of(counted, own));
+      columns.addAll(next.names().nullable(make.types()).columns());
+      if (number == null) {
+        rows = numbered;
+        number = own;
+      } else {
+        RexNode equal = binder.comparisons().compare(SqlKind.EQUALS, number, own, item);
+        rows = algebra.join(rows, numbered, JoinRelType.FULL, equal);
+        number = make.coalesce(List.of(number, own));
+      }
+    }
+    if (ordinality) {
+      columns.add(new Column("ordinality", Objects.requireNonNull(number)));
+    }
+    return rows(
+        columns.getFirst().name(),
+        rows,
+        columns.stream().map(Column::value).toList(),
+        columns.stream().map(Column::name).toList());
+  }
+
+  private FromBinder.Bound rows(
+      String alias, Relation input, List<RexNode> values, List<String> names) {
+    return rows(
+        alias,
+        new BoundQuery(
+            algebra.project(input, values, null),
+            names.stream().map(BoundQuery.Output::new).toList()),
+        false);
   }
 
   private FromBinder.Bound function(SqlCall call, boolean ordinality) {

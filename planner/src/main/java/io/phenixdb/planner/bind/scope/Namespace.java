@@ -4,6 +4,9 @@ import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
@@ -79,5 +82,26 @@ public record Namespace(List<Source> sources, List<Column> columns) {
         .flatMap(source -> source.columns().stream())
         .anyMatch(column ->
             column.value() instanceof RexInputRef reference && ids.get(reference.getIndex()));
+  }
+
+  /** The same names, but unqualified ones do not find a column of one item that another has too. */
+  public Namespace preferringOthersTo(String alias) {
+    Map<Boolean, List<Column>> ofItem =
+        sources.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    source -> source.alias().equals(alias),
+                    Collectors.flatMapping(
+                        source -> source.columns().stream(), Collectors.toList())));
+    Set<String> others =
+        ofItem.getOrDefault(false, List.of()).stream()
+            .map(Column::name)
+            .collect(Collectors.toSet());
+    List<Column> own = ofItem.getOrDefault(true, List.of());
+    return new Namespace(
+        sources,
+        columns.stream()
+            .filter(column -> !others.contains(column.name()) || !own.contains(column))
+            .toList());
   }
 }

@@ -68,6 +68,11 @@ public record Scope(
     return new Scope(parent, names, other, level, tables, fallback);
   }
 
+  /** The same scope with other columns. */
+  public Scope with(Namespace other) {
+    return new Scope(parent, other, clause, level, tables, fallback);
+  }
+
   /** The same scope with further names. */
   public Scope with(Fallback other) {
     return new Scope(parent, names, clause, level, tables, other);

@@ -49,28 +49,27 @@ record StoredQuery(String sql, List<ResultColumn> columns, Set<QualifiedName> re
   /**
    * The names of the columns.
    *
-   * @param listed those that the statement gives, or null
+   * @param listed those that the statement gives to the first columns, or null
    * @param query where to point to when the query's own names do not fit
    * @throws io.phenixdb.storage.error.DatabaseException 42701 when two are the same
    */
   List<String> names(@Nullable SqlNodeList listed, SqlNode query) {
     List<String> names = new ArrayList<>();
-    if (listed == null) {
-      columns.forEach(column -> names.add(column.label()));
-    } else {
+    if (listed != null) {
       listed.forEach(node -> names.add(CatalogNames.last((SqlIdentifier) node)));
-      if (names.size() != columns.size()) {
+      if (names.size() > columns.size()) {
         throw StatementErrors.at(
             listed,
             SqlState.SYNTAX_ERROR,
             "the query has " + columns.size() + " columns and the list names " + names.size());
       }
     }
+    columns.stream().skip(names.size()).forEach(column -> names.add(column.label()));
     Set<String> seen = new HashSet<>();
     for (int i = 0; i < names.size(); i++) {
       if (!seen.add(names.get(i))) {
         throw StatementErrors.at(
-            listed == null ? query : listed.get(i),
+            listed == null || i >= listed.size() ? query : listed.get(i),
             SqlState.DUPLICATE_COLUMN,
             "column \"" + names.get(i) + "\" appears twice in the view; give one an alias");
       }

@@ -153,7 +153,7 @@ public final class CreateTablePlanner {
     String queryText = CanonicalText.of(qualified);
     List<ResultColumn> results = scope.queries().columns(query);
     List<SqlIdentifier> names = statement.queryColumns();
-    if (!names.isEmpty() && names.size() != results.size()) {
+    if (names.size() > results.size()) {
       throw StatementErrors.at(
           statement,
           SqlState.SYNTAX_ERROR,
@@ -161,8 +161,8 @@ public final class CreateTablePlanner {
     }
     TableDraft draft = new TableDraft(scope.newId(), name);
     for (int i = 0; i < results.size(); i++) {
-      SqlNode place = names.isEmpty() ? statement : names.get(i);
-      String column = names.isEmpty() ? results.get(i).label() : CatalogNames.last(names.get(i));
+      SqlNode place = i >= names.size() ? statement : names.get(i);
+      String column = i >= names.size() ? results.get(i).label() : CatalogNames.last(names.get(i));
       ColumnPlanner.requireNewName(draft, place, column);
       draft.addColumns(List.of(column), List.of(results.get(i)));
     }

@@ -73,7 +73,9 @@ final class ForeignKeyPlanner {
 
   private boolean isNameOf(TableDraft draft, TableConstraint.Reference reference) {
     return CatalogNames.last(reference.table()).equals(draft.name.name())
-        && scope.names().created(reference.table()).equals(draft.name);
+        && (scope.names().created(reference.table()).equals(draft.name)
+            || (reference.table().isSimple()
+                && draft.name.schema().equals(scope.context().temporarySchema())));
   }
 
   private static List<Integer> targets(
