@@ -38,8 +38,6 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return nonReserved;
   }
 
-
-
   /** Returns whether a join goes on here with one more table. */
   boolean joinAhead() {
     return switch (kind(1)) {

@@ -11,6 +11,8 @@ import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -122,8 +124,7 @@ final class Subqueries {
     ImmutableList.Builder<RexNode> operands = ImmutableList.builder();
     List<RexNode> columns = new ArrayList<>();
     for (int i = 0; i < left.size(); i++) {
-      Comparisons.Pair pair =
-          binder.comparisons().comparable(some, left.get(i), rows.column(i), query);
+      Comparisons.Pair pair = comparable(some, left.get(i), rows.column(i), query);
       operands.add(pair.left());
       columns.add(pair.right());
     }
@@ -134,6 +135,17 @@ final class Subqueries {
             ? RexSubQuery.in(right, operands.build())
             : RexSubQuery.some(right, operands.build(), SqlStdOperatorTable.some(some));
     return all ? make.not(any) : any;
+  }
+
+  /** A binary value is sought among numbers by its text, which none of them has. */
+  private Comparisons.Pair comparable(SqlKind kind, RexNode value, RexNode column, SqlNode place) {
+    return kind == SqlKind.EQUALS
+            && Expressions.typeOf(value).kind() == TypeKind.VARBINARY
+            && Expressions.typeOf(column).isNumeric()
+        ? new Comparisons.Pair(
+            binder.coercion().convert(value, DataType.VARCHAR),
+            binder.coercion().convert(column, DataType.VARCHAR))
+        : binder.comparisons().comparable(kind, value, column, place);
   }
 
   /** Calcite compares rows by equality alone. The greatest result counts: FALSE, NULL, TRUE. */

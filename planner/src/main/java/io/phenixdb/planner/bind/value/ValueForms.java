@@ -2,6 +2,7 @@ package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
+import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
@@ -49,6 +50,7 @@ final class ValueForms {
                             "*",
                             functions.call(call.renamed("OCTET_LENGTH")),
                             functions.make().integer(Byte.SIZE)))));
+    forms.put("OCTET_LENGTH", Form.of(1, ValueForms::octetsWithPadding));
     forms.put(
         "QUOTE_NULLABLE",
         Form.of(
@@ -257,5 +259,20 @@ final class ValueForms {
         make.type(
             make.types().createArrayType(make.type(values.getFirst().getType(), false), -1), true),
         values);
+  }
+
+  /** The blanks that pad a CHAR take up bytes. */
+  private static @Nullable RexNode octetsWithPadding(Functions functions, Call call) {
+    if (call.type(0).kind() != TypeKind.CHAR) {
+      return null;
+    }
+    Expressions make = functions.make();
+    RexNode padded =
+        make.call(
+            TextFunction.BLANK_PADDED,
+            DataType.VARCHAR,
+            call.get(0),
+            make.integer(call.type(0).precision()));
+    return functions.declared(call.to(call.name(), padded));
   }
 }
