@@ -1102,6 +1102,18 @@
     |
 ]]></replacevalue>
     </change-template>
+
+    <change-template why="Whole numbers may have underscores, or be hexadecimal, octal or binary.">
+      <replacetoken><![CDATA[< UNSIGNED_INTEGER_LITERAL: (["0"-"9"])+ >]]></replacetoken>
+      <replacevalue><![CDATA[< UNSIGNED_INTEGER_LITERAL: (["0"-"9"])+ >
+|
+    < SPELLED_INTEGER_LITERAL: (["0"-"9"])+ ("_" (["0"-"9"])+)+
+        | "0x" (("_")? <HEXDIGIT>)+ | "0o" (("_")? ["0"-"7"])+ | "0b" (("_")? ["0"-"1"])+ >
+    {
+        matchedToken.kind = UNSIGNED_INTEGER_LITERAL;
+        matchedToken.image = IntegerSpellings.decimal(matchedToken.image);
+    }]]></replacevalue>
+    </change-template>
   </target>
 
   <target name="keep">

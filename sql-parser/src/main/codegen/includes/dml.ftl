@@ -267,6 +267,7 @@ SqlNode NotMatchedAction(Span s, SqlNode condition) :
 {
     SqlNodeList columns = null;
     SqlNodeList values = SqlNodeList.EMPTY;
+    InsertStatement.Overriding overriding = InsertStatement.Overriding.NONE;
     MergeAction.Kind kind;
 }
 {
@@ -276,6 +277,7 @@ SqlNode NotMatchedAction(Span s, SqlNode condition) :
             <DEFAULT_> <VALUES> { values = SqlNodeList.of(SqlStdOperatorTable.DEFAULT.createCall(getPos())); }
         |
             [ columns = ParenthesizedSimpleIdentifierList() ]
+            [ overriding = Overriding() ]
             <VALUES> values = ParenthesizedQueryOrCommaListWithDefault(ExprContext.ACCEPT_NONCURSOR)
         )
     |
@@ -283,6 +285,6 @@ SqlNode NotMatchedAction(Span s, SqlNode condition) :
     )
     {
         return new MergeAction(s.end(this), MergeAction.Match.NOT_MATCHED, condition, kind, SqlNodeList.EMPTY,
-            columns, values);
+            columns, values).with(overriding);
     }
 }

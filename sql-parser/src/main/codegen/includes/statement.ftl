@@ -68,6 +68,9 @@ SqlNode SqlStmt() :
     |
         statement = TransactionStatement()
     |
+        LOOKAHEAD({ wordAhead("ABORT") })
+        statement = TransactionStatement()
+    |
         statement = SetStatement()
     |
         statement = ResetStatement()

@@ -18,6 +18,10 @@ Statement TransactionStatement() :
     chain = Chain()
     { return new CommitTransaction(s.end(this), chain); }
 |
+    LOOKAHEAD({ wordAhead("ABORT") })
+    SimpleIdentifier() { s = span(); } [ <TRANSACTION> | <WORK> ] chain = Chain()
+    { return new RollbackTransaction(s.end(this), null, chain); }
+|
     <ROLLBACK> { s = span(); } [ <TRANSACTION> | <WORK> ]
     (
         <TO> [ LOOKAHEAD(2) <SAVEPOINT> ] name = SimpleIdentifier()

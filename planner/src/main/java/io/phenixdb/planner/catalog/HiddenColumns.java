@@ -61,6 +61,7 @@ public final class HiddenColumns {
   /** The hidden column that a name stands for if no other column has it; else null. */
   public static @Nullable String calledBy(String name) {
     return switch (name) {
+      case "ctid" -> ROW_ID;
       case "tableoid" -> SystemTable.TABLE_OID;
       case "row_start" -> SystemVersioning.START;
       case "row_end" -> SystemVersioning.END;

@@ -10,6 +10,7 @@ import io.phenixdb.planner.catalog.BaseTable;
 import io.phenixdb.planner.catalog.ReadGuard;
 import io.phenixdb.planner.catalog.Scans;
 import io.phenixdb.planner.catalog.SystemTableAdapter;
+import io.phenixdb.planner.catalog.WorkingTable;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.ExpressionBuilder;
@@ -38,6 +39,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalProject;
@@ -68,6 +70,9 @@ final class CatalogRelations implements Relations {
    * statement's text must not name these tables: some bypass a view's WHERE.
    */
   private @Nullable String ownSchema;
+
+  private @Nullable Map<String, RelNode> computedOnce;
+  private int computedOnceCount;
 
   /**
    * The relations of a statement.
@@ -116,6 +121,30 @@ final class CatalogRelations implements Relations {
   @Override
   public <T> T describing(Supplier<T> binding) {
     return user.describing(binding);
+  }
+
+  @Override
+  public @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows) {
+    Map<String, RelNode> queries = computedOnce;
+    if (queries == null || user.isDescribing()) {
+      return null;
+    }
+    String table = name + "$once" + ++computedOnceCount;
+    queries.put(table, rows);
+    RelDataType row = rows.getRowType();
+    return () ->
+        WorkingTable.scan(cluster, table, RelOptUtil.getFieldTypeList(row), row.getFieldNames());
+  }
+
+  /** Binds a query, and adds what must be computed before it to a map by working table. */
+  BoundQuery collecting(Map<String, RelNode> before, Supplier<BoundQuery> binding) {
+    Map<String, RelNode> outer = computedOnce;
+    computedOnce = before;
+    try {
+      return binding.get();
+    } finally {
+      computedOnce = outer;
+    }
   }
 
   /** A query that sees nothing of the one around it. */

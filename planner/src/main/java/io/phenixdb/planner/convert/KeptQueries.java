@@ -2,6 +2,7 @@ package io.phenixdb.planner.convert;
 
 import io.phenixdb.planner.command.PlannedStatement.Query;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.syntax.ChangingQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -39,6 +39,7 @@ import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -246,9 +247,16 @@ public final class StatementScope implements QueryPlanning {
         query,
         this,
         body -> {
+          Map<String, RelNode> before = new LinkedHashMap<>();
           BoundQuery bound =
-              ResultColumns.shown(binding.apply(withNames(body)), binder.expressions());
-          PhysicalPlan plan = plan(bound.rel());
+              ResultColumns.shown(
+                  relations.collecting(before, () -> binding.apply(withNames(body))),
+                  binder.expressions());
+          if (bound.columns().isEmpty()) {
+            throw StatementErrors.unsupported(
+                body, "only a subquery can have an empty select list", "write SELECT 1");
+          }
+          PhysicalPlan plan = plan(before, bound.rel());
           return new PlannedStatement.Query(
               plan, ResultColumns.of(bound, plan, context.catalog()), parameters());
         });
@@ -269,6 +277,12 @@ public final class StatementScope implements QueryPlanning {
   @Override
   public QueryPlanning in(PlanningContext other) {
     return new StatementScope(other, graphs, constants);
+  }
+
+  private PhysicalPlan plan(Map<String, RelNode> before, RelNode rel) {
+    List<PhysicalPlan.NamedQuery> first = new ArrayList<>();
+    before.forEach((name, rows) -> first.add(new PhysicalPlan.NamedQuery(name, plan(rows))));
+    return first.isEmpty() ? plan(rel) : new PhysicalPlan.WithQueries(first, plan(rel));
   }
 
   private PhysicalPlan plan(RelNode rel) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.dml;
 
 import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.planner.bind.expression.SetFunctions;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
@@ -9,6 +10,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.PlanNotes;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -67,7 +69,7 @@ final class InsertPlanner {
 
     List<Integer> identities = new ArrayList<>();
     for (int ordinal : columns) {
-      if (isIdentity(ordinal) && !isOverridden(ordinal)) {
+      if (isIdentity(ordinal) && !target.isOverridden(ordinal, statement.overriding())) {
         identities.add(ordinal);
       }
     }
@@ -119,6 +121,11 @@ final class InsertPlanner {
     }
     SqlNode source = statement.getSource();
     if (source.getKind() == SqlKind.VALUES && source instanceof SqlBasicCall rows) {
+      if (rows.operandCount() == 1 && SetFunctions.areCalledIn(rows)) {
+        SqlNodeList items =
+            SqlNodeList.of(rows.getParserPosition(), rows.<SqlCall>operand(0).getOperandList());
+        return query(Selects.of(rows.getParserPosition(), items, null, null));
+      }
       PhysicalPlan direct = rows(rows);
       if (direct != null) {
         return direct;
@@ -140,7 +147,7 @@ final class InsertPlanner {
         if (i >= items.size() || items.get(i).getKind() == SqlKind.DEFAULT) {
           rowSlots.add(scalars.add(target.defaultValue(columns.get(i), scope)));
         } else {
-          rejectAlways(columns.get(i), items.get(i));
+          target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
           rowSlots.add(scalars.add(items.get(i), column.type()));
         }
       }
@@ -161,11 +168,6 @@ final class InsertPlanner {
     return target.definition().columns().get(ordinal).identity() != IdentityKind.NONE;
   }
 
-  /** Whether the value that the text gives a column does not count. */
-  private boolean isOverridden(int ordinal) {
-    return statement.overriding() == InsertStatement.Overriding.USER_VALUE && isIdentity(ordinal);
-  }
-
   /** A row may give fewer values than the table has columns when the text names no columns. */
   private void checkCount(int given, SqlNode row) {
     boolean named = statement.getTargetColumnList() != null;
@@ -177,27 +179,15 @@ final class InsertPlanner {
     }
   }
 
-  private void rejectAlways(int ordinal, SqlNode node) {
-    target.requireWritable(ordinal, node);
-    ColumnDefinition column = target.definition().columns().get(ordinal);
-    if (statement.overriding() == InsertStatement.Overriding.NONE
-        && column.identity() == IdentityKind.ALWAYS) {
-      throw StatementErrors.at(
-          node,
-          SqlState.GENERATED_ALWAYS,
-          "column "
-              + column.name()
-              + " is GENERATED ALWAYS: leave it out, or write OVERRIDING SYSTEM VALUE");
-    }
-  }
-
   /** All columns of the table in order: the given ones, defaults for the rest. */
   private List<Expression> fullRow(List<Expression> given) {
     List<Expression> row = new ArrayList<>();
     for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
       int position = columns.indexOf(ordinal);
       row.add(
-          position >= 0 && position < given.size() && !isOverridden(ordinal)
+          position >= 0
+                  && position < given.size()
+                  && !target.isOverridden(ordinal, statement.overriding())
               ? given.get(position)
               : target.defaultValue(ordinal, scope));
     }
@@ -227,7 +217,7 @@ final class InsertPlanner {
     checkCount(plan.columns().size(), source);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < plan.columns().size(); i++) {
-      rejectAlways(columns.get(i), source);
+      target.requireInsertable(columns.get(i), statement.overriding(), source);
       row.add(new Expression.Column(i, plan.columns().get(i).type()));
     }
     return new PhysicalPlan.Project(plan, typed(fullRow(row)), tableColumns(), plan.notes());

@@ -312,7 +312,12 @@ final class MergePlanner {
     if (!given || action.values().get(position).getKind() == SqlKind.DEFAULT) {
       return null;
     }
-    target.requireWritable(ordinal, action.values().get(position));
-    return action.values().get(position);
+    SqlNode value = action.values().get(position);
+    if (action.kind() == MergeAction.Kind.REMAINDER) {
+      target.requireWritable(ordinal, value);
+      return value;
+    }
+    target.requireInsertable(ordinal, action.overriding(), value);
+    return target.isOverridden(ordinal, action.overriding()) ? null : value;
   }
 }

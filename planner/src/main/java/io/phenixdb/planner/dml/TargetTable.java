@@ -1,6 +1,7 @@
 package io.phenixdb.planner.dml;
 
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.convert.StatementScope;
@@ -353,5 +354,25 @@ record TargetTable(
                 || definition.checks().stream()
                     .noneMatch(own -> own.notValid() && own.name().equals(check.name())))
         .toList();
+  }
+
+  /** Raises an error unless an INSERT may give a column a value. */
+  void requireInsertable(int ordinal, InsertStatement.Overriding overriding, SqlNode value) {
+    requireWritable(ordinal, value);
+    ColumnDefinition column = definition.columns().get(ordinal);
+    if (overriding == InsertStatement.Overriding.NONE && column.identity() == IdentityKind.ALWAYS) {
+      throw StatementErrors.at(
+          value,
+          SqlState.GENERATED_ALWAYS,
+          "column "
+              + column.name()
+              + " is GENERATED ALWAYS: leave it out, or write OVERRIDING SYSTEM VALUE");
+    }
+  }
+
+  /** Whether the value that an INSERT gives a column does not count. */
+  boolean isOverridden(int ordinal, InsertStatement.Overriding overriding) {
+    return overriding == InsertStatement.Overriding.USER_VALUE
+        && definition.columns().get(ordinal).identity() != IdentityKind.NONE;
   }
 }

@@ -8,6 +8,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PathOutput;
 import io.phenixdb.planner.physical.PathOutput.Place;
 import io.phenixdb.planner.physical.PathSpecification.Step;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.HashSet;
@@ -93,7 +94,11 @@ final class GroupAggregates {
     if (call.operand(0) instanceof SqlIdentifier id && id.isSimple()) {
       return new Found(link, count(call, function, distinct, place, hops));
     }
-    List<Step> values = steps.values(element, call.operand(0));
+    SqlNode value = call.operand(0);
+    List<Step> values =
+        steps.values(
+            element,
+            function == AggregateFunction.LISTAGG ? Assigned.to(DataType.VARCHAR, value) : value);
     DataType type = type(call, values);
     return new Found(
         link,

@@ -54,6 +54,7 @@ public final class MergeAction extends SyntaxNode {
   private final SqlNodeList assignments;
   private final @Nullable SqlNodeList columns;
   private final SqlNodeList values;
+  private InsertStatement.Overriding overriding = InsertStatement.Overriding.NONE;
 
   /** Creates the node. */
   public MergeAction(
@@ -103,6 +104,19 @@ public final class MergeAction extends SyntaxNode {
     return values;
   }
 
+  /** Returns what an INSERT does with its values for identity columns. */
+  public InsertStatement.Overriding overriding() {
+    return overriding;
+  }
+
+  /** Returns a copy with an OVERRIDING clause. */
+  public MergeAction with(InsertStatement.Overriding clause) {
+    MergeAction copy =
+        new MergeAction(getParserPosition(), match, condition, kind, assignments, columns, values);
+    copy.overriding = clause;
+    return copy;
+  }
+
   @Override
   public String title() {
     return "WHEN";
@@ -116,18 +130,19 @@ public final class MergeAction extends SyntaxNode {
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new MergeAction(
-        position,
-        match,
-        children.findNode(0),
-        kind,
-        children.list(1),
-        children.findList(2),
-        children.list(3));
+            position,
+            match,
+            children.findNode(0),
+            kind,
+            children.list(1),
+            children.findList(2),
+            children.list(3))
+        .with(overriding);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(match, kind);
+    return List.of(match, kind, overriding);
   }
 
   @Override
@@ -140,6 +155,9 @@ public final class MergeAction extends SyntaxNode {
       Texts.commaList(writer, assignments);
     } else if (kind == Kind.INSERT) {
       Texts.listClause(writer, "", columns);
+      if (overriding != InsertStatement.Overriding.NONE) {
+        writer.keyword("OVERRIDING " + overriding.name().replace('_', ' '));
+      }
       Texts.listClause(writer, "VALUES", values);
     }
   }

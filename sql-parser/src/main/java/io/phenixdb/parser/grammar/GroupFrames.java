@@ -42,9 +42,13 @@ public final class GroupFrames {
         : withOffset(bound, offset.min(BigDecimal.valueOf(MARK)).add(BigDecimal.valueOf(MARK)));
   }
 
-  /** The bound of a frame of ROWS with an offset that cannot be taken for a marked one. */
+  /**
+   * The bound of a frame of ROWS, with an offset beyond the marked ones made smaller than them.
+   * Marked offsets stay, because stored views write GROUPS that way.
+   */
   static @Nullable SqlNode limited(@Nullable SqlNode bound) {
-    return bound != null && isMarked(bound)
+    BigDecimal offset = bound != null && hasOffset(bound) ? offset(bound) : null;
+    return bound != null && offset != null && offset.compareTo(BigDecimal.valueOf(2 * MARK)) > 0
         ? withOffset(bound, BigDecimal.valueOf(MARK - 1))
         : bound;
   }

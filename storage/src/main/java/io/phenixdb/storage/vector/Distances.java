@@ -90,7 +90,7 @@ public final class Distances {
 
   /** Cosine similarity within [-1, 1] from its parts; NaN when a norm is zero. */
   static double cosine(float dot, float squaredNormA, float squaredNormB) {
-    double norms = Math.sqrt(squaredNormA) * Math.sqrt(squaredNormB);
+    double norms = Math.sqrt((double) squaredNormA * squaredNormB);
     if (norms == 0) {
       return Double.NaN;
     }

@@ -69,8 +69,12 @@ final class CallBinder {
     if (SetFunctions.has(name)) {
       return inSelectList(call, scope);
     }
+    boolean known = Functions.has(name);
     if (call.getFunctionQuantifier() != null
         || call.getOperandList().stream().anyMatch(SqlNodeList.class::isInstance)) {
+      if (!known) {
+        throw OverloadResolver.undefined(name, List.of(), call, null);
+      }
       throw StatementErrors.at(
           call,
           SqlState.WRONG_OBJECT_TYPE,
@@ -89,7 +93,7 @@ final class CallBinder {
         binder.bind(
             arranged.getOperandList().stream().filter(Objects::nonNull).toList(),
             CONDITIONAL.contains(name) ? scope.conditional() : scope);
-    if (!Functions.has(name) || !isBuiltInSchema(call)) {
+    if (!known || !isBuiltInSchema(call)) {
       return notBuiltIn(call, arguments);
     }
     return binder

@@ -19,6 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -203,5 +204,14 @@ public final class SetFunctions {
                 member.apply(object, "channel"),
                 member.apply(object, "payload"),
                 binder.coercion().convert(member.apply(object, "session_id"), DataType.BIGINT)));
+  }
+
+  /** Whether the one row of a VALUES calls a set-returning function outside of subqueries. */
+  public static boolean areCalledIn(SqlCall call) {
+    return call.getOperandList().stream()
+        .anyMatch(operand ->
+            operand instanceof SqlCall inner
+                && !inner.isA(SqlKind.QUERY)
+                && (has(CallBinder.nameOf(inner)) || areCalledIn(inner)));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.query;
 
+import io.phenixdb.planner.bind.expression.ExpressionBinder;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Clause;
 import io.phenixdb.planner.bind.scope.Scope;
@@ -7,6 +8,7 @@ import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.catalog.WorkingTable;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.syntax.ChangingQueries;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.SqlState;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -32,6 +35,7 @@ import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Binds WITH. A named query is bound anew for each reference to it, as a view is. Confined to one
@@ -43,6 +47,7 @@ final class CommonTables {
 
   private final QueryBinder queries;
   private final Map<String, Integer> workingTables = new HashMap<>();
+  private int openRecursions;
 
   CommonTables(QueryBinder queries) {
     this.queries = queries;
@@ -51,13 +56,24 @@ final class CommonTables {
   /** A query behind a WITH clause. */
   BoundQuery bind(SqlWith with, Scope scope, Function<Scope, BoundQuery> body) {
     List<Named> named = new ArrayList<>();
-    BoundQuery query = body.apply(define(with.withList, scope, named));
+    Scope inner = define(with.withList, scope, named);
+    named.forEach(table -> table.once = mustRunOnce(table.item, with));
+    BoundQuery query = body.apply(inner);
     /* What nothing reads must be valid too, and its parameters need types. */
     named.reversed().stream()
         .filter(table -> !table.read)
         .forEach(table ->
             queries.expressions().relations().describing(() -> table.read(table.item.name, scope)));
     return query;
+  }
+
+  /** Whether several references would otherwise see different rows. */
+  private static boolean mustRunOnce(SqlWithItem item, SqlWith with) {
+    return ChangingQueries.isOne(item.query)
+        && RelationNames.in(with).stream()
+                .filter(name -> name.names.equals(item.name.names))
+                .count()
+            > 1;
   }
 
   /** The scope in which the names of a WITH clause are known. */
@@ -87,6 +103,8 @@ final class CommonTables {
     private Scope scope;
     private boolean read;
     private boolean binding;
+    private boolean once;
+    private @Nullable Supplier<BoundQuery> computed;
 
     private Named(SqlWithItem item, Scope scope) {
       this.item = item;
@@ -103,6 +121,9 @@ final class CommonTables {
                 + item.name
                 + " must have the form: first part UNION [ALL] recursive part");
       }
+      if (computed != null) {
+        return computed.get();
+      }
       read = true;
       binding = true;
       try {
@@ -110,10 +131,26 @@ final class CommonTables {
             item.recursive.booleanValue()
                 && RelationNames.in(item.query).stream()
                     .anyMatch(name -> name.names.equals(item.name.names));
-        return renamed(recursive ? recursion(item.query, scope) : queries.bind(item.query, scope));
+        BoundQuery query =
+            renamed(recursive ? recursion(item.query, scope) : queries.bind(item.query, scope));
+        return once ? computedOnce(query) : query;
       } finally {
         binding = false;
       }
+    }
+
+    /** A query that reads the row of an outer query, or a recursion's last step, runs each time. */
+    private BoundQuery computedOnce(BoundQuery query) {
+      ExpressionBinder binder = queries.expressions();
+      Supplier<RelNode> rows =
+          binder.algebra().isCorrelated(query.rel()) || openRecursions > 0
+              ? null
+              : binder.relations().computeOnce(item.name.getSimple(), query.rel());
+      if (rows == null) {
+        return query;
+      }
+      computed = () -> new BoundQuery(rows.get(), query.columns());
+      return computed.get();
     }
 
     private BoundQuery renamed(BoundQuery query) {
@@ -144,9 +181,14 @@ final class CommonTables {
             "ORDER BY, LIMIT and OFFSET are not supported in a recursive query",
             "put them into the query that reads it");
       }
-      return query.getKind() == SqlKind.UNION
-          ? repeated((SqlCall) query, around)
-          : queries.bind(query, around);
+      openRecursions++;
+      try {
+        return query.getKind() == SqlKind.UNION
+            ? repeated((SqlCall) query, around)
+            : queries.bind(query, around);
+      } finally {
+        openRecursions--;
+      }
     }
 
     /** The recursive part is bound again while its columns are wider than those that it reads. */

@@ -141,6 +141,11 @@ public final class Algebra {
     return new Relation(project(input, values, names), ids);
   }
 
+  /** Whether an operator reads columns of a query around it. */
+  public boolean isCorrelated(RelNode rel) {
+    return !outer.in(rel).isEmpty();
+  }
+
   /** Whether the right side of a join reads columns of the left side. */
   public boolean isLateral(Relation left, Relation right) {
     return outer.mayRead(left.ids())

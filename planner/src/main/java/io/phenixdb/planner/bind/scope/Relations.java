@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -29,6 +30,13 @@ public interface Relations {
 
   /** A query whose graph patterns, files and history clauses have become tables and queries. */
   SqlNode prepared(SqlNode query);
+
+  /**
+   * Has the rows of a query computed once, before the statement's result.
+   *
+   * @return gives an operator that reads them; null where the statement cannot do that
+   */
+  @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows);
 
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();

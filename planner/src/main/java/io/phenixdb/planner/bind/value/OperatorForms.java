@@ -97,6 +97,7 @@ final class OperatorForms {
         functions.coercion().like(call.get(0), functions.make().type(DataType.DOUBLE, false));
     DataType type = typeOf(value);
     if (!type.isNumeric()
+        && !Casts.isText(type)
         && !Casts.isInterval(type)
         && !type.is(ExtendedKind.INTERVAL)
         && type.kind() != TypeKind.NULL) {

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.convert;
+package io.phenixdb.planner.syntax;
 
 import java.util.Locale;
 import java.util.Set;
