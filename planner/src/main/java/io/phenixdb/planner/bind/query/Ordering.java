@@ -116,14 +116,14 @@ final class Ordering {
           LogicalSort.create(
               rel, collation(query.keys()), known(skipped, offset), known(limit, fetch));
     }
-    int width = query.outputs().size();
+    int width = Math.max(1, query.outputs().size());
     if (rel.getRowType().getFieldCount() > width) {
       Relation rows = algebra.relation(rel);
       rel =
           algebra.project(
               rows,
               rows.columns().subList(0, width),
-              query.outputs().stream().map(BoundQuery.Output::name).toList());
+              query.outputs().isEmpty() ? null : query.outputs().stream().map(BoundQuery.Output::name).toList());
     }
     return new BoundQuery(rel, query.outputs());
   }

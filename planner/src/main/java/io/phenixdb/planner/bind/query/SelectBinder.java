@@ -201,6 +201,11 @@ final class SelectBinder {
     List<RexNode> columns = new ArrayList<>(values);
     List<@Nullable String> names =
         new ArrayList<>(outputs.stream().map(BoundQuery.Output::name).toList());
+    if (columns.isEmpty()) {
+      /* Calcite's operators need a column, which no name refers to. */
+      columns.add(make.truth(true));
+      names.add(null);
+    }
     List<RelFieldCollation> keys = new ArrayList<>();
     for (OrderKey key : order) {
       if (!columns.contains(key.value())) {

@@ -38,13 +38,6 @@ final class SetOperations {
     List<BoundQuery> inputs =
         operands.stream().map(operand -> queries.bind(operand, scope, true)).toList();
     List<RelNode> rels = unified(inputs, call);
-    boolean empty = inputs.getFirst().columns().isEmpty();
-    if (empty) {
-      /* Rows without columns are all equal, as those with one constant are. */
-      List<RexNode> constant = List.of(queries.expressions().make().truth(true));
-      rels =
-          rels.stream().map(rel -> algebra.project(algebra.relation(rel), constant, null)).toList();
-    }
     boolean all = ((SqlSetOperator) call.getOperator()).isAll();
     RelNode rel =
         switch (call.getKind()) {
@@ -53,7 +46,7 @@ final class SetOperations {
           default -> LogicalMinus.create(rels, all);
         };
     return new BoundQuery(
-        empty ? algebra.project(algebra.relation(rel), List.of(), null) : rel,
+        rel,
         inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
   }
 
@@ -78,6 +71,9 @@ final class SetOperations {
           place,
           SqlState.SYNTAX_ERROR,
           "each " + place.getKind() + " query must have the same number of columns");
+    }
+    if (width == 0) {
+      return inputs.stream().map(BoundQuery::rel).toList();
     }
     List<Relation> rows = inputs.stream().map(input -> algebra.relation(input.rel())).toList();
     List<List<RexNode>> values =

@@ -94,6 +94,13 @@ final class TableFunctions {
     FromBinder.Bound function = bind(item.operand(0));
     List<Column> given = function.names().columns();
     List<RecordColumns.Column> declared = RecordColumns.columns(item);
+    if (function.names().sources().getFirst().scalar()) {
+      throw StatementErrors.at(
+          item,
+          SqlState.SYNTAX_ERROR,
+          "only a function that returns records takes columns with types",
+          "write the names of the columns alone");
+    }
     if (given.size() != declared.size()) {
       throw StatementErrors.at(
           item,

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query as relational algebra.
  *
- * @param columns one for each field of the operator's rows
+ * @param columns one for each field of the operator's rows; none for an empty select list, whose
+ *     operator has one constant field
  */
 public record BoundQuery(RelNode rel, List<Output> columns) {
   /**
@@ -40,7 +41,7 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
   /** Copies the list. */
   public BoundQuery {
     columns = List.copyOf(columns);
-    assert columns.size() == rel.getRowType().getFieldCount() : columns + " of " + rel;
+    assert Math.max(1, columns.size()) == rel.getRowType().getFieldCount() : columns + " of " + rel;
   }
 
   /** The names of the columns. */
