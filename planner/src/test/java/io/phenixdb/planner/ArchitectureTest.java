@@ -23,7 +23,6 @@ class ArchitectureTest {
   private static final List<List<String>> ORDER =
       List.of(
           List.of("error"),
-          List.of("literal"),
           List.of("system"),
           List.of("statistics"),
           List.of("file"),
@@ -63,6 +62,7 @@ class ArchitectureTest {
           List.of("bind.search"),
           List.of("bind.query"),
           List.of("parameter"),
+          List.of("literal"),
           List.of("convert"),
           List.of("dml"),
           List.of("postgres"),

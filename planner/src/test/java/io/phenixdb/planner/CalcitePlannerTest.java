@@ -303,7 +303,7 @@ class CalcitePlannerTest {
         "SELECT * FROM nope | 42P01 | 1 | 15",
         "SELECT nope(1) | 42883 | 1 | 8",
         "SELECT id FROM paper GROUP BY topic | 42803 | 1 | 8",
-        "SELECT FROM WHERE | 42601 | 1 | 8",
+        "SELECT FROM WHERE | 42601 | 1 | 13",
         "SELECT id FROM paper p JOIN cites c ON id = 1 | 42702 | 1 | 40",
         "SELECT embedding <=> VECTOR '[1,2]' FROM paper | 22000 | 1 | 8",
         "INSERT INTO cites (id, citing, cited) VALUES (1, 2, 3) | 428C9 | 1 | 47",

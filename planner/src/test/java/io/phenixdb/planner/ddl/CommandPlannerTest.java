@@ -149,7 +149,7 @@ final class CommandPlannerTest {
         "42601 | CREATE VECTOR INDEX i ON paper (embedding) WITH TARGET ACCURACY 101",
         "42703 | CREATE VIEW v AS SELECT nothing FROM paper",
         "42701 | CREATE VIEW v AS SELECT id, id FROM paper",
-        "42601 | CREATE VIEW v (a) AS SELECT id, topic FROM paper",
+        "42601 | CREATE VIEW v (a, b, c) AS SELECT id, topic FROM paper",
         "42P02 | CREATE VIEW v AS SELECT id FROM paper WHERE id = ?",
         "42601 | CREATE SEQUENCE q INCREMENT BY 0",
         "22023 | CREATE SEQUENCE q MINVALUE 10 START WITH 5",

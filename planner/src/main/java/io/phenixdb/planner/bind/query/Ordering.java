@@ -123,7 +123,9 @@ final class Ordering {
           algebra.project(
               rows,
               rows.columns().subList(0, width),
-              query.outputs().isEmpty() ? null : query.outputs().stream().map(BoundQuery.Output::name).toList());
+              query.outputs().isEmpty()
+                  ? null
+                  : query.outputs().stream().map(BoundQuery.Output::name).toList());
     }
     return new BoundQuery(rel, query.outputs());
   }

@@ -46,8 +46,7 @@ final class SetOperations {
           default -> LogicalMinus.create(rels, all);
         };
     return new BoundQuery(
-        rel,
-        inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
+        rel, inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
   }
 
   /** A chain of one kind of UNION is one operation, so that all of its inputs decide the types. */
