@@ -44,6 +44,10 @@ Statement CreateOtherStatement(Span s) :
         [ <GLOBAL> | <LOCAL> ] SimpleIdentifier()
         statement = CreateTableStatement(s, true)
     |
+        LOOKAHEAD({ temporaryAhead(SEQUENCE) })
+        [ <GLOBAL> | <LOCAL> ] SimpleIdentifier()
+        statement = CreateSequenceStatement(s, true)
+    |
         LOOKAHEAD({ wordAhead("UNLOGGED") && getToken(2).kind == TABLE })
         SimpleIdentifier()
         statement = CreateTableStatement(s, false)
@@ -64,7 +68,7 @@ Statement CreateOtherStatement(Span s) :
     |
         statement = CreateDatabaseStatement(s)
     |
-        statement = CreateSequenceStatement(s)
+        statement = CreateSequenceStatement(s, false)
     |
         statement = CreateTierStatement(s)
     |
@@ -189,7 +193,7 @@ Statement CreateSchemaStatement(Span s) :
     { return new CreateSchema(s.end(this), name, ifNotExists); }
 }
 
-Statement CreateSequenceStatement(Span s) :
+Statement CreateSequenceStatement(Span s, boolean temporary) :
 {
     final boolean ifNotExists;
     final SqlIdentifier name;
@@ -198,7 +202,7 @@ Statement CreateSequenceStatement(Span s) :
 {
     <SEQUENCE> ifNotExists = IfNotExists() name = CompoundIdentifier()
     options = SequenceOptionList()
-    { return new CreateSequence(s.end(this), name, ifNotExists, options); }
+    { return new CreateSequence(s.end(this), name, temporary, ifNotExists, options); }
 }
 
 /** TYPE name AS ENUM ('label', ...). */

@@ -11,18 +11,24 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code CREATE SEQUENCE [IF NOT EXISTS] name [options]}. */
+/** {@code CREATE [TEMPORARY] SEQUENCE [IF NOT EXISTS] name [options]}. */
 public final class CreateSequence extends Statement {
 
   private final SqlIdentifier name;
+  private final boolean temporary;
   private final boolean ifNotExists;
   private final SequenceOptions options;
 
   /** Creates the node. */
   public CreateSequence(
-      SqlParserPos position, SqlIdentifier name, boolean ifNotExists, SequenceOptions options) {
+      SqlParserPos position,
+      SqlIdentifier name,
+      boolean temporary,
+      boolean ifNotExists,
+      SequenceOptions options) {
     super(position);
     this.name = name;
+    this.temporary = temporary;
     this.ifNotExists = ifNotExists;
     this.options = options;
   }
@@ -30,6 +36,11 @@ public final class CreateSequence extends Statement {
   /** Returns the name, perhaps with its schema. */
   public SqlIdentifier name() {
     return name;
+  }
+
+  /** Returns whether the sequence ends with its session. */
+  public boolean temporary() {
+    return temporary;
   }
 
   /** Returns whether an existing sequence is no error. */
@@ -54,17 +65,17 @@ public final class CreateSequence extends Statement {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateSequence(position, children.name(0), ifNotExists, options);
+    return new CreateSequence(position, children.name(0), temporary, ifNotExists, options);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(ifNotExists, options);
+    return List.of(temporary, ifNotExists, options);
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    writer.keyword(title());
+    writer.keyword(temporary ? "CREATE TEMPORARY SEQUENCE" : title());
     Texts.wordsIf(ifNotExists, writer, "IF NOT EXISTS");
     Texts.write(writer, name);
     options.write(writer);

@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -33,7 +34,10 @@ public final class SequencePlanner {
 
   /** Plans CREATE SEQUENCE. */
   public Command plan(CreateSequence statement) {
-    QualifiedName name = scope.names().created(statement.name());
+    QualifiedName name =
+        statement.temporary()
+            ? scope.names().createdTemporary(statement.name())
+            : scope.names().created(statement.name());
     if (statement.ifNotExists() && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
@@ -48,7 +52,12 @@ public final class SequencePlanner {
             options,
             type == null ? TypeKind.BIGINT : TypeKind.valueOf(type),
             owner(statement.name(), options, 0));
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateSequence(sequence)));
+    List<CatalogChange> changes = new ArrayList<>();
+    if (statement.temporary() && !scope.names().hasTemporarySchema()) {
+      changes.add(new CatalogChange.CreateSchema(name.schema()));
+    }
+    changes.add(new CatalogChange.CreateSequence(sequence));
+    return DdlScope.changed(statement.title(), changes);
   }
 
   /** Plans ALTER SEQUENCE. */
