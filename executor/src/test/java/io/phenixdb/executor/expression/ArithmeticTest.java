@@ -233,7 +233,8 @@ class ArithmeticTest {
     DataType type = DataType.DOUBLE;
     assertEquals(3.0, value(call(MathFunction.SQRT, type, constant(9.0, type))));
     assertEquals(8.0, value(call(MathFunction.POWER, type, constant(2, type), constant(3, type))));
-    assertFails(SqlState.INVALID_ARGUMENT, call(MathFunction.SQRT, type, constant(-1.0, type)));
+    assertFails(
+        SqlState.INVALID_ARGUMENT_FOR_POWER, call(MathFunction.SQRT, type, constant(-1.0, type)));
     assertFails(SqlState.INVALID_ARGUMENT, call(MathFunction.LN, type, constant(0.0, type)));
     assertFails(SqlState.INVALID_ARGUMENT, call(MathFunction.ASIN, type, constant(2.0, type)));
     assertFails(
@@ -269,12 +270,12 @@ class ArithmeticTest {
   }
 
   @Test
-  void greatestAndLeastAreStrict() {
+  void greatestAndLeastSkipNull() {
     DataType type = DataType.BIGINT;
     Expression[] some = {constant(3L, type), constant(9L, type), constant(-1L, type)};
     assertEquals(9L, value(call(ValueFunction.GREATEST, type, some)));
     assertEquals(-1L, value(call(ValueFunction.LEAST, type, some)));
     assertEquals(
-        null, value(call(ValueFunction.LEAST, type, constant(3L, type), constant(null, type))));
+        3L, value(call(ValueFunction.LEAST, type, constant(3L, type), constant(null, type))));
   }
 }
