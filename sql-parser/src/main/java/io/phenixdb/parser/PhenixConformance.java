@@ -3,7 +3,7 @@ package io.phenixdb.parser;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 import org.apache.calcite.sql.validate.SqlDelegatingConformance;
 
-/** What parser and validator allow beyond the standard, the same for both. */
+/** What the parser allows beyond the standard. */
 public final class PhenixConformance extends SqlDelegatingConformance {
 
   /** The only instance needed. */

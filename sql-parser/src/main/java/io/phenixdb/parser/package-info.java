@@ -4,7 +4,7 @@
  * <p>In: text of at most 16 MiB. Out: Calcite's {@code SqlNode}s for queries and expressions, nodes
  * of our own for everything else, or a {@link io.phenixdb.parser.ParseError}. {@link
  * io.phenixdb.parser.PhenixParser} is the way in, {@link io.phenixdb.parser.CanonicalText} the way
- * back; {@link io.phenixdb.parser.PhenixConformance} is for the validator too.
+ * back.
  *
  * <p>The parser is generated from Calcite's template, patched by {@code
  * src/main/codegen/patch-template.xml} and completed by {@code src/main/codegen/includes}, one file

@@ -1,6 +1,6 @@
 /**
- * {@code TABLE(CHANGES('t', SINCE => ...))}: resolved before validation to a table function that
- * knows its table, and given an operator of its own afterwards.
+ * {@code TABLE(CHANGES('t', SINCE => ...))}: resolved before binding to a table function that knows
+ * its table, and given an operator of its own afterwards.
  *
  * <p>Internal: not part of the public API.
  */

@@ -7,8 +7,8 @@ import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * What the graph packages add to planning: patterns rewritten before validation, table functions,
- * and rules.
+ * What the graph packages add to planning: patterns rewritten before binding, table functions, and
+ * rules.
  */
 public interface GraphSupport {
   /** The statement with each GRAPH_TABLE replaced by a query. */

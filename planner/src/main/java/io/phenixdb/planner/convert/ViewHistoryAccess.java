@@ -158,9 +158,7 @@ final class ViewHistoryAccess {
         || RelationNames.in(text).stream().anyMatch(name -> relationDependsOnReader(name, owner));
   }
 
-  /**
-   * Functions without parentheses, such as CURRENT_USER, are identifiers until they are validated.
-   */
+  /** Functions without parentheses, such as CURRENT_USER, are identifiers until they are bound. */
   private static boolean asksSession(SqlCall call) {
     return isSessionFunction(call.getOperator().getName())
         || call.getOperandList().stream()

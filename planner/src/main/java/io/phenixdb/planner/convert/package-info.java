@@ -1,5 +1,5 @@
 /**
- * From syntax trees to logical plans: one statement's validator, converter and cluster.
+ * From syntax trees to logical plans: one statement's binder, relations and cluster.
  *
  * <p>Internal: not part of the public API.
  */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Expressions of VALUES, each in the type of its column. Parameters and plain literals need no
- * validation; the others are validated together, once a statement.
+ * binding; the others are bound together, once a statement.
  */
 final class ScalarList {
   /** Expressions that are planned together: the cost of each grows with their number. */

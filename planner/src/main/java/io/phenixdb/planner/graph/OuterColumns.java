@@ -32,7 +32,7 @@ record OuterColumns(List<SqlNode> froms, List<SqlNodeList> named, QueryPlanning 
     named = List.copyOf(named);
   }
 
-  /** The type of a column; 0A000 where it cannot be told before the statement is validated. */
+  /** The type of a column; 0A000 where it cannot be told before the statement is bound. */
   DataType type(SqlIdentifier column) {
     for (SqlNode from : froms.reversed()) {
       SqlNode item = item(from, column.names.getFirst());

@@ -31,7 +31,7 @@ import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 
 /**
- * The fixed program of rewrites between a validated query and its lowering.
+ * The fixed program of rewrites between a bound query and its lowering.
  *
  * <ol>
  *   <li>EXISTS and IN become semi-joins; other correlated subqueries become lateral joins; lateral

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * {@code INSERT INTO table [AS alias] [(columns)] {VALUES ... | query | DEFAULT VALUES} [ON
  * CONFLICT ...] [RETURNING ...]}.
  *
- * <p>A {@link SqlInsert} whose {@link #conflict()} and {@link #returning()} are no operands:
- * Calcite's validator does not know them, and visitors must visit them by themselves. DEFAULT
- * VALUES is {@code VALUES (DEFAULT)} with {@link #isDefaultValues()}.
+ * <p>A {@link SqlInsert} whose {@link #conflict()} and {@link #returning()} are not operands, so
+ * visitors must visit them by themselves. DEFAULT VALUES is {@code VALUES (DEFAULT)} with {@link
+ * #isDefaultValues()}.
  */
 public final class InsertStatement extends SqlInsert {
 

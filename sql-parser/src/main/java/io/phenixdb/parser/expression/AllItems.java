@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALL} in {@code GROUP BY ALL} and {@code ORDER BY ALL}: it stands for items of the select
- * list. A planner replaces it before validation.
+ * list.
  */
 public final class AllItems extends SyntaxNode {
 

@@ -1,6 +1,5 @@
 package io.phenixdb.parser.tier;
 
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -10,8 +9,6 @@ import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.util.SqlVisitor;
-import org.apache.calcite.sql.validate.SqlValidator;
-import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
  * {@code TIER_OF(t)}: the name of the tier that holds a row of {@code t}, where {@code t} is the
@@ -31,22 +28,6 @@ public final class TierOfFunction extends SqlFunction {
         null,
         OperandTypes.ANY,
         SqlFunctionCategory.SYSTEM);
-  }
-
-  @Override
-  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
-    RelDataType type = validator.getTypeFactory().createSqlType(SqlTypeName.VARCHAR);
-    validator.setValidatedNodeType(call, type);
-    return type;
-  }
-
-  @Override
-  public void validateCall(
-      SqlCall call,
-      SqlValidator validator,
-      SqlValidatorScope scope,
-      SqlValidatorScope operandScope) {
-    // the operand names a table, no column: there is nothing to look up in the scope's columns
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * {@code table FOR TIER (HOT, WARM)}: a table reference that reads some tiers only.
  *
  * <p>It is a table reference with one hint named {@value #HINT} whose options are the tiers, so
- * that a validator and converter that know nothing of tiers carry it to the table scan.
+ * that it reaches the table scan like any other hint.
  */
 public final class TieredTable extends SqlTableRef {
 

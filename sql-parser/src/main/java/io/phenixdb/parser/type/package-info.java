@@ -1,8 +1,6 @@
 /**
- * Type names: VECTOR, JSON and PostgreSQL's short names. A validator's type factory must implement
- * {@link io.phenixdb.parser.type.ExtendedTypeFactory}; {@code SqlDataTypeSpec.deriveType} then
- * works for every type that the grammar accepts. Unknown names stay {@code
- * SqlUserDefinedTypeNameSpec}s, for the planner to reject.
+ * Type names: VECTOR, JSON and PostgreSQL's short names. Unknown names stay {@code
+ * SqlUserDefinedTypeNameSpec}s, for the binder to resolve.
  *
  * <p>Internal: not part of the public API.
  */

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code FETCH {APPROX | EXACT} FIRST n ROWS ONLY [WITH TARGET ACCURACY percent]}. It stands as the
- * {@code fetch} of a {@code SqlOrderBy}, where a plain FETCH or LIMIT has its count; a planner
- * takes it out before validation.
+ * {@code fetch} of a {@code SqlOrderBy}, where a plain FETCH or LIMIT has its count.
  */
 public final class AccurateFetch extends SyntaxNode {
 

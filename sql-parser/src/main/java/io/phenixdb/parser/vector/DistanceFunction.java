@@ -1,6 +1,5 @@
 package io.phenixdb.parser.vector;
 
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -10,8 +9,6 @@ import org.apache.calcite.sql.type.InferTypes;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlTypeFamily;
-import org.apache.calcite.sql.validate.SqlValidator;
-import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
  * {@code VECTOR_DISTANCE(a, b, COSINE)}: one function for each metric, of the two vectors. Unlike
@@ -36,12 +33,6 @@ public final class DistanceFunction extends SqlFunction {
   /** Returns the metric. */
   public DistanceMetric metric() {
     return metric;
-  }
-
-  @Override
-  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
-    ParameterTypes.inferFromOther(validator, scope, call.operand(0), call.operand(1));
-    return super.deriveType(validator, scope, call);
   }
 
   @Override

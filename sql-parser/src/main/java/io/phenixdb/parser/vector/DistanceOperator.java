@@ -1,15 +1,11 @@
 package io.phenixdb.parser.vector;
 
-import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBinaryOperator;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.InferTypes;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlTypeFamily;
-import org.apache.calcite.sql.validate.SqlValidator;
-import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
  * An infix distance such as {@code a <-> b}: returns DOUBLE, takes operands of any type (the
@@ -39,11 +35,5 @@ public final class DistanceOperator extends SqlBinaryOperator {
   /** Returns the metric. */
   public DistanceMetric metric() {
     return metric;
-  }
-
-  @Override
-  public RelDataType deriveType(SqlValidator validator, SqlValidatorScope scope, SqlCall call) {
-    ParameterTypes.inferFromOther(validator, scope, call.operand(0), call.operand(1));
-    return super.deriveType(validator, scope, call);
   }
 }

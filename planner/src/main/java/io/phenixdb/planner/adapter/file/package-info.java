@@ -1,6 +1,6 @@
 /**
- * {@code FROM 'data.csv'} and {@code FROM read_csv('data.csv', ...)}: resolved before validation to
- * a table function that knows its file, and given an operator of its own afterwards.
+ * {@code FROM 'data.csv'} and {@code FROM read_csv('data.csv', ...)}: resolved before binding to a
+ * table function that knows its file, and given an operator of its own afterwards.
  *
  * <p>Internal: not part of the public API.
  */

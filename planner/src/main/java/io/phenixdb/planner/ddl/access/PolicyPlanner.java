@@ -163,7 +163,7 @@ public final class PolicyPlanner {
     }
     DdlScope.requireNoParameters(node, "a policy");
     SqlNode full = new NameQualifier(scope.names(), scope.catalog()).qualify(node);
-    String text = CanonicalText.of(full); // before validation, which may rewrite the tree
+    String text = CanonicalText.of(full); // before binding, which may rewrite the tree
     SqlSelect values =
         Selects.of(
             SqlParserPos.ZERO,

@@ -119,7 +119,7 @@ public final class TierPolicyPlanner {
     assert refused == null : refused;
     String name = table.name().name();
     SqlNode bare = Objects.requireNonNull(node.accept(new UnqualifiedColumns(name)));
-    String text = CanonicalText.of(bare); // before validation, which may rewrite the tree
+    String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
     DataType type = scope.queries().expression(bare, table, name).type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
       throw StatementErrors.at(

@@ -72,7 +72,7 @@ public final class DependentTexts {
         .anyMatch(old -> error(old, scope.catalog()) != null);
   }
 
-  /** Why a text cannot be validated; null when it can. */
+  /** Why a text cannot be bound; null when it can. */
   private @Nullable String error(StoredText text, Catalog catalog) {
     try {
       var unused = text.scopeIn(catalog, scope).queries().columns(text.asQuery());

@@ -102,7 +102,7 @@ final class GraphLabels {
     }
     requireNew(node, name, types);
     DdlScope.requireNoParameters(expression, "a property");
-    String text = CanonicalText.of(expression); // before validation, which may rewrite the tree
+    String text = CanonicalText.of(expression); // before binding, which may rewrite the tree
     types.put(name, scope.queries().expression(expression, table, table.name().name()).type());
     return new Property(name, -1, text);
   }

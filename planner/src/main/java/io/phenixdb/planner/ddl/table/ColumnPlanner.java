@@ -174,7 +174,7 @@ public final class ColumnPlanner {
       return null;
     }
     DdlScope.requireNoParameters(value, "a default");
-    // Before validation, which may rewrite the tree.
+    // Before binding, which may rewrite the tree.
     String text = CanonicalText.of(withoutEnumCast(value, type));
     ResultColumn column = scope.queries().columns(selectOf(value)).getFirst();
     if (!KeyTypes.areAssignable(column.type(), type)) {

@@ -134,7 +134,7 @@ public final class ConstraintPlanner {
     condition.accept(new ColumnCollector(columns));
     TableDefinition table = draft.definition();
     SqlNode bare = requireNonNull(condition.accept(new UnqualifiedColumns(draft.name.name())));
-    String text = CanonicalText.of(bare); // before validation, which may rewrite the tree
+    String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
     DataType type = scope.queries().expression(bare, table, draft.name.name()).type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
       throw StatementErrors.at(
