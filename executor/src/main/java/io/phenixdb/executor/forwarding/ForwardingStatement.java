@@ -192,6 +192,12 @@ final class ForwardingStatement implements PreparedStatement {
     return local == null ? text.sql() : local.sql();
   }
 
+  /** The leader's description lacks the number, which the text formats of COPY do not need. */
+  @Override
+  public int recordFields() {
+    return local == null ? 1 : local.recordFields();
+  }
+
   @Override
   public String tag() {
     return description().tag();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** No statement takes unbounded time or memory, wherever it spends them. */
 class StatementLimitsTest {
-  private static final String DIGITS = "9".repeat(20_000);
+  private static final String DIGITS = "9".repeat(140_000);
 
   private Database database;
   private Session session;

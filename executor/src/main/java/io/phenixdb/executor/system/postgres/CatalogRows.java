@@ -1,10 +1,12 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.value.extended.IntervalCodec;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -78,6 +80,7 @@ final class CatalogRows {
           out.appendLong(number.longValue());
         }
       }
+      case Interval interval -> IntervalCodec.append(out, interval);
       case List<?> elements -> {
         elements.forEach(element -> append(out.elements(), element));
         out.endArray();

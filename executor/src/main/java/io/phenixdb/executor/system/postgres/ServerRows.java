@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.storage.type.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -142,7 +143,7 @@ final class ServerRows {
           "abbrev",
           DateTimeFormatter.ofPattern("zzz", Locale.ROOT).format(now.atZone(ZoneId.of(name))),
           "utc_offset",
-          offset.getTotalSeconds() * 1_000_000L,
+          Interval.ofMicros(offset.getTotalSeconds() * 1_000_000L),
           "is_dst",
           rules.isDaylightSavings(now));
     }
