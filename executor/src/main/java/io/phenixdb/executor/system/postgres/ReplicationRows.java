@@ -5,6 +5,7 @@ import io.phenixdb.storage.engine.SharedLog.Member;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.type.Interval;
 import java.util.Locale;
 
 /**
@@ -49,9 +50,9 @@ final class ReplicationRows {
         "replay_lsn",
         place(node.appliedIndex()),
         "write_lag",
-        1000 * node.lagMillis(),
+        Interval.ofMicros(1000 * node.lagMillis()),
         "flush_lag",
-        1000 * node.lagMillis(),
+        Interval.ofMicros(1000 * node.lagMillis()),
         "sync_priority",
         votes ? 1 : 0,
         "sync_state",
