@@ -1,4 +1,8 @@
-/** Advisory locks: locks on numbers whose meaning applications agree on. */
+/**
+ * Advisory locks: locks on numbers whose meaning applications agree on.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.lock;
 

@@ -5,6 +5,8 @@
  * <p>{@link io.phenixdb.executor.routine.RoutineRunner} is the entry for one statement. The
  * statements within a body are planned when they first run, with a parameter for each variable, and
  * run in the transaction of that statement.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.executor.routine;

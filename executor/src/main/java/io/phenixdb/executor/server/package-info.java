@@ -1,4 +1,8 @@
-/** Several databases in one process: where they are kept, and what they share. */
+/**
+ * Several databases in one process: where they are kept, and what they share.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.executor.server;
 

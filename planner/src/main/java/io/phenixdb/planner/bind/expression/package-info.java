@@ -1,4 +1,8 @@
-/** Binds the syntax of expressions: names, literals, predicates, calls and subqueries. */
+/**
+ * Binds the syntax of expressions: names, literals, predicates, calls and subqueries.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.bind.expression;
 

@@ -1,4 +1,8 @@
-/** What the expansions of syntax into queries have in common. */
+/**
+ * What the expansions of syntax into queries have in common.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.bind.macro;
 

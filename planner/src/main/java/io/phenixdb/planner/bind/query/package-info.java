@@ -1,4 +1,8 @@
-/** Binds queries: FROM, grouping, the select list, ordering, set operations and WITH. */
+/**
+ * Binds queries: FROM, grouping, the select list, ordering, set operations and WITH.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.bind.query;
 

@@ -1,4 +1,8 @@
-/** Expands the syntax for search: hybrid ranking, the context of hits and similar rows. */
+/**
+ * Expands the syntax for search: hybrid ranking, the context of hits and similar rows.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.bind.search;
 

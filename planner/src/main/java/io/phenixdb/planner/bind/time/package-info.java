@@ -1,4 +1,8 @@
-/** Expands the syntax for time series: gap filling, time windows and forecasts. */
+/**
+ * Expands the syntax for time series: gap filling, time windows and forecasts.
+ *
+ * <p>Internal: not part of the public API.
+ */
 @NullMarked
 package io.phenixdb.planner.bind.time;
 
