@@ -41,7 +41,8 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
   /** Copies the list. */
   public BoundQuery {
     columns = List.copyOf(columns);
-    assert Math.max(1, columns.size()) == rel.getRowType().getFieldCount() : columns + " of " + rel;
+    assert columns.isEmpty() || columns.size() == rel.getRowType().getFieldCount()
+        : columns + " of " + rel;
   }
 
   /** The names of the columns. */
