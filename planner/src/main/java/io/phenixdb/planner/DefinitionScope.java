@@ -5,6 +5,7 @@ import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -55,6 +56,7 @@ public record DefinitionScope(List<String> schemas, long objectId) {
           case TypeDefinition type -> type.id();
           case SequenceDefinition sequence -> sequence.id();
           case PropertyGraphDefinition graph -> graph.id();
+          case IndexDefinition index -> index.id();
           default -> throw new IllegalArgumentException("no catalog object: " + object);
         };
     return id < objectId;

@@ -5,6 +5,7 @@ import io.phenixdb.parser.PhenixConformance;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.avatica.util.Casing;
 import org.apache.calcite.runtime.CalciteContextException;
+import org.apache.calcite.runtime.CalciteException;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl;
 import org.apache.calcite.util.SourceStringReader;
@@ -45,6 +46,13 @@ public final class ParserFactory {
       throw ErrorTranslator.lexical(e, sql);
     } catch (CalciteContextException e) {
       throw ErrorTranslator.context(e);
+    } catch (CalciteException e) {
+      // Calcite's check of UESCAPE knows no position.
+      throw ParseError.of(
+          ParseError.SYNTAX_ERROR,
+          new ParseError.Place(1, 1),
+          String.valueOf(e.getMessage()),
+          null);
     }
   }
 

@@ -8,6 +8,7 @@ import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Relation;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.routine.FunctionBody;
@@ -158,8 +159,16 @@ public final class UserFunctions {
             names.set(i, function.columns().get(i).name());
           }
           if (function.result() != null && !hasColumnsOfQuery(function.result())) {
-            columns.set(0, cast(columns.getFirst(), function.result(), call));
-            names.set(0, function.name().name());
+            RexNode result =
+                cast(
+                    columns.size() == 1 || !isComposite(function.result())
+                        ? columns.getFirst()
+                        : binder.rows().row(List.copyOf(columns)),
+                    function.result(),
+                    call);
+            List<RexNode> fields = binder.rows().fields(result);
+            columns = fields == null ? List.of(result) : fields;
+            names = fields == null ? List.of(function.name().name()) : Rows.names(result);
           }
           Relation all =
               computed == null
@@ -179,6 +188,11 @@ public final class UserFunctions {
     return names.equals(List.of("record"))
         || context.find(names, context.catalog()::table) != null
         || context.find(names, context.catalog()::view) != null;
+  }
+
+  private boolean isComposite(String type) {
+    return Expressions.typeOf(cast(make.nullOf(DataType.NULL), type, SqlNodeList.EMPTY)).row()
+        != null;
   }
 
   private <T> T inside(FunctionDefinition function, Supplier<T> binding) {
