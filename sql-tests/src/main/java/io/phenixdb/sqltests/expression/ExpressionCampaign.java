@@ -55,10 +55,12 @@ public final class ExpressionCampaign {
       } else {
         Form form = done++ % 4 == 0 ? Form.TYPED_PARAMETER : Form.LITERAL;
         Outcome ofConstants = runner.run(expression, form);
-        // A constant NULL spares the conversion of the other operand, which may fail.
+        // A constant NULL spares the conversion of the other operand, which may fail. The result is
+        // then NULL, or the error of a later conversion.
         boolean spared =
-            !ofConstants.failed()
-                && ofConstants.text() == null
+            (ofConstants.failed()
+                    ? ofConstants.state().startsWith("22")
+                    : ofConstants.text() == null)
                 && ofColumns.state().startsWith("22")
                 && expression.toString().contains("NULL AS");
         if (!spared) {

@@ -27,6 +27,8 @@ import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
@@ -85,6 +87,9 @@ final class CallBinder {
     if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
       return new VariadicCalls(binder).bind(name, call, scope);
     }
+    if (!known || !isBuiltInSchema(call)) {
+      return notBuiltIn(call, binder.bind(argumentValues(call), scope));
+    }
     SqlCall arranged =
         name.equals("TIME_BUCKET")
             ? TimeBucketCalls.arranged(call)
@@ -93,12 +98,20 @@ final class CallBinder {
         binder.bind(
             arranged.getOperandList().stream().filter(Objects::nonNull).toList(),
             CONDITIONAL.contains(name) ? scope.conditional() : scope);
-    if (!known || !isBuiltInSchema(call)) {
-      return notBuiltIn(call, arguments);
-    }
     return binder
         .functions()
         .call(new Call(name.equals("TIME_BUCKET") ? nameOf(arranged) : name, arguments, call));
+  }
+
+  /** The arguments without the names of named notation. */
+  private static List<SqlNode> argumentValues(SqlCall call) {
+    return call.getOperandList().stream()
+        .filter(Objects::nonNull)
+        .map(operand ->
+            operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT
+                ? ((SqlCall) operand).<SqlNode>operand(0)
+                : operand)
+        .toList();
   }
 
   /** The name of a call's function in upper case, without its schema. */
