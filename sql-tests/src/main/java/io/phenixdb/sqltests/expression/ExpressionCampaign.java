@@ -56,10 +56,11 @@ public final class ExpressionCampaign {
         Form form = done++ % 4 == 0 ? Form.TYPED_PARAMETER : Form.LITERAL;
         Outcome ofConstants = runner.run(expression, form);
         // A constant NULL spares the conversion of the other operand, which may fail. The result is
-        // then NULL, or the error of a later conversion.
+        // then NULL, or for BETWEEN the error of the other bound's conversion.
         boolean spared =
             (ofConstants.failed()
                     ? ofConstants.state().startsWith("22")
+                        && expression.toString().contains(" BETWEEN ")
                     : ofConstants.text() == null)
                 && ofColumns.state().startsWith("22")
                 && expression.toString().contains("NULL AS");

@@ -41,8 +41,8 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
   /** Copies the list. */
   public BoundQuery {
     columns = List.copyOf(columns);
-    assert columns.isEmpty() || columns.size() == rel.getRowType().getFieldCount()
-        : columns + " of " + rel;
+    int fields = rel.getRowType().getFieldCount();
+    assert columns.size() == fields || (columns.isEmpty() && fields == 1) : columns + " of " + rel;
   }
 
   /** The names of the columns. */
