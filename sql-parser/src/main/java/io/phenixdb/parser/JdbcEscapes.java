@@ -1,71 +1,113 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.TextPositions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
- * Takes the braces off JDBC's escapes whose content is our own SQL: {@code {oj a LEFT JOIN b ON
+ * Removes the braces from JDBC's escapes whose content is plain SQL: {@code {oj a LEFT JOIN b ON
  * ...}}, {@code {escape '\'}}, {@code {limit 10}}, and functions such as {@code {fn POSITION('a' IN
- * b)}}. Other functions and the moments {@code {d '...'}}, {@code {t '...'}} and {@code {ts '...'}}
- * are read by the grammar. What is taken off becomes blanks, so that errors name the right place.
+ * b)}}. The grammar reads the other functions, {@code {d '...'}}, {@code {t '...'}} and {@code {ts
+ * '...'}}. Removed characters become blanks, so that errors name the right place.
  */
 final class JdbcEscapes {
-  private static final Pattern WORTH_A_LOOK =
-      Pattern.compile("\\{\\s*+(?:oj|escape|limit|fn|\\?|call)", Pattern.CASE_INSENSITIVE);
 
-  /** Functions that are written without braces in the same way. */
-  private static final String OWN =
-      "CHAR(?:ACTER)?_LENGTH|OCTET_LENGTH|POSITION|EXTRACT|TIMESTAMPADD|TIMESTAMPDIFF"
-          + "|CURRENT_(?:DATE|TIME|TIMESTAMP)";
+  /** Functions without parentheses in SQL, and with them in an escape. */
+  private static final Set<String> NILADIC =
+      Set.of("current_date", "current_time", "current_timestamp");
 
-  private static final Pattern PART =
-      Pattern.compile(
-          "'[^']*+'|\"[^\"]*+\"|--[^\\n]*+|/\\*.*?\\*/"
-              + "|(?<call>\\{\\s*+(?:\\?\\s*+=\\s*+)?call\\b)"
-              + "|(?<own>\\{\\s*+(?:(?:oj\\b)|(?=(?:escape|limit)\\b)|fn\\s++(?=(?:"
-              + OWN
-              + ")\\b)))"
-              + "|(?<other>\\{)|(?<end>\\})"
-              + "|(?<=CURRENT_(?:DATE|TIME|TIMESTAMP))(?<empty>\\s*+\\(\\s*+\\))"
-              + "|(?<unit>\\bSQL_TSI_)(?!FRAC)",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  /** Functions that are written in the same way without braces. */
+  private static final Set<String> PLAIN =
+      Set.of(
+          "char_length",
+          "character_length",
+          "octet_length",
+          "position",
+          "extract",
+          "timestampadd",
+          "timestampdiff");
 
-  private JdbcEscapes() {}
+  private static final String UNIT_PREFIX = "sql_tsi_";
 
-  /** The text without those braces; the text itself when it has none. */
+  private final String sql;
+  private final StringBuilder out;
+  private final SqlTokens token;
+
+  /** For each open brace, whether it is removed. */
+  private final Deque<Boolean> braces = new ArrayDeque<>();
+
+  private int openEscapes;
+
+  private JdbcEscapes(String sql) {
+    this.sql = sql;
+    this.out = new StringBuilder(sql);
+    this.token = new SqlTokens(sql);
+  }
+
+  /** The text without those braces. */
   static String resolved(String sql) {
-    if (!WORTH_A_LOOK.matcher(sql).find()) {
-      return sql;
-    }
-    StringBuilder out = new StringBuilder(sql);
-    Deque<Boolean> open = new ArrayDeque<>();
-    Matcher part = PART.matcher(sql);
-    while (part.find()) {
-      boolean blank = false;
-      if (part.group("call") != null) {
-        throw ParseError.unsupported(
-            PostgresObjects.place(sql, part.start()),
-            part.group().strip().toLowerCase(Locale.ROOT) + " ...} is not supported",
-            "a function is called by SELECT f(...)");
-      } else if (part.group("own") != null) {
-        open.push(true);
-        blank = true;
-      } else if (part.group("other") != null) {
-        open.push(false);
-      } else if (part.group("end") != null) {
-        blank = !open.isEmpty() && open.pop();
-      } else if (part.group("empty") != null || part.group("unit") != null) {
-        blank = open.contains(true);
-      }
-      if (blank) {
-        for (int i = part.start(); i < part.end(); i++) {
-          out.setCharAt(i, out.charAt(i) == '\n' ? '\n' : ' ');
-        }
+    return sql.indexOf('{') < 0 ? sql : new JdbcEscapes(sql).run();
+  }
+
+  private String run() {
+    while (token.nextSignificant()) {
+      if (token.is('{')) {
+        braces.push(opensEscape());
+        openEscapes += braces.getFirst() ? 1 : 0;
+      } else if (token.is('}') && !braces.isEmpty() && braces.pop()) {
+        openEscapes--;
+        blank(token.start(), token.end());
+      } else if (openEscapes > 0 && token.kind() == SqlTokens.Kind.WORD) {
+        simplifyWord(token.identifier());
       }
     }
-    return open.contains(true) ? sql : out.toString(); // a brace that nothing ends is an error
+    return openEscapes > 0 ? sql : out.toString(); // the grammar reports the open brace
+  }
+
+  private boolean opensEscape() {
+    SqlTokens ahead = token.copy();
+    boolean unused = ahead.nextSignificant();
+    boolean result = ahead.is('?') && ahead.nextSignificant() && ahead.is('=');
+    if ((!result || ahead.nextSignificant()) && ahead.is("call")) {
+      throw ParseError.unsupported(
+          new TextPositions(sql).of(token.start()),
+          sql.substring(token.start(), ahead.end()).toLowerCase(Locale.ROOT)
+              + " ...} is not supported",
+          "a function is called by SELECT f(...)");
+    }
+    int end = ahead.end();
+    if (ahead.is("escape") || ahead.is("limit")) {
+      end = token.end();
+    } else if (!ahead.is("oj") && !(ahead.is("fn") && isPlainFunctionNext(ahead))) {
+      return false;
+    }
+    blank(token.start(), end);
+    return true;
+  }
+
+  private static boolean isPlainFunctionNext(SqlTokens ahead) {
+    return ahead.nextSignificant()
+        && ahead.kind() == SqlTokens.Kind.WORD
+        && (PLAIN.contains(ahead.identifier()) || NILADIC.contains(ahead.identifier()));
+  }
+
+  private void simplifyWord(String word) {
+    if (word.startsWith(UNIT_PREFIX) && !word.startsWith(UNIT_PREFIX + "frac")) {
+      blank(token.start(), token.start() + UNIT_PREFIX.length());
+    } else if (NILADIC.contains(word)) {
+      SqlTokens ahead = token.copy();
+      if (ahead.nextSignificant() && ahead.is('(') && ahead.nextSignificant() && ahead.is(')')) {
+        blank(token.end(), ahead.end());
+      }
+    }
+  }
+
+  private void blank(int start, int end) {
+    for (int i = start; i < end; i++) {
+      out.setCharAt(i, out.charAt(i) == '\n' ? '\n' : ' ');
+    }
   }
 }

@@ -2,50 +2,69 @@ package io.phenixdb.parser;
 
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
-import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Statement;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statements about objects that PostgreSQL has and we have not, such as extensions, and about
- * functions and triggers. Each is told by its first words, since the rest may be in a language of
- * its own.
+ * Parses the statements that the grammar leaves to recursive descent: those about routines and
+ * triggers, whose bodies are in another language, and those about objects and properties of
+ * PostgreSQL that do not exist here. The first words tell them apart.
  */
 final class PostgresObjects {
-  private static final Pattern DEFINITION =
-      Pattern.compile(
-          "(?:\\s|--[^\\n]*+\\n|/\\*.*?\\*/)*+(?<verb>CREATE|ALTER|DROP|COMMENT\\s+ON)\\s+"
-              + "(?:OR\\s+REPLACE\\s+|TRUSTED\\s+|PROCEDURAL\\s+|CONSTRAINT\\s+(?=TRIGGER)|EVENT\\s+)*+"
-              + "(?<kind>FUNCTION|PROCEDURE|ROUTINE|AGGREGATE|LANGUAGE|TRIGGER|RULE|EXTENSION|CAST"
-              + "|OPERATOR(?:\\s+(?:CLASS|FAMILY))?|COLLATION|CONVERSION|TEXT\\s+SEARCH\\s+\\w+"
-              + "|PUBLICATION|SUBSCRIPTION|SERVER|FOREIGN\\s+(?:TABLE|DATA\\s+WRAPPER)|STATISTICS"
-              + "|CONSTRAINT|DATABASE(?!\\s+(?:ROTATE\\s+ENCRYPTION|(?:ADD|DRAIN|DROP|REPLACE)\\s+NODE)\\b)"
-              + "|DEFAULT\\s+PRIVILEGES)\\b"
-              + "\\s*(?<exists>IF\\s+(?:NOT\\s+)?EXISTS\\s+)?(?<name>(?:\"[^\"]*+\"|[\\w.$])*+)",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-  /** Properties of tables, types and columns that nothing here depends on. */
-  private static final Pattern PROPERTY =
-      Pattern.compile(
-          "\\s*ALTER\\s+(?:"
-              + "(?:TYPE|DOMAIN)\\s+(?:\"[^\"]*+\"|[^\\s\"])++\\s+OWNER\\s+TO\\b"
-              + "|TABLE\\s+(?:ONLY\\s+)?\\S+\\s+(?:"
-              + "REPLICA\\s+IDENTITY\\b|CLUSTER\\s+ON\\b|SET\\s+WITHOUT\\s+(?:OIDS|CLUSTER)\\b"
-              + "|(?:SET|RESET)\\s*\\(|SET\\s+(?:TABLESPACE|LOGGED|UNLOGGED)\\b"
-              + "|ALTER\\s+(?:COLUMN\\s+)?\\S+\\s+SET\\s+(?:STATISTICS|STORAGE|COMPRESSION)\\b))",
-          Pattern.CASE_INSENSITIVE);
+  private static final String[] KINDS = {
+    "FUNCTION",
+    "PROCEDURE",
+    "ROUTINE",
+    "AGGREGATE",
+    "LANGUAGE",
+    "TRIGGER",
+    "RULE",
+    "EXTENSION",
+    "CAST",
+    "OPERATOR CLASS",
+    "OPERATOR FAMILY",
+    "OPERATOR",
+    "COLLATION",
+    "CONVERSION",
+    "TEXT SEARCH CONFIGURATION",
+    "TEXT SEARCH DICTIONARY",
+    "TEXT SEARCH PARSER",
+    "TEXT SEARCH TEMPLATE",
+    "PUBLICATION",
+    "SUBSCRIPTION",
+    "SERVER",
+    "FOREIGN TABLE",
+    "FOREIGN DATA WRAPPER",
+    "STATISTICS",
+    "CONSTRAINT",
+    "DATABASE",
+    "DEFAULT PRIVILEGES"
+  };
 
-  /** What pg_dump writes around the rows of each table where foreign keys form a circle. */
-  private static final Pattern ALL_TRIGGERS =
-      Pattern.compile(
-          "\\s*ALTER\\s+TABLE\\s+(?:ONLY\\s+)?\\S+\\s+(?<switch>ENABLE|DISABLE)\\s+TRIGGER\\s+ALL"
-              + "\\s*;?\\s*",
-          Pattern.CASE_INSENSITIVE);
+  private static final Set<String> ROUTINES = Set.of("FUNCTION", "PROCEDURE", "ROUTINE");
+
+  /** Actions of ALTER TABLE on properties that nothing here depends on. */
+  private static final String[] TABLE_PROPERTIES = {
+    "REPLICA IDENTITY",
+    "CLUSTER ON",
+    "SET WITHOUT OIDS",
+    "SET WITHOUT CLUSTER",
+    "SET (",
+    "RESET (",
+    "SET TABLESPACE",
+    "SET LOGGED",
+    "SET UNLOGGED"
+  };
+
+  /** The forms of ALTER DATABASE that the grammar reads. */
+  private static final String[] DATABASE_ACTIONS = {
+    "ROTATE ENCRYPTION", "ADD NODE", "DRAIN NODE", "DROP NODE", "REPLACE NODE"
+  };
 
   /** Extensions whose types and functions are ours already. */
   private static final Set<String> BUILT_IN =
@@ -60,72 +79,108 @@ final class PostgresObjects {
           "hstore",
           "pg_trgm");
 
-  private PostgresObjects() {}
+  private final String sql;
+  private final TokenCursor cursor;
+
+  private PostgresObjects(String sql) {
+    this.sql = sql;
+    this.cursor = new TokenCursor(sql);
+  }
 
   /**
-   * The statement when it asks for nothing that has to be done; null for one that the grammar is to
-   * read.
+   * The statement in a text; null for one that the grammar is to read.
    *
-   * @throws ParseError 0A000 for an object that we have not
+   * @throws ParseError 0A000 for a kind of object that does not exist here
    */
   static @Nullable Statement find(String sql) {
-    if (SqlTokens.beginsWith(sql, "DO")) {
+    return new PostgresObjects(sql).statement();
+  }
+
+  private @Nullable Statement statement() {
+    if (cursor.sees("DO")) {
       return RoutineParser.parse(sql);
     }
-    Matcher triggers = ALL_TRIGGERS.matcher(sql);
-    if (triggers.matches()) {
-      boolean off = triggers.group("switch").equalsIgnoreCase("DISABLE");
-      return (Statement)
-          PhenixParser.parseStatement(
-              "SET session_replication_role = " + (off ? "replica" : "origin"));
+    if (cursor.take("ALTER", "TABLE")) {
+      return ofTable();
     }
-    if (PROPERTY.matcher(sql).lookingAt()) {
-      return noEffect("ALTER", sql, "nothing here depends on that property");
+    if (cursor.take("ALTER", "TYPE") || cursor.take("ALTER", "DOMAIN")) {
+      String unused = cursor.writtenName();
+      return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
     }
-    Matcher head = DEFINITION.matcher(sql);
-    if (!head.lookingAt()) {
+    String verb = cursor.takeAny("CREATE", "ALTER", "DROP", "COMMENT ON");
+    return verb == null ? null : ofObject(verb);
+  }
+
+  private @Nullable Statement ofTable() {
+    cursor.skip("ONLY");
+    String unused = cursor.writtenName();
+    // pg_dump writes these around the rows of each table where foreign keys form a cycle.
+    String triggers = cursor.takeAny("DISABLE TRIGGER ALL", "ENABLE TRIGGER ALL");
+    if (triggers != null) {
+      cursor.skip(";");
+      String role = triggers.startsWith("DISABLE") ? "replica" : "origin";
+      return cursor.atEnd()
+          ? (Statement) PhenixParser.parseStatement("SET session_replication_role = " + role)
+          : null;
+    }
+    if (cursor.take("ALTER")) {
+      cursor.skip("COLUMN");
+      unused = cursor.writtenName();
+      return cursor.takeAny("SET STATISTICS", "SET STORAGE", "SET COMPRESSION") == null
+          ? null
+          : unusedProperty();
+    }
+    return cursor.takeAny(TABLE_PROPERTIES) == null ? null : unusedProperty();
+  }
+
+  private @Nullable Statement ofObject(String verb) {
+    cursor.skip("OR", "REPLACE");
+    cursor.skip("TRUSTED");
+    cursor.skip("PROCEDURAL");
+    cursor.skip("EVENT");
+    if (cursor.sees("CONSTRAINT", "TRIGGER")) {
+      cursor.skip("CONSTRAINT");
+    }
+    SqlParserPos place = cursor.place();
+    String kind = cursor.takeAny(KINDS);
+    if (kind == null || isInGrammar(verb, kind)) {
       return null;
     }
-    String verb = spaced(head.group("verb"));
-    String kind = spaced(head.group("kind"));
-    String name = head.group("name");
+    boolean comment = verb.equals("COMMENT ON");
+    if (ROUTINES.contains(kind) || (kind.equals("TRIGGER") && !comment)) {
+      return RoutineParser.parse(sql);
+    }
     String title = verb + " " + kind;
-    boolean create = verb.equals("CREATE");
-    if (kind.equals("DATABASE") && (create || verb.equals("DROP"))) {
-      return null;
+    if (comment) {
+      return noEffect(title, "comments are kept for tables and columns");
     }
-    boolean routine = Set.of("FUNCTION", "PROCEDURE", "ROUTINE").contains(kind);
-    if (routine || (kind.equals("TRIGGER") && !verb.startsWith("COMMENT"))) {
-      return RoutineParser.parse(sql);
-    }
-    if (verb.startsWith("COMMENT")) {
-      return noEffect(title, sql, "comments are kept for tables and columns");
-    }
-    boolean builtIn = BUILT_IN.contains(name.replace("\"", "").toLowerCase(Locale.ROOT));
+    boolean conditional = cursor.takeAny("IF EXISTS", "IF NOT EXISTS") != null;
+    String name = cursor.writtenName();
     if (kind.equals("EXTENSION") || kind.equals("LANGUAGE")) {
-      if (!create || builtIn) {
-        return noEffect(title, sql, name + " is built in");
+      if (!verb.equals("CREATE")
+          || BUILT_IN.contains(name.replace("\"", "").toLowerCase(Locale.ROOT))) {
+        return noEffect(title, name + " is built in");
       }
-    } else if (verb.equals("DROP") && head.group("exists") != null) {
-      return noEffect(title, sql, "there is no " + kind.toLowerCase(Locale.ROOT) + " " + name);
+    } else if (verb.equals("DROP") && conditional) {
+      return noEffect(title, "there is no " + kind.toLowerCase(Locale.ROOT) + " " + name);
     }
     throw ParseError.unsupported(
-        place(sql, head.start("kind")),
-        title + " is not supported" + (name.isEmpty() ? "" : ": " + name),
-        null);
+        place, title + " is not supported" + (name.isEmpty() ? "" : ": " + name), null);
   }
 
-  private static Statement noEffect(String title, String sql, String reason) {
-    return new NoEffect(new SqlParserPos(1, 1), title, sql.split(";", 2)[0].strip(), reason);
+  private boolean isInGrammar(String verb, String kind) {
+    return kind.equals("DATABASE")
+        && (verb.equals("CREATE")
+            || verb.equals("DROP")
+            || cursor.takeAny(DATABASE_ACTIONS) != null);
   }
 
-  /** The line and column of a character. */
-  static SqlParserPos place(String sql, int offset) {
-    int line = 1 + (int) sql.chars().limit(offset).filter(c -> c == '\n').count();
-    return new SqlParserPos(line, offset - sql.lastIndexOf('\n', offset - 1));
+  private Statement unusedProperty() {
+    return noEffect("ALTER", "nothing here depends on that property");
   }
 
-  private static String spaced(String words) {
-    return words.toUpperCase(Locale.ROOT).replaceAll("\\s+", " ");
+  private Statement noEffect(String title, String reason) {
+    cursor.reset(0);
+    return new NoEffect(new SqlParserPos(1, 1), title, cursor.until(";"), reason);
   }
 }

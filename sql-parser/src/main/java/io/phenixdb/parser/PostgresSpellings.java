@@ -1,43 +1,44 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.SqlTokens.Kind;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Brings what pg_dump writes into the spelling that the grammar reads: texts between dollar signs
- * become literals, {@code ~~} becomes LIKE, and the schemas go that functions, types and operators
- * of PostgreSQL and its extensions are written with, such as {@code pg_catalog.now()}, {@code
- * public.vector(3)} and {@code OPERATOR(public.<=>)}. Comments inside of comments go, and the
- * quotes in {@code EXTRACT('year' FROM d)}. Other characters stay where they are, so that errors
- * name the right place.
+ * Replaces the tokens of PostgreSQL that Calcite's token manager lacks. Dollar-quoted strings
+ * become plain strings, {@code ~~} becomes LIKE, and nested comments become flat. The schema is
+ * removed from built-in functions, types and operators, as in {@code pg_catalog.now()}, {@code
+ * public.vector(3)} and {@code OPERATOR(public.<=>)}, and the quotes from {@code EXTRACT('year'
+ * FROM d)}. Shorter replacements are padded, so that errors name the right place.
  */
 final class PostgresSpellings {
-  private static final Pattern WORTH_A_LOOK =
-      Pattern.compile(
-          "\\$|~~|/\\*|\\bextract\\b|\\bexists\\b|uuid_generate_v4|\\bpg_catalog\\b|\\bpublic\\b",
-          Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern PART =
-      Pattern.compile(
-          "(?<quoted>[eE]'(?:[^'\\\\]|\\\\.|'')*+'|'[^']*+'|\"[^\"]*+\"|--[^\\n]*+)"
-              + "|(?<comment>/\\*)"
-              + "|\\bEXTRACT\\s*\\(\\s*'(?<field>\\w+)'"
-              + "|\\bEXISTS\\s*\\(\\s*SELECT(?<nothing>\\s)\\s*(?=FROM\\b)"
-              + "|(?<dollar>\\$(?:[\\p{L}_][\\p{L}\\p{N}_]*+)?\\$)"
-              + "|OPERATOR\\s*\\(\\s*\\w+\\s*\\.\\s*(?<operator>[-+*/<>=~!@#%^&|`?]+)\\s*\\)"
-              + "|(?<like>!?~~\\*?)(?![-+*/<>=~!@#%^&|`?])"
-              + "|\\b(?<schema>pg_catalog|public)\\s*\\.\\s*(?=(?<name>\\w+)(?<call>\\s*\\()?)"
-              + "|(?<word>[\\p{L}_][\\p{L}\\p{N}_$]*+)",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  private static final String OPERATOR_CHARACTERS = "-+*/<>=~!@#%^&|`?";
 
-  /** What extensions add that we have ourselves: pgvector, uuid-ossp, pgcrypto. */
-  private static final Pattern OF_AN_EXTENSION =
-      Pattern.compile(
-          "vector|halfvec|\\w+_ops|uuid_generate_v\\d\\w*|gen_random_uuid|digest|hmac"
-              + "|gen_random_bytes|(?:l1|l2|cosine|hamming|jaccard)_distance|inner_product"
-              + "|vector_dims|vector_norm|l2_norm(?:alize)?");
+  /** Names that extensions create in the default schema and that are built in here. */
+  private static final Set<String> OF_EXTENSIONS =
+      Set.of(
+          "vector",
+          "halfvec",
+          "sparsevec",
+          "citext",
+          "hstore",
+          "gen_random_uuid",
+          "digest",
+          "hmac",
+          "gen_random_bytes",
+          "l1_distance",
+          "l2_distance",
+          "cosine_distance",
+          "hamming_distance",
+          "jaccard_distance",
+          "inner_product",
+          "vector_dims",
+          "vector_norm",
+          "l2_norm",
+          "l2_normalize");
 
   /** Words before the name of a table, which may have any name. */
   private static final Set<String> BEFORE_TABLES =
@@ -58,75 +59,161 @@ final class PostgresSpellings {
           "using",
           "index");
 
-  private PostgresSpellings() {}
+  private final String sql;
+  private final StringBuilder out = new StringBuilder();
+  private SqlTokens token;
+  private int copied;
+  private int previousWordStart;
+  private int previousWordEnd;
 
-  /** The text in our spelling; the text itself when there is nothing to do. */
+  private PostgresSpellings(String sql) {
+    this.sql = sql;
+    this.token = new SqlTokens(sql);
+  }
+
+  /** The text in the grammar's spelling; the text itself when there is nothing to replace. */
   static String normalized(String sql) {
-    CharSequence watched = new WatchedText(sql, CancelPoint.current());
-    if (!WORTH_A_LOOK.matcher(watched).find()) {
-      return sql;
-    }
-    Matcher part = PART.matcher(watched);
-    StringBuilder out = new StringBuilder(sql.length());
-    String before = "";
-    int copied = 0;
-    int from = 0;
-    while (part.find(from)) {
-      from = part.end();
-      String replacement = null;
-      if (part.group("dollar") != null) {
-        int end = sql.indexOf(part.group(), part.end());
-        if (end >= 0) {
-          replacement = "'" + sql.substring(part.end(), end).replace("'", "''") + "'";
-          from = end + part.group().length();
-        }
-      } else if (part.group("comment") != null) {
-        int end = Comments.end(sql, part.start());
-        if (end >= 0) {
-          replacement = Comments.flat(sql.substring(part.start(), end));
-          from = end;
-        }
-      } else if (part.group("field") != null) {
-        replacement = part.group().replace('\'', ' ');
-      } else if (part.group("nothing") != null) {
-        // EXISTS needs no columns; here a star takes the place of a blank.
-        int blank = part.start("nothing") - part.start();
-        replacement = part.group().substring(0, blank) + '*' + part.group().substring(blank + 1);
-      } else if (part.group("operator") != null) {
-        String operator = part.group("operator");
-        replacement = operator.contains("~~") ? like(operator) : operator;
-      } else if (part.group("like") != null) {
-        replacement = like(part.group("like"));
-      } else if (part.group("schema") != null && isBuiltIn(part, before)) {
-        replacement = "";
-      } else if (part.group("word") != null) {
-        before = part.group().toLowerCase(Locale.ROOT);
-        replacement = before.equals("uuid_generate_v4") ? "gen_random_uuid" : null;
-      }
+    return new PostgresSpellings(sql).run();
+  }
+
+  private String run() {
+    while (token.next()) {
+      int start = token.start();
+      String replacement =
+          switch (token.kind()) {
+            case STRING -> plainString();
+            case COMMENT -> flatComment();
+            case SIGN -> likeOperator();
+            case WORD -> afterWord();
+            case SPACE, NAME, NUMBER, PARAMETER -> null;
+          };
       if (replacement != null) {
-        out.append(sql, copied, part.start()).append(replacement);
-        out.repeat(" ", Math.max(0, from - part.start() - replacement.length()));
-        copied = from;
+        out.append(sql, copied, start).append(replacement);
+        out.repeat(" ", Math.max(0, token.end() - start - replacement.length()));
+        copied = token.end();
       }
     }
     return copied == 0 ? sql : out.append(sql, copied, sql.length()).toString();
+  }
+
+  private @Nullable String plainString() {
+    String content = token.dollarQuoted();
+    return content == null ? null : "'" + content.replace("'", "''") + "'";
+  }
+
+  private @Nullable String flatComment() {
+    String comment = token.text();
+    if (!comment.startsWith("/*") || !token.unclosed().isEmpty() || comment.indexOf("/*", 2) < 0) {
+      return null;
+    }
+    String inside = comment.substring(2, comment.length() - 2);
+    return "/*" + inside.replace("/*", "  ").replace("*/", "  ") + "*/";
+  }
+
+  private @Nullable String likeOperator() {
+    int tildes = token.start() + (token.is('!') ? 1 : 0);
+    if (!sql.startsWith("~~", tildes)) {
+      return null;
+    }
+    int end = tildes + (sql.startsWith("*", tildes + 2) ? 3 : 2);
+    if (end < sql.length() && OPERATOR_CHARACTERS.indexOf(sql.charAt(end)) >= 0) {
+      return null;
+    }
+    String operator = sql.substring(token.start(), end);
+    while (token.end() < end) {
+      boolean unused = token.next();
+    }
+    return like(operator);
   }
 
   private static String like(String operator) {
     return (operator.startsWith("!") ? "NOT " : "") + (operator.endsWith("*") ? "ILIKE" : "LIKE");
   }
 
-  private static boolean isBuiltIn(Matcher part, String before) {
-    String name = part.group("name").toLowerCase(Locale.ROOT);
-    boolean row = before.equals("from") || before.equals("join");
-    if (row && part.group("call") != null) {
-      return part.group("schema").equalsIgnoreCase("pg_catalog");
+  /** The replacement of the tokens that begin with this word; it moves to the last of them. */
+  private @Nullable String afterWord() {
+    int start = token.start();
+    int end = token.end();
+    String replacement = null;
+    if (token.is("pg_catalog") || token.is("public")) {
+      replacement = withoutSchema();
+    } else if (token.is("EXTRACT")) {
+      replacement = unquotedField();
+    } else if (token.is("OPERATOR")) {
+      replacement = qualifiedOperator();
+    } else if (token.is("uuid_generate_v4")) {
+      replacement = "gen_random_uuid";
+    }
+    previousWordStart = start;
+    previousWordEnd = end;
+    return replacement;
+  }
+
+  private static boolean nextIs(SqlTokens ahead, char sign) {
+    return ahead.nextSignificant() && ahead.is(sign);
+  }
+
+  private static boolean nextIs(SqlTokens ahead, Kind kind) {
+    return ahead.nextSignificant() && ahead.kind() == kind;
+  }
+
+  private @Nullable String withoutSchema() {
+    SqlTokens ahead = token.copy();
+    if (!nextIs(ahead, '.')) {
+      return null;
+    }
+    SqlTokens dot = ahead.copy();
+    if (!nextIs(ahead, Kind.WORD) || !isBuiltIn(ahead.identifier(), nextIs(ahead, '('))) {
+      return null;
+    }
+    token = dot;
+    return "";
+  }
+
+  private boolean isBuiltIn(String name, boolean call) {
+    String before = sql.substring(previousWordStart, previousWordEnd).toLowerCase(Locale.ROOT);
+    boolean system = token.is("pg_catalog");
+    if (call && (before.equals("from") || before.equals("join"))) {
+      return system;
     }
     if (BEFORE_TABLES.contains(before)) {
       return false;
     }
-    return part.group("schema").equalsIgnoreCase("pg_catalog")
-        ? !name.startsWith("pg_") || part.group("call") != null
-        : OF_AN_EXTENSION.matcher(name).matches();
+    return system
+        ? call || !name.startsWith("pg_")
+        : OF_EXTENSIONS.contains(name)
+            || name.endsWith("_ops")
+            || name.startsWith("uuid_generate_v");
+  }
+
+  private @Nullable String unquotedField() {
+    SqlTokens ahead = token.copy();
+    if (!nextIs(ahead, '(') || !nextIs(ahead, Kind.STRING) || !ahead.unclosed().isEmpty()) {
+      return null;
+    }
+    String field = sql.substring(ahead.start() + 1, ahead.end() - 1);
+    if (field.isEmpty() || !field.chars().allMatch(c -> Character.isLetter(c) || c == '_')) {
+      return null;
+    }
+    String call = sql.substring(token.start(), ahead.start()) + ' ' + field;
+    token = ahead;
+    return call;
+  }
+
+  private @Nullable String qualifiedOperator() {
+    SqlTokens ahead = token.copy();
+    if (!nextIs(ahead, '(') || !nextIs(ahead, Kind.WORD) || !nextIs(ahead, '.')) {
+      return null;
+    }
+    StringBuilder signs = new StringBuilder();
+    while (nextIs(ahead, Kind.SIGN) && OPERATOR_CHARACTERS.contains(ahead.text())) {
+      signs.append(ahead.text());
+    }
+    if (signs.isEmpty() || !ahead.is(')')) {
+      return null;
+    }
+    token = ahead;
+    String operator = signs.toString();
+    return operator.contains("~~") ? like(operator) : operator;
   }
 }

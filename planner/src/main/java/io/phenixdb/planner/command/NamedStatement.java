@@ -3,7 +3,6 @@ package io.phenixdb.planner.command;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * A statement that PREPARE has named. EXECUTE writes its arguments into the text, which is planned
@@ -16,11 +15,6 @@ import java.util.regex.Pattern;
  */
 public record NamedStatement(
     List<String> pieces, List<Integer> numbers, List<String> types, int parameters) {
-
-  /** What stands before a number of rows in canonical text. */
-  private static final Pattern COUNT = Pattern.compile("\\b(FIRST|NEXT|OFFSET|LIMIT)\\s+$");
-
-  private static final Pattern NUMBER = Pattern.compile("-?[0-9]+|\\?");
 
   public NamedStatement {
     pieces = List.copyOf(pieces);
@@ -51,23 +45,9 @@ public record NamedStatement(
     }
     StringBuilder text = new StringBuilder(pieces.getFirst());
     for (int i = 0; i < numbers.size(); i++) {
-      String value =
-          COUNT.matcher(pieces.get(i)).find()
-              ? count(name, arguments.get(numbers.get(i) - 1))
-              : argument(numbers.get(i), arguments);
-      text.append(value).append(pieces.get(i + 1));
+      text.append(argument(numbers.get(i), arguments)).append(pieces.get(i + 1));
     }
     return text.toString();
-  }
-
-  /** LIMIT, OFFSET and FETCH take a number alone. */
-  private static String count(String name, String value) {
-    if (!NUMBER.matcher(value).matches()) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "statement \"" + name + "\" takes a number of rows, not " + value);
-    }
-    return value;
   }
 
   private String argument(int number, List<String> arguments) {

@@ -69,10 +69,7 @@ public final class InterpretedCalls {
         || Body.split(function.body()).size() != 1) {
       return false;
     }
-    SqlNode body =
-        FunctionBody.parse(
-            function.body(),
-            function.parameters().stream().map(FunctionDefinition.Parameter::name).toList());
+    SqlNode body = PhenixParser.parseStatement(function.body());
     return body.isA(SqlKind.QUERY);
   }
 

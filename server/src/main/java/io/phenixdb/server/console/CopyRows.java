@@ -1,6 +1,7 @@
 package io.phenixdb.server.console;
 
-import java.util.regex.Pattern;
+import io.phenixdb.parser.text.TokenCursor;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class CopyRows {
   /** A statement may have 16 MiB, of at most three bytes a character. */
   private static final int MOST_CHARACTERS = 4 << 20;
-
-  private static final Pattern QUOTED =
-      Pattern.compile("'[^']*'|\"[^\"]*\"|--[^\n]*|/\\*.*?\\*/", Pattern.DOTALL);
-  private static final Pattern FROM_STDIN =
-      Pattern.compile("\\s*COPY\\s[^;]*\\sFROM\\s+STDIN\\b", Pattern.CASE_INSENSITIVE);
-  private static final Pattern CSV = Pattern.compile("\\bCSV\\b", Pattern.CASE_INSENSITIVE);
-  private static final Pattern HEADER = Pattern.compile("\\bHEADER\\b", Pattern.CASE_INSENSITIVE);
 
   private final String statement;
   private final boolean csv;
@@ -28,20 +22,19 @@ final class CopyRows {
   private boolean ended;
   private boolean taken;
 
-  private CopyRows(String statement, String plain, int line) {
+  private CopyRows(String statement, TokenCursor options, int line) {
     this.statement = statement;
-    this.csv = CSV.matcher(plain).find();
-    this.header = csv && HEADER.matcher(plain).find();
+    this.csv = options.holdsAny(Set.of("csv"));
+    this.header = csv && options.holdsAny(Set.of("header"));
     this.line = line;
   }
 
   /** For a statement whose rows follow it; null for any other. */
   static @Nullable CopyRows of(String statement, int line) {
-    if (!statement.regionMatches(true, 0, "COPY", 0, 4)) {
-      return null;
-    }
-    String plain = QUOTED.matcher(statement).replaceAll("x");
-    return FROM_STDIN.matcher(plain).lookingAt() ? new CopyRows(statement, plain, line) : null;
+    TokenCursor cursor = new TokenCursor(statement);
+    return cursor.take("COPY") && cursor.skipPast("FROM", "STDIN")
+        ? new CopyRows(statement, cursor, line)
+        : null;
   }
 
   /** Adds a line; returns a statement to run when there is enough, or the rows have ended. */

@@ -1,10 +1,9 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Sees to it that the rows of a COPY that come in several statements are loaded all or not at all,
@@ -12,11 +11,6 @@ import java.util.regex.Pattern;
  */
 final class CopyTransaction {
   private static final String SAVEPOINT = "phenix_copy";
-
-  private static final Pattern TRANSACTION =
-      Pattern.compile(
-          "(?:(BEGIN|START)|COMMIT|END|ROLLBACK(?!\\s+(?:\\w+\\s+)?TO\\b))\\b",
-          Pattern.CASE_INSENSITIVE);
 
   /** Runs one of the statements; returns how many rows it has loaded. */
   @FunctionalInterface
@@ -63,9 +57,12 @@ final class CopyTransaction {
 
   /** Notes a statement that has run, which may have begun or ended the user's transaction. */
   void ran(String sql) {
-    Matcher word = TRANSACTION.matcher(sql);
-    if (word.lookingAt()) {
-      inTransaction = word.group(1) != null;
+    TokenCursor cursor = new TokenCursor(sql);
+    if (cursor.takeAny("BEGIN", "START") != null) {
+      inTransaction = true;
+    } else if (cursor.takeAny("COMMIT", "END", "ROLLBACK", "ABORT") != null
+        && !cursor.skipPast("TO")) {
+      inTransaction = cursor.skipPast("AND", "CHAIN");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -8,8 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,38 +17,6 @@ import java.util.stream.Collectors;
  * tables of a dump may refer to each other. Confined to one thread.
  */
 final class DumpLoader {
-  private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
-
-  private static final Pattern FOREIGN_KEY =
-      Pattern.compile("ALTER\\s+TABLE\\s.*\\bFOREIGN\\s+KEY\\b.*", FLAGS);
-
-  /** The default schema is there already; texts are always read as the standard has them. */
-  private static final Pattern GIVEN =
-      Pattern.compile(
-          "(?:(?:CREATE|COMMENT\\s+ON|ALTER|DROP)\\s+SCHEMA\\s+(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?public\\b"
-              + "|SET\\s+standard_conforming_strings\\b|ALTER\\s+INDEX\\s.*ATTACH\\s+PARTITION).*",
-          FLAGS);
-
-  private static final Pattern CHILD =
-      Pattern.compile(
-          "(?<head>CREATE\\s+TABLE\\s+\\S+\\s*\\()(?<body>.*)\\)\\s*INHERITS\\s*\\((?<parent>.*)\\)",
-          FLAGS);
-
-  /** Words of a definition that have no equal, what stands in their place, and what that means. */
-  private enum Change {
-    NOT_VALID("\\sNOT\\s+VALID\\b", "", "constraints hold for the rows that were there too");
-
-    private final Pattern words;
-    private final String replacement;
-    private final String meaning;
-
-    Change(String words, String replacement, String meaning) {
-      this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
-      this.replacement = replacement;
-      this.meaning = meaning;
-    }
-  }
-
   private record Postponed(ScriptReader.Statement statement, String source) {}
 
   private final Console console;
@@ -73,14 +40,24 @@ final class DumpLoader {
 
   /** Runs a statement; false when rows are missing without it. */
   boolean run(ScriptReader.Statement statement, String source) {
-    if (GIVEN.matcher(statement.text()).matches()) {
+    DumpStatement what = DumpStatement.of(statement.text());
+    if (isGiven(what, statement.text())) {
       return true;
     }
-    if (FOREIGN_KEY.matcher(statement.text()).matches()) {
+    if (what.is("ALTER", "TABLE") && what.rest(statement.text()).skipPast("FOREIGN", "KEY")) {
       foreignKeys.add(new Postponed(statement, source));
       return true;
     }
     return load(statement, source);
+  }
+
+  /** The default schema exists, strings are always standard, and partitions have no indexes. */
+  private static boolean isGiven(DumpStatement what, String sql) {
+    return (what.kind().endsWith("SCHEMA")
+            && what.name().equals("public")
+            && !Set.of("GRANT", "REVOKE").contains(what.verb()))
+        || (what.is("SET", "") && what.name().equals("standard_conforming_strings"))
+        || (what.is("ALTER", "INDEX") && what.rest(sql).sees("ATTACH", "PARTITION"));
   }
 
   private boolean load(ScriptReader.Statement statement, String source) {
@@ -112,30 +89,19 @@ final class DumpLoader {
     }
   }
 
-  private String changed(DumpStatement what, String written) {
-    if (!what.kind().equals("TABLE")) {
-      return written;
-    }
-    String sql = written;
-    for (Change change : Change.values()) {
-      Matcher words = change.words.matcher(sql);
-      if (words.find()) {
-        note(changes, change.meaning, what.name());
-        sql = words.replaceAll(change.replacement);
-      }
-    }
-    Matcher child = CHILD.matcher(sql);
-    if (!child.matches()) {
+  /** A table that inherits becomes one with copies of its parent's columns. */
+  private String changed(DumpStatement what, String sql) {
+    TokenCursor rest = what.rest(sql);
+    String columns = what.is("CREATE", "TABLE") ? rest.parenthesized() : null;
+    if (columns == null || !rest.take("INHERITS")) {
       return sql;
     }
     note(changes, "tables stand alone: their parents do not show their rows", what.name());
-    String body = child.group("body").isBlank() ? "" : ", " + child.group("body");
-    return child.group("head")
-        + "LIKE "
-        + child.group("parent")
+    return sql.substring(0, what.restStart())
+        + " (LIKE "
+        + rest.parenthesized()
         + " INCLUDING DEFAULTS"
-        + body
-        + ")";
+        + (columns.isEmpty() ? ")" : ", " + columns + ")");
   }
 
   private static void note(Map<String, List<String>> notes, String reason, String name) {

@@ -1,9 +1,9 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What a statement of a dump is about, told by its first words.
@@ -11,35 +11,47 @@ import java.util.regex.Pattern;
  * @param verb in capitals, such as CREATE
  * @param kind of the object in capitals, such as TABLE; empty where the statement names none
  * @param name of the object, as {@link #plain} has it
+ * @param nameStart the offset of the name in the statement
+ * @param restStart the offset of what follows the name
  */
-record DumpStatement(String verb, String kind, String name) {
-  private static final String NAME = "(?:\"[^\"]*\"|[\\w$]+)(?:\\.(?:\"[^\"]*\"|[\\w$]+))?";
-
-  private static final Pattern HEAD =
-      Pattern.compile(
-          "(?<verb>\\w+)\\s+(?:OR\\s+REPLACE\\s+|UNIQUE\\s+|UNLOGGED\\s+|RECURSIVE\\s+|INTO\\s+)*"
-              + "(?<kind>(?:MATERIALIZED\\s+)?VIEW|TABLE|INDEX|SEQUENCE|SCHEMA|TYPE|DOMAIN|FUNCTION"
-              + "|PROCEDURE|AGGREGATE|TRIGGER|RULE|EXTENSION|ON\\s+\\w+)?\\s*"
-              + "(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?(?:ONLY\\s+)?(?<name>"
-              + NAME
-              + ")?",
-          Pattern.CASE_INSENSITIVE);
+record DumpStatement(String verb, String kind, String name, int nameStart, int restStart) {
 
   /** Objects without which the rows of a dump are not all there. */
   private static final Set<String> HOLDING_ROWS =
       Set.of("TABLE", "SEQUENCE", "TYPE", "DOMAIN", "SCHEMA");
 
+  private static final String[] KINDS = {
+    "MATERIALIZED VIEW",
+    "VIEW",
+    "TABLE",
+    "INDEX",
+    "SEQUENCE",
+    "SCHEMA",
+    "TYPE",
+    "DOMAIN",
+    "FUNCTION",
+    "PROCEDURE",
+    "AGGREGATE",
+    "TRIGGER",
+    "RULE",
+    "EXTENSION"
+  };
+
   static DumpStatement of(String sql) {
-    Matcher head = HEAD.matcher(sql);
-    if (!head.lookingAt()) {
-      return new DumpStatement("", "", "");
-    }
-    String kind = head.group("kind");
-    String name = head.group("name");
-    return new DumpStatement(
-        head.group("verb").toUpperCase(Locale.ROOT),
-        kind == null ? "" : kind.toUpperCase(Locale.ROOT).replaceAll("\\s+", " "),
-        name == null ? "" : plain(name));
+    TokenCursor cursor = new TokenCursor(sql);
+    String verb = cursor.writtenName().toUpperCase(Locale.ROOT);
+    cursor.skip("OR", "REPLACE");
+    String unused = cursor.takeAny("UNIQUE", "UNLOGGED", "RECURSIVE", "INTO");
+    String kind =
+        cursor.take("ON")
+            ? "ON " + cursor.writtenName().toUpperCase(Locale.ROOT)
+            : Objects.requireNonNullElse(cursor.takeAny(KINDS), "");
+    cursor.skip("IF", "EXISTS");
+    cursor.skip("IF", "NOT", "EXISTS");
+    cursor.skip("ONLY");
+    int nameStart = cursor.offset();
+    String name = cursor.writtenName();
+    return new DumpStatement(verb, kind, plain(name), nameStart, nameStart + name.length());
   }
 
   /** A name without the default schema and without quotes that it does not need. */
@@ -51,12 +63,17 @@ record DumpStatement(String verb, String kind, String name) {
     return verb.equals(otherVerb) && kind.equals(otherKind);
   }
 
+  /** A cursor behind the name, in the text of this statement. */
+  TokenCursor rest(String sql) {
+    return new TokenCursor(sql.substring(restStart));
+  }
+
   /** Whether rows would be missing without it; views, indexes and rights can be left out. */
   boolean holdsRows(String sql) {
     return switch (verb) {
       case "COPY", "INSERT", "SELECT" -> true;
       case "CREATE" -> HOLDING_ROWS.contains(kind);
-      case "ALTER" -> kind.equals("TABLE") && sql.contains("ADD ");
+      case "ALTER" -> kind.equals("TABLE") && rest(sql).skipPast("ADD");
       default -> false;
     };
   }

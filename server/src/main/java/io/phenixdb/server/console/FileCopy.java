@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.file.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,17 +16,9 @@ import java.util.regex.Pattern;
  * runs, where COPY itself has those of the server. Confined to the console's thread.
  */
 final class FileCopy {
-  private static final Pattern FROM =
-      Pattern.compile(
-          "(?<table>(?:\"[^\"]*\"|[\\w.$])+\\s*(?:\\([^)]*\\))?)\\s+FROM\\s+"
-              + "(?:'(?<quoted>[^']+)'|(?<file>[^\\s';]+))(?<options>[^;]*);?",
-          Pattern.CASE_INSENSITIVE);
-
-  private static final Pattern TO =
-      Pattern.compile(
-          "(?<source>\\(.*\\)|(?:\"[^\"]*\"|[\\w.$])+\\s*(?:\\([^)]*\\))?)\\s+TO\\s+"
-              + "(?:'(?<quoted>[^']+)'|(?<file>[^\\s';]+))(?<options>[^;]*);?",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  /** What follows FROM or TO. As in psql, the file's name may be without quotes. */
+  private static final Pattern FILE =
+      Pattern.compile("(?:'(?<quoted>[^']+)'|(?<file>[^\\s';]+))(?<options>[^;]*);?");
 
   private final Console console;
 
@@ -35,18 +28,20 @@ final class FileCopy {
 
   /** Runs the command with what stands behind its name; returns how many rows it has copied. */
   long run(String argument) throws SQLException {
-    Matcher to = TO.matcher(argument);
-    if (to.matches()) {
-      return write(to);
-    }
-    Matcher from = FROM.matcher(argument);
-    if (!from.matches()) {
+    TokenCursor cursor = new TokenCursor(argument);
+    String source = cursor.until("from", "to");
+    String direction = cursor.takeAny("FROM", "TO");
+    Matcher file = FILE.matcher(argument.substring(cursor.offset()));
+    if (source.isEmpty() || direction == null || !file.matches()) {
       throw new SQLException(
           "write \\copy table FROM 'rows.csv' CSV HEADER, or \\copy (SELECT ...) TO 'rows.csv' CSV",
           "42601");
     }
-    String name = from.group("quoted") == null ? from.group("file") : from.group("quoted");
-    String sql = "COPY " + from.group("table") + " FROM STDIN" + from.group("options");
+    String name = file.group("quoted") == null ? file.group("file") : file.group("quoted");
+    if (direction.equals("TO")) {
+      return write("COPY " + source + " TO STDOUT" + file.group("options"), name);
+    }
+    String sql = "COPY " + source + " FROM STDIN" + file.group("options");
     CopyRows rows = CopyRows.of(sql, 1);
     if (rows == null || name.equalsIgnoreCase("stdin")) {
       throw new SQLException("write COPY ... FROM STDIN; with the rows behind it", "42601");
@@ -58,9 +53,7 @@ final class FileCopy {
     }
   }
 
-  private long write(Matcher to) throws SQLException {
-    String name = to.group("quoted") == null ? to.group("file") : to.group("quoted");
-    String sql = "COPY " + to.group("source") + " TO STDOUT" + to.group("options");
+  private long write(String sql, String name) throws SQLException {
     Path path = Path.of(name);
     try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(path))) {
       long records = console.copyTo(sql, out);

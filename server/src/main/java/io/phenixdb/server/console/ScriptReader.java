@@ -1,21 +1,22 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.StatementEnds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts a script into statements at its semicolons, but for those in quotes and comments. Lines are
- * fed one after the other, so that a terminal can tell whether a statement is complete. Confined to
- * a thread.
+ * Splits a script into statements. Lines are fed one after the other, so that a terminal can tell
+ * whether a statement is complete. Confined to a thread.
  *
  * <p>A line that begins with {@code !}, a backslash or a dot between statements is a command of the
  * console, as are the words help, exit and quit. The lines behind a COPY FROM STDIN are its rows,
  * up to a line {@code \.}, whether the statement succeeds or not.
  */
 final class ScriptReader {
+
   /** What a statement is. */
   enum Kind {
     SQL,
@@ -34,37 +35,15 @@ final class ScriptReader {
    */
   record Statement(String text, int line, Kind kind) {}
 
-  private enum State {
-    PLAIN("ends without a semicolon"),
-    STRING("ends inside a text"),
-    ESCAPED_STRING("ends inside a text"),
-    NAME("ends inside a quoted name"),
-    DOLLAR_STRING("ends inside a text in dollar signs"),
-    LINE_COMMENT("ends inside a comment"),
-    BLOCK_COMMENT("ends inside a comment");
-
-    private final String end;
-
-    State(String end) {
-      this.end = end;
-    }
-  }
-
-  private static final Pattern DOLLAR_QUOTE =
-      Pattern.compile("\\$(?:[\\p{L}_][\\p{L}\\p{N}_]*)?\\$");
-
   private static final Pattern COMMAND =
       Pattern.compile("[!\\\\].*|\\.[a-z].*|(?i:help|exit|quit)\\s*;?", Pattern.DOTALL);
 
-  private static final Pattern ATOMIC =
-      Pattern.compile("\\bBEGIN\\s+ATOMIC\\b", Pattern.CASE_INSENSITIVE);
-
-  private static final Pattern BRACKETS =
-      Pattern.compile("\\b(?:CASE|END)\\b", Pattern.CASE_INSENSITIVE);
-
   private final StringBuilder pending = new StringBuilder();
-  private State state = State.PLAIN;
-  private String dollarQuote = "";
+  private StatementEnds ends = new StatementEnds();
+
+  /** The opening of the string, name or comment that the last line left open; or empty. */
+  private String unclosed = "";
+
   private boolean started;
   private int startLine;
   private int quoteLine;
@@ -77,32 +56,35 @@ final class ScriptReader {
     List<Statement> complete = new ArrayList<>();
     if (rows != null) {
       feedRow(rows, line, complete);
-      return complete;
+    } else if (!isOpen() && COMMAND.matcher(line.strip()).matches()) {
+      complete.add(new Statement(line.strip(), lineNumber, Kind.COMMAND));
+    } else {
+      feedSql(line, complete);
     }
-    String stripped = line.strip();
-    if (!started && state == State.PLAIN && COMMAND.matcher(stripped).matches()) {
-      complete.add(new Statement(stripped, lineNumber, Kind.COMMAND));
-      return complete;
-    }
-    int i = 0;
-    while (i < line.length() && rows == null) {
-      if (state == State.PLAIN && line.charAt(i) == ';' && !inAtomicBody()) {
+    return complete;
+  }
+
+  private void feedSql(String line, List<Statement> complete) {
+    int lineStart = unclosed.length();
+    String text = unclosed + line + '\n';
+    SqlTokens token = new SqlTokens(text);
+    while (rows == null && token.next()) {
+      unclosed = token.unclosed();
+      if (token.start() >= lineStart) {
+        quoteLine = lineNumber;
+      }
+      if (ends.at(token)) {
         take(complete);
-        i++;
         continue;
       }
-      boolean comment = inComment();
-      int end = advance(line, i);
-      comment |= inComment();
-      for (; i < end; i++) {
-        append(line.charAt(i), comment);
+      if (!started && !token.isBlank()) {
+        started = true;
+        startLine = lineNumber;
+      }
+      if (started) {
+        pending.append(text, Math.max(lineStart, token.start()), token.end());
       }
     }
-    if (state == State.LINE_COMMENT) {
-      state = State.PLAIN;
-    }
-    append('\n', inComment());
-    return complete;
   }
 
   private void feedRow(CopyRows copy, String line, List<Statement> complete) {
@@ -114,116 +96,11 @@ final class ScriptReader {
     }
   }
 
-  /** Whether the statements of a function's BEGIN ATOMIC are still to end. */
-  private boolean inAtomicBody() {
-    Matcher atomic = ATOMIC.matcher(pending);
-    if (!started || !atomic.find()) {
-      return false;
-    }
-    int open = 1;
-    Matcher word = BRACKETS.matcher(pending).region(atomic.end(), pending.length());
-    while (word.find()) {
-      open += word.group().equalsIgnoreCase("end") ? -1 : 1;
-    }
-    return open > 0;
-  }
-
-  private boolean inComment() {
-    return state == State.LINE_COMMENT || state == State.BLOCK_COMMENT;
-  }
-
-  private void append(char c, boolean comment) {
-    boolean content = !comment && (state != State.PLAIN || !Character.isWhitespace(c));
-    if (!started && content) {
-      started = true;
-      startLine = lineNumber;
-      pending.setLength(0);
-    }
-    if (started) {
-      pending.append(c);
-    }
-  }
-
-  /** Moves the state over what begins at a place of the line; returns the place behind it. */
-  private int advance(String line, int at) {
-    char c = line.charAt(at);
-    boolean doubled = line.startsWith(String.valueOf(c).repeat(2), at);
-    switch (state) {
-      case PLAIN -> {
-        return open(line, at);
-      }
-      case STRING, ESCAPED_STRING, NAME -> {
-        if (c == '\\' && state == State.ESCAPED_STRING) {
-          return Math.min(at + 2, line.length());
-        }
-        if (c == (state == State.NAME ? '"' : '\'')) {
-          if (doubled) {
-            return at + 2;
-          }
-          state = State.PLAIN;
-        }
-      }
-      case DOLLAR_STRING -> {
-        if (line.startsWith(dollarQuote, at)) {
-          state = State.PLAIN;
-          return at + dollarQuote.length();
-        }
-      }
-      case BLOCK_COMMENT -> {
-        if (line.startsWith("*/", at)) {
-          state = State.PLAIN;
-          return at + 2;
-        }
-      }
-      case LINE_COMMENT -> {}
-    }
-    return at + 1;
-  }
-
-  /** Outside of quotes and comments: one may begin here. */
-  private int open(String line, int at) {
-    char c = line.charAt(at);
-    int end = at + 1;
-    if (c == '\'') {
-      state = isEscape(line, at) ? State.ESCAPED_STRING : State.STRING;
-    } else if (c == '"') {
-      state = State.NAME;
-    } else if (line.startsWith("--", at)) {
-      state = State.LINE_COMMENT;
-      end++;
-    } else if (line.startsWith("/*", at)) {
-      state = State.BLOCK_COMMENT;
-      end++;
-    } else if (c == '$' && !isName(line, at - 1)) {
-      Matcher quote = DOLLAR_QUOTE.matcher(line).region(at, line.length());
-      if (quote.lookingAt()) {
-        state = State.DOLLAR_STRING;
-        dollarQuote = quote.group();
-        end = quote.end();
-      }
-    }
-    if (state != State.PLAIN) {
-      quoteLine = lineNumber;
-    }
-    return end;
-  }
-
-  /** Whether the quote belongs to {@code E'...'}, where a backslash hides the next character. */
-  private static boolean isEscape(String line, int quote) {
-    return quote > 0 && "eE".indexOf(line.charAt(quote - 1)) >= 0 && !isName(line, quote - 2);
-  }
-
-  private static boolean isName(String line, int at) {
-    return at >= 0
-        && (Character.isLetterOrDigit(line.charAt(at)) || "_$".indexOf(line.charAt(at)) >= 0);
-  }
-
   private void take(List<Statement> complete) {
     String text = pending.toString().strip();
-    boolean had = started && !text.isEmpty();
     pending.setLength(0);
     started = false;
-    if (had) {
+    if (!text.isEmpty()) {
       rows = CopyRows.of(text, lineNumber);
       if (rows == null) {
         complete.add(new Statement(text, startLine, Kind.SQL));
@@ -242,25 +119,35 @@ final class ScriptReader {
       throw new UnfinishedScriptException(
           "the script ends before a line \\. ends the rows of COPY", rows.line());
     }
-    if (state != State.PLAIN) {
-      throw new UnfinishedScriptException("the script " + state.end, quoteLine);
+    if (!unclosed.isEmpty()) {
+      throw new UnfinishedScriptException("the script ends inside " + openToken(), quoteLine);
     }
     List<Statement> last = new ArrayList<>();
     take(last);
-    rows = null;
+    reset();
     return last.isEmpty() ? null : last.getFirst();
+  }
+
+  private String openToken() {
+    return switch (unclosed.charAt(0)) {
+      case '"' -> "a quoted name";
+      case '$' -> "a text in dollar signs";
+      case '/' -> "a comment";
+      default -> "a text";
+    };
   }
 
   /** Whether a statement has begun and not ended. */
   boolean isOpen() {
-    return started || state != State.PLAIN || rows != null;
+    return started || !unclosed.isEmpty() || rows != null;
   }
 
   /** Forgets what has begun. */
   void reset() {
     pending.setLength(0);
+    ends = new StatementEnds();
     started = false;
-    state = State.PLAIN;
+    unclosed = "";
     rows = null;
   }
 }

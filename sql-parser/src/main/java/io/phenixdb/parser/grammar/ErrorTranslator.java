@@ -3,7 +3,6 @@ package io.phenixdb.parser.grammar;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -17,10 +16,6 @@ final class ErrorTranslator {
   private static final Pattern LEXICAL =
       Pattern.compile(
           "(?s)Lexical error at line ([0-9]+), column ([0-9]+)\\.\\s+Encountered: (.*)");
-
-  /** Statements of PostgreSQL that there are not, and what to do in their place. */
-  private static final Map<String, String> INSTEAD =
-      Map.of("DO", "run the statements one by one, or make a function of them");
 
   private ErrorTranslator() {}
 
@@ -38,14 +33,6 @@ final class ErrorTranslator {
       addFirstKinds(exception.expectedTokenSequences, kinds);
     }
     boolean noStatement = last.beginLine == 0 && !ExpectedTokens.isStatementWord(last.next.image);
-    String word = last.next.image.toUpperCase(Locale.ROOT);
-    if (noStatement && INSTEAD.containsKey(word)) {
-      return ParseError.of(
-          ParseError.NOT_SUPPORTED,
-          place(last.next),
-          word + " is not supported",
-          INSTEAD.get(word));
-    }
     Token blamed = noStatement ? last.next : found;
     return ParseError.unexpected(
         place(blamed),

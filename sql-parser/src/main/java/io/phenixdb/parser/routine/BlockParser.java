@@ -1,6 +1,8 @@
 package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +20,7 @@ final class BlockParser {
   /** Holds the value that CASE compares; no statement can declare it without quotes. */
   private static final String CASE_SUBJECT = "case subject";
 
-  private final RoutineReader reader;
+  private final TokenCursor reader;
   private final StepParser simple;
   private final Set<String> cursors = new HashSet<>();
 
@@ -30,9 +32,21 @@ final class BlockParser {
   private record Enclosing(String label, boolean loop) {}
 
   BlockParser(String body) {
-    this.reader = new RoutineReader(body);
-    reader.shiftArguments();
+    this.reader = new TokenCursor(withShiftedArguments(body));
     this.simple = new StepParser(reader);
+  }
+
+  /** The subscripts of TG_ARGV count from 0 and those of arrays from 1, so each gets 1 added. */
+  private static String withShiftedArguments(String body) {
+    StringBuilder shifted = new StringBuilder();
+    int copied = 0;
+    for (SqlTokens token = new SqlTokens(body); token.next(); ) {
+      if (token.is("tg_argv") && token.nextSignificant() && token.is('[')) {
+        shifted.append(body, copied, token.end()).append("1 + ");
+        copied = token.end();
+      }
+    }
+    return shifted.append(body, copied, body.length()).toString();
   }
 
   Body body() {

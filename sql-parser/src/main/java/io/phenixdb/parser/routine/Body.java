@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +70,7 @@ public record Body(Block block, boolean columnsFirst, List<Sql> statements) {
    */
   public boolean computesOnly() {
     for (Sql statement : statements) {
-      RoutineReader reader = new RoutineReader(statement.text());
+      TokenCursor reader = new TokenCursor(statement.text());
       if (!reader.take("SELECT") || reader.holdsAny(BEYOND_ARGUMENTS)) {
         return false;
       }
@@ -79,7 +80,7 @@ public record Body(Block block, boolean columnsFirst, List<Sql> statements) {
 
   /** The statements of a text that has semicolons between them. */
   public static List<Sql> split(String text) {
-    RoutineReader reader = new RoutineReader(text);
+    TokenCursor reader = new TokenCursor(text);
     List<Sql> statements = new ArrayList<>();
     while (!reader.atEnd()) {
       if (!reader.take(";")) {

@@ -2,6 +2,7 @@ package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.routine.CreateFunction.Parameter;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ final class FunctionParser {
     ";"
   };
 
-  private final RoutineReader reader;
+  private final TokenCursor reader;
   private final List<Parameter> columns = new ArrayList<>();
   private final Map<String, Optional<String>> settings = new LinkedHashMap<>();
   private @Nullable String result;
@@ -57,7 +58,7 @@ final class FunctionParser {
   private String language = "sql";
   private @Nullable String body;
 
-  FunctionParser(RoutineReader reader) {
+  FunctionParser(TokenCursor reader) {
     this.reader = reader;
   }
 
@@ -182,7 +183,7 @@ final class FunctionParser {
   }
 
   /** The name behind LANGUAGE. */
-  static String language(RoutineReader reader) {
+  static String language(TokenCursor reader) {
     String quoted = reader.text();
     return quoted == null ? reader.name() : quoted.toLowerCase(Locale.ROOT);
   }

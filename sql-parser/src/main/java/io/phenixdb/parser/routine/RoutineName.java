@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -25,7 +26,7 @@ public final class RoutineName extends SqlIdentifier {
         name.names,
         parentheses.isEmpty()
             ? null
-            : new FunctionParser(new RoutineReader(parentheses)).parameters(),
+            : new FunctionParser(new TokenCursor(parentheses)).parameters(),
         name.getParserPosition());
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.parser.routine;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.GrantTarget;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoutineParser {
   private final String text;
-  private final RoutineReader reader;
+  private final TokenCursor reader;
 
   private RoutineParser(String text) {
     this.text = text;
-    this.reader = new RoutineReader(text);
+    this.reader = new TokenCursor(text);
   }
 
   /** The statement in a text that is one of these. */

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public record Sql(String text, int line) {
 
   /** The parts of the name that an expression consists of; empty for any other expression. */
   public List<String> name() {
-    RoutineReader reader = new RoutineReader(text);
+    TokenCursor reader = new TokenCursor(text);
     if (!reader.take("SELECT") || !reader.seesAnyName()) {
       return List.of();
     }
@@ -33,7 +34,7 @@ public record Sql(String text, int line) {
    * subquery or a call. Any other stays as it is.
    */
   public Sql spread() {
-    RoutineReader reader = new RoutineReader(text);
+    TokenCursor reader = new TokenCursor(text);
     reader.skip("SELECT");
     reader.skip("ROW");
     boolean call = reader.seesAnyName();

@@ -1,6 +1,7 @@
 package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,10 +26,10 @@ final class StepParser {
           "table",
           "schema");
 
-  private final RoutineReader reader;
+  private final TokenCursor reader;
   private final List<Sql> statements = new ArrayList<>();
 
-  StepParser(RoutineReader reader) {
+  StepParser(TokenCursor reader) {
     this.reader = reader;
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.util.List;
 
 /**
@@ -20,7 +21,7 @@ public record TypeReference(Kind kind, List<String> names) {
 
   /** Reads the text of a type. */
   public static TypeReference of(String text) {
-    RoutineReader reader = new RoutineReader(text);
+    TokenCursor reader = new TokenCursor(text);
     List<String> names = reader.qualifiedName();
     Kind kind =
         reader.take("%", "TYPE")

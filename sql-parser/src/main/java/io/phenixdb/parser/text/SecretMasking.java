@@ -74,7 +74,20 @@ public final class SecretMasking {
       case SPACE -> shown.append(token);
       case COMMENT -> shown.append(masking || holdsSecret(token) ? "/* ... */" : token);
       case STRING -> addString(token);
-      case WORD, NAME, SIGN -> addOther(kind, token);
+      case WORD -> addWord(token);
+      case NAME, NUMBER, PARAMETER, SIGN -> addOther(kind, token);
+    }
+  }
+
+  /** A dollar-quoted string without a blank before it is a part of the word. */
+  private void addWord(String token) {
+    int dollar = token.indexOf('$');
+    if (dollar > 0 && holdsSecret(token)) {
+      addOther(SqlTokens.Kind.WORD, token.substring(0, dollar));
+      restIsSecret = true;
+      mask();
+    } else {
+      addOther(SqlTokens.Kind.WORD, token);
     }
   }
 

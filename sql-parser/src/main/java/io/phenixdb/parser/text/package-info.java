@@ -1,6 +1,6 @@
 /**
- * SQL text before it is parsed: the character sets in which clients send it, and the masking of
- * secrets in it. Nothing here fails on invalid SQL. Uses the JDK only.
+ * SQL text before the grammar reads it: the character sets in which clients send it, its tokens,
+ * the ends of its statements, and the masking of secrets in it.
  *
  * <p>Internal: not part of the public API.
  */

@@ -2,7 +2,6 @@ package io.phenixdb.executor.function.regex;
 
 import com.google.re2j.Pattern;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.parser.WatchedText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.function.Function;

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.function.regex;
 
-import io.phenixdb.parser.WatchedText;
-
 /**
  * The check of a {@link WatchedText} that ends a backtracking search when it is cancelled or takes
  * too many steps. Confined to one thread.

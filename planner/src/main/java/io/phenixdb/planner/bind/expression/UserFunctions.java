@@ -11,7 +11,6 @@ import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.UserFunctionNames;
-import io.phenixdb.planner.routine.FunctionBody;
 import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -215,7 +214,7 @@ public final class UserFunctions {
   }
 
   private SqlNode body(FunctionDefinition function) {
-    return binder.relations().prepared(FunctionBody.query(function));
+    return binder.relations().prepared(PhenixParser.parseStatement(function.body()));
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */

@@ -86,7 +86,7 @@ public final class CallPlanner {
 
   /** Plans DO. */
   static Command anonymous(String body, DdlScope scope) {
-    FunctionPlanner.checkSyntax(Body.ofPlpgsql(body), List.of());
+    FunctionPlanner.checkSyntax(Body.ofPlpgsql(body));
     FunctionDefinition block =
         new FunctionDefinition(
             0,

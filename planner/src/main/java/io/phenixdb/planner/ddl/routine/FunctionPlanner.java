@@ -1,6 +1,7 @@
 package io.phenixdb.planner.ddl.routine;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.RoutineName;
@@ -15,7 +16,6 @@ import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.routine.FunctionBody;
 import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -142,16 +142,14 @@ public final class FunctionPlanner {
     if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) {
       var unused = types.result(function);
     }
-    checkSyntax(
-        procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false),
-        function.parameters().stream().map(Parameter::name).toList());
+    checkSyntax(procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false));
   }
 
   /** Refuses a body with a statement that cannot be parsed. */
-  static void checkSyntax(Body body, List<String> parameters) {
+  static void checkSyntax(Body body) {
     for (Sql sql : body.statements()) {
       try {
-        var unused = FunctionBody.parse(sql.text(), parameters);
+        var unused = PhenixParser.parseStatement(sql.text());
       } catch (ParseError e) {
         // What is not supported may stand in a branch that never runs.
         if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {

@@ -3,22 +3,15 @@ package io.phenixdb.planner.ddl.session;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.PrepareNamed;
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.NamedStatement;
 import io.phenixdb.planner.resolve.CatalogNames;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Plans PREPARE and EXECUTE. Stateless. */
 public final class NamedStatementPlanner {
-  /**
-   * A text literal, which may hold anything, or the name {@code $1} as canonical text quotes it.
-   */
-  private static final Pattern PARAMETER =
-      Pattern.compile("'(?:[^']|'')*+'|\"\\$([1-9][0-9]{0,3})\"");
-
   private NamedStatementPlanner() {}
 
   /** Plans PREPARE. */
@@ -26,21 +19,26 @@ public final class NamedStatementPlanner {
     String text = CanonicalText.of(prepare.statement());
     List<String> pieces = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
-    Matcher found = PARAMETER.matcher(text);
     int end = 0;
     int highest = prepare.types().size();
-    while (found.find()) {
-      if (found.group(1) != null) {
-        pieces.add(text.substring(end, found.start()));
-        numbers.add(Integer.parseInt(found.group(1)));
-        highest = Math.max(highest, numbers.getLast());
-        end = found.end();
+    for (SqlTokens token = new SqlTokens(text); token.next(); ) {
+      // Canonical text writes a parameter as the quoted name "$1".
+      int number = token.kind() == SqlTokens.Kind.NAME ? parameterNumber(token.identifier()) : 0;
+      if (number > 0) {
+        pieces.add(text.substring(end, token.start()));
+        numbers.add(number);
+        highest = Math.max(highest, number);
+        end = token.end();
       }
     }
     pieces.add(text.substring(end));
     List<String> types = prepare.types().stream().map(CanonicalText::of).toList();
     return new Command.PrepareNamed(
         CatalogNames.last(prepare.name()), new NamedStatement(pieces, numbers, types, highest));
+  }
+
+  private static int parameterNumber(String name) {
+    return name.matches("\\$[1-9][0-9]{0,3}") ? Integer.parseInt(name.substring(1)) : 0;
   }
 
   /** Plans EXECUTE. */

@@ -1,35 +1,12 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A statement about a cursor, which is a portal that SQL has named. */
 sealed interface CursorCommand {
-  String NAME = "(?<name>\"(?:[^\"]|\"\")+\"|[\\p{L}_][\\w$]*)";
-
-  Pattern DECLARE =
-      pattern(
-          "DECLARE\\s+"
-              + NAME
-              + "\\s+(?:(?:BINARY|ASENSITIVE|INSENSITIVE|(?:NO\\s+)?SCROLL)\\s+)*CURSOR\\s+"
-              + "(?:(?<hold>WITH|WITHOUT)\\s+HOLD\\s+)?FOR\\s+(?<query>.*)");
-
-  Pattern FETCH =
-      pattern(
-          "(?<verb>FETCH|MOVE)\\s+(?:(?<rows>NEXT|(?:FORWARD\\s+)?(?:ALL|\\d{1,18})|FORWARD)\\s+)?"
-              + "(?:(?:FROM|IN)\\s+)?"
-              + NAME);
-
-  Pattern OTHER_FETCH = pattern("(?:FETCH|MOVE)\\s.*");
-  Pattern CLOSE = pattern("CLOSE\\s+" + NAME);
-
-  private static Pattern pattern(String text) {
-    return Pattern.compile("\\s*" + text + "\\s*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-  }
 
   /**
    * DECLARE.
@@ -55,43 +32,50 @@ sealed interface CursorCommand {
    * @throws DatabaseException 0A000 for a FETCH that goes backwards
    */
   static @Nullable CursorCommand of(String sql) {
-    Matcher declare = DECLARE.matcher(sql);
-    if (declare.matches()) {
-      return new Declare(
-          name(declare),
-          declare.group("query"),
-          declare.start("query"),
-          "with".equalsIgnoreCase(declare.group("hold")));
+    TokenCursor cursor = new TokenCursor(sql);
+    if (cursor.take("DECLARE")) {
+      return declare(cursor, sql);
     }
-    Matcher fetch = FETCH.matcher(sql);
-    if (fetch.matches()) {
-      return new Fetch(
-          name(fetch), rows(fetch.group("rows")), fetch.group("verb").equalsIgnoreCase("move"));
+    if (cursor.take("FETCH") || cursor.take("MOVE")) {
+      return fetch(cursor);
     }
-    if (OTHER_FETCH.matcher(sql).matches()) {
+    if (!cursor.take("CLOSE") || !cursor.seesAnyName()) {
+      return null;
+    }
+    Close close = new Close(cursor.take("ALL") ? null : cursor.name());
+    return cursor.atEnd() ? close : null;
+  }
+
+  private static @Nullable Declare declare(TokenCursor cursor, String sql) {
+    String name = cursor.seesAnyName() ? cursor.name() : null;
+    String option;
+    do {
+      option = cursor.takeAny("BINARY", "ASENSITIVE", "INSENSITIVE", "SCROLL", "NO SCROLL");
+    } while (option != null);
+    if (name == null || !cursor.take("CURSOR")) {
+      return null;
+    }
+    boolean hold = cursor.take("WITH", "HOLD");
+    cursor.skip("WITHOUT", "HOLD");
+    return cursor.take("FOR")
+        ? new Declare(name, sql.substring(cursor.offset()), cursor.offset(), hold)
+        : null;
+  }
+
+  private static Fetch fetch(TokenCursor cursor) {
+    boolean move = cursor.follows("MOVE");
+    long rows = 1;
+    if (!cursor.take("NEXT")) {
+      cursor.skip("FORWARD");
+      rows = cursor.seesInteger() ? cursor.integer() : cursor.take("ALL") ? 0 : 1;
+    }
+    String unused = cursor.takeAny("FROM", "IN");
+    String name = cursor.seesAnyName() ? cursor.name() : null;
+    if (name == null || !cursor.atEnd()) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "cursors go forward alone: FETCH FORWARD 100 FROM name, or FETCH ALL FROM name");
     }
-    Matcher close = CLOSE.matcher(sql);
-    return close.matches()
-        ? new Close(close.group("name").equalsIgnoreCase("all") ? null : name(close))
-        : null;
-  }
-
-  private static String name(Matcher matcher) {
-    String name = matcher.group("name");
-    return name.startsWith("\"")
-        ? name.substring(1, name.length() - 1).replace("\"\"", "\"")
-        : name.toLowerCase(Locale.ROOT);
-  }
-
-  private static long rows(@Nullable String text) {
-    String last = text == null ? "1" : text.replaceAll(".*\\s", "").toLowerCase(Locale.ROOT);
-    return switch (last) {
-      case "next", "forward" -> 1;
-      case "all" -> 0;
-      default -> Long.parseLong(last);
-    };
+    return new Fetch(name, rows, move);
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.system.PostgresType;
 import java.util.Arrays;
 
@@ -11,6 +12,7 @@ import java.util.Arrays;
 final class ObjectIdParameters {
   private static final String CAST = "::oid[]";
   private static final int MAX_PARAMETERS = 65_535;
+  private static final int MAX_TOKEN_LENGTH = ("$" + MAX_PARAMETERS).length();
 
   private ObjectIdParameters() {}
 
@@ -20,12 +22,12 @@ final class ObjectIdParameters {
       return ofClient;
     }
     int[] declared = ofClient;
-    SqlScanner scanner = new SqlScanner(text);
-    for (int at = 0, end; at < text.length(); at = end) {
-      end = scanner.next(at);
+    for (SqlTokens token = new SqlTokens(text); token.next(); ) {
       int number =
-          scanner.part() == SqlScanner.Part.PARAMETER && text.startsWith(CAST, end)
-              ? Integer.parseInt(text.substring(at + 1, end))
+          token.kind() == SqlTokens.Kind.PARAMETER
+                  && token.end() - token.start() <= MAX_TOKEN_LENGTH
+                  && text.startsWith(CAST, token.end())
+              ? Integer.parseInt(token.text().substring(1))
               : 0;
       if (number > 0 && number <= MAX_PARAMETERS) {
         declared = Arrays.copyOf(declared, Math.max(declared.length, number));

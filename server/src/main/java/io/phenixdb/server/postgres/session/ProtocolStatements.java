@@ -1,15 +1,11 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.statement.DeallocateNamed;
-import io.phenixdb.parser.statement.DiscardState;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.planner.command.StatementTag;
-import io.phenixdb.planner.resolve.CatalogNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +43,8 @@ final class ProtocolStatements {
   /** Runs a statement if it is a DEALLOCATE of one of these; returns whether it was. */
   boolean deallocate(PreparedStatement statement) {
     return statement.tag().equals(StatementTag.DEALLOCATE)
-        && PhenixParser.parseStatement(statement.sql()) instanceof DeallocateNamed deallocate
-        && deallocate.name() instanceof SqlIdentifier name
-        && close(CatalogNames.last(name));
+        && !forgetsAll(statement)
+        && close(target(statement).name());
   }
 
   /** Closes all but the unnamed one, if the session has run DEALLOCATE ALL or DISCARD ALL. */
@@ -61,13 +56,19 @@ final class ProtocolStatements {
 
   private static boolean forgetsAll(PreparedStatement statement) {
     String tag = statement.tag();
-    if (!tag.equals(StatementTag.DEALLOCATE) && !tag.equals(StatementTag.DISCARD)) {
-      return false;
+    return (tag.equals(StatementTag.DEALLOCATE) || tag.equals(StatementTag.DISCARD))
+        && target(statement).sees("ALL");
+  }
+
+  /** A cursor at the last word of a valid DEALLOCATE or DISCARD, which names what it applies to. */
+  private static TokenCursor target(PreparedStatement statement) {
+    TokenCursor cursor = new TokenCursor(statement.sql());
+    int last = cursor.mark();
+    while (cursor.seesAnyName()) {
+      last = cursor.mark();
+      String unused = cursor.name();
     }
-    return switch (PhenixParser.parseStatement(statement.sql())) {
-      case DeallocateNamed deallocate -> deallocate.name() == null;
-      case DiscardState discard -> discard.part() == DiscardState.Part.ALL;
-      default -> false;
-    };
+    cursor.reset(last);
+    return cursor;
   }
 }

@@ -2,6 +2,8 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.text.StatementEnds;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -52,9 +54,11 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
 
   /** Goes over a text once. */
   private static final class Cutter {
+    private static final int MAX_PARAMETER_DIGITS = 5;
+
     private final String text;
     private final boolean numbered;
-    private final SqlScanner scanner;
+
     private final List<StatementText> statements = new ArrayList<>();
     private final StringBuilder sql = new StringBuilder();
     private final List<Integer> parameters = new ArrayList<>();
@@ -65,26 +69,26 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
     Cutter(String text, boolean numbered) {
       this.text = text;
       this.numbered = numbered;
-      this.scanner = new SqlScanner(text);
     }
 
     List<StatementText> cut() {
-      for (int at = 0; at < text.length(); ) {
-        int end = scanner.next(at);
-        SqlScanner.Part part = scanner.part();
-        if (part == SqlScanner.Part.END && !scanner.inAtomicBody()) {
-          finish(end);
-        } else if (part == SqlScanner.Part.PARAMETER && numbered) {
+      StatementEnds ends = new StatementEnds();
+      for (SqlTokens token = new SqlTokens(text); token.next(); ) {
+        int length = token.end() - token.start();
+        if (ends.at(token)) {
+          finish(token.end());
+        } else if (numbered
+            && token.kind() == SqlTokens.Kind.PARAMETER
+            && length - 1 <= MAX_PARAMETER_DIGITS) {
           HeapLimits.requireFew(parameters.size(), "parameters in the statement");
-          parameters.add(Integer.parseInt(text.substring(at + 1, end)));
-          sql.append('?').repeat(' ', end - at - 1);
+          parameters.add(Integer.parseInt(text, token.start() + 1, token.end(), 10));
+          sql.append('?').repeat(' ', length - 1);
           filled = true;
         } else {
-          requireShort(sql.length() + end - at);
-          sql.append(text, at, end);
-          filled |= part != SqlScanner.Part.SPACE;
+          requireShort(sql.length() + length);
+          sql.append(text, token.start(), token.end());
+          filled |= !token.isBlank();
         }
-        at = end;
       }
       finish(text.length());
       return statements;

@@ -1,12 +1,12 @@
-package io.phenixdb.parser;
+package io.phenixdb.executor.function.regex;
 
 /**
  * A text that runs a check while it is read. A regular expression may backtrack for hours, and
  * reading characters is all that it lets its caller see. Confined to one thread.
  */
-public final class WatchedText implements CharSequence {
+final class WatchedText implements CharSequence {
   /** How many calls of {@link #charAt} and {@link #length} lie between two checks. */
-  public static final int ACCESSES_PER_CHECK = 1 << 16;
+  static final int ACCESSES_PER_CHECK = 1 << 16;
 
   private final String text;
   private final Runnable check;
@@ -17,7 +17,7 @@ public final class WatchedText implements CharSequence {
    *
    * @param check throws when the reading has to stop
    */
-  public WatchedText(String text, Runnable check) {
+  WatchedText(String text, Runnable check) {
     this.text = text;
     this.check = check;
   }
