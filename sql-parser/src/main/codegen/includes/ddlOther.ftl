@@ -185,12 +185,44 @@ Statement RefreshStatement() :
 
 Statement CreateSchemaStatement(Span s) :
 {
+    final SqlNodeList elements;
     final boolean ifNotExists;
     final SqlIdentifier name;
 }
 {
     <SCHEMA> ifNotExists = IfNotExists() name = SimpleIdentifier()
-    { return new CreateSchema(s.end(this), name, ifNotExists); }
+    elements = SchemaElements()
+    {
+        if (ifNotExists && !elements.isEmpty()) {
+            throw ParseError.unsupported(elements.getParserPosition(),
+                "CREATE SCHEMA IF NOT EXISTS cannot have elements", "create them with statements of their own");
+        }
+        return new CreateSchema(s.end(this), name, ifNotExists, elements);
+    }
+}
+
+/** The tables, views, sequences and indexes of CREATE SCHEMA. */
+SqlNodeList SchemaElements() :
+{
+    final List<SqlNode> elements = new ArrayList<SqlNode>();
+    Span s;
+    Statement element;
+}
+{
+    (
+        <CREATE> { s = span(); }
+        (
+            element = CreateTableStatement(s, false)
+        |
+            element = CreateViewStatement(s, false, false)
+        |
+            element = CreateSequenceStatement(s, false)
+        |
+            element = CreateIndexStatement(s)
+        )
+        { elements.add(element); }
+    )*
+    { return elements.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(elements, SqlParserPos.sum(elements)); }
 }
 
 Statement CreateSequenceStatement(Span s, boolean temporary) :
@@ -259,6 +291,12 @@ Statement AlterTypeStatement(Span s) :
 {
     final SqlIdentifier name;
     AlterType.Action action = AlterType.Action.ADD;
+    final Statement statement;
+    final List<SqlNode> actions = new ArrayList<SqlNode>();
+    final SqlIdentifier field;
+    final SqlIdentifier newName;
+    boolean cascade;
+    boolean more;
     final boolean ifNotExists;
     final SqlNode subject;
     SqlNode other = null;
@@ -266,7 +304,7 @@ Statement AlterTypeStatement(Span s) :
 {
     <TYPE> name = CompoundIdentifier()
     (
-        <ADD> <VALUE> ifNotExists = IfNotExists() subject = StringLiteral()
+        LOOKAHEAD(2) <ADD> <VALUE> ifNotExists = IfNotExists() subject = StringLiteral()
         [
             ( <BEFORE> { action = AlterType.Action.ADD_BEFORE; } | <AFTER> { action = AlterType.Action.ADD_AFTER; } )
             other = StringLiteral()
@@ -277,12 +315,54 @@ Statement AlterTypeStatement(Span s) :
         <RENAME> <VALUE> subject = StringLiteral() <TO> other = StringLiteral()
         { return new AlterType(s.end(this), name, AlterType.Action.RENAME_LABEL, subject, other, false); }
     |
-        <RENAME> <TO> subject = SimpleIdentifier()
-        { return new AlterType(s.end(this), name, AlterType.Action.RENAME, subject, null, false); }
+        LOOKAHEAD(2) statement = NewTypeName(s, name) { return statement; }
     |
-        <ALTER> <ATTRIBUTE> subject = SimpleIdentifier() [ <SET> <DATA> ] <TYPE> other = DataType()
-        { return new AlterType(s.end(this), name, AlterType.Action.FIELD_TYPE, subject, other, false); }
+        <RENAME> <ATTRIBUTE> field = SimpleIdentifier() <TO> newName = SimpleIdentifier() cascade = CascadeOption()
+        {
+            actions.add(new RenameColumn(s.end(this), field, newName));
+            return new AlterAttributes(s.end(this), name, new SqlNodeList(actions, s.pos()), cascade);
+        }
+    |
+        cascade = AddAttributeAction(actions)
+        ( <COMMA> more = AddAttributeAction(actions) { cascade &= more; } )*
+        { return new AlterAttributes(s.end(this), name, new SqlNodeList(actions, s.pos()), cascade); }
     )
+}
+
+/** RENAME TO name or SET SCHEMA name, of a type or a domain. */
+Statement NewTypeName(Span s, SqlIdentifier name) :
+{
+    final AlterType.Action action;
+    final SqlIdentifier word;
+}
+{
+    ( <RENAME> <TO> { action = AlterType.Action.RENAME; } | <SET> <SCHEMA> { action = AlterType.Action.SET_SCHEMA; } )
+    word = SimpleIdentifier()
+    { return new AlterType(s.end(this), name, action, word, null, false); }
+}
+
+/** {ADD | DROP | ALTER} ATTRIBUTE ...; returns whether it ends in CASCADE. */
+boolean AddAttributeAction(List<SqlNode> actions) :
+{
+    final List<SqlNode> added = new ArrayList<SqlNode>();
+    final SqlIdentifier name;
+    final SqlDataTypeSpec type;
+    final boolean ifExists;
+    final boolean cascade;
+}
+{
+    (
+        <ADD> <ATTRIBUTE> AddCompositeField(added)
+        { actions.add(new AddColumn(getPos(), (ColumnDefinition) added.get(0), false)); }
+    |
+        <DROP> <ATTRIBUTE> ifExists = IfExists() name = SimpleIdentifier()
+        { actions.add(new DropColumn(getPos(), name, ifExists, false)); }
+    |
+        <ALTER> <ATTRIBUTE> name = SimpleIdentifier() [ <SET> <DATA> ] <TYPE> type = DataType()
+        { actions.add(new SetColumnType(getPos(), name, type, null)); }
+    )
+    cascade = CascadeOption()
+    { return cascade; }
 }
 
 Statement AlterDomainStatement(Span s) :
@@ -292,6 +372,7 @@ Statement AlterDomainStatement(Span s) :
     final SqlNode value;
     final TableConstraint constraint;
     final SqlIdentifier dropped;
+    final Statement statement;
     final boolean ifExists;
     final boolean cascade;
 }
@@ -304,6 +385,18 @@ Statement AlterDomainStatement(Span s) :
     |
         LOOKAHEAD(2)
         <DROP> <DEFAULT_> { action = new SetColumnDefault(s.end(this), name, null); }
+    |
+        LOOKAHEAD(2) statement = NewTypeName(s, name) { return statement; }
+    |
+        action = RenameAction()
+        {
+            if (!(action instanceof RenameConstraint)) {
+                throw ParseError.syntax(action.getParserPosition(), "a domain has no columns",
+                    "write RENAME TO or RENAME CONSTRAINT");
+            }
+        }
+    |
+        LOOKAHEAD({ wordAhead("VALIDATE") && namedActionAhead() }) action = NamedAction()
     |
         <SET> <NOT> <NULL> { action = new SetColumnNotNull(s.end(this), name, true); }
     |

@@ -8,6 +8,8 @@ SqlNode InsertStatement() :
     SqlNodeList columns = null;
     SqlNode source;
     boolean defaultValues = false;
+    final List<ColumnTarget> targets = new ArrayList<ColumnTarget>();
+    ColumnTarget target;
     InsertStatement.Overriding overriding = InsertStatement.Overriding.NONE;
     ConflictClause conflict = null;
     SqlNodeList returning = null;
@@ -17,7 +19,9 @@ SqlNode InsertStatement() :
     [ <AS> alias = SimpleIdentifier() ]
     [
         LOOKAHEAD({ columnListAhead() })
-        columns = ParenthesizedSimpleIdentifierList()
+        <LPAREN> target = ColumnTarget(Collections.<String>emptyList()) { targets.add(target); }
+        ( <COMMA> target = ColumnTarget(Collections.<String>emptyList()) { targets.add(target); } )*
+        <RPAREN> { columns = ColumnTarget.columns(targets); }
     ]
     (
         LOOKAHEAD(2)
@@ -27,9 +31,9 @@ SqlNode InsertStatement() :
         }
     |
         [ LOOKAHEAD({ wordAhead("OVERRIDING") }) overriding = Overriding() ]
-        source = QueryOnly()
+        source = QueryOnly() { source = ColumnTarget.source(targets, source); }
     )
-    [ <ON> conflict = OnConflict() ]
+    [ <ON> conflict = OnConflict(ColumnTarget.tables(table, alias)) ]
     [ returning = ReturningClause() ]
     {
         return new InsertStatement(s.end(this), table, columns, source,
@@ -54,7 +58,7 @@ JAVACODE SqlNode defaultRow() {
         SqlStdOperatorTable.ROW.createCall(getPos(), SqlStdOperatorTable.DEFAULT.createCall(getPos())));
 }
 
-ConflictClause OnConflict() :
+ConflictClause OnConflict(List<String> tables) :
 {
     final Span s;
     final List<SqlNode> columns = new ArrayList<SqlNode>();
@@ -85,8 +89,8 @@ ConflictClause OnConflict() :
                     "write ON CONFLICT (columns) DO UPDATE");
             }
         }
-        AddAssignment(assignments)
-        ( <COMMA> AddAssignment(assignments) )*
+        AddAssignment(assignments, tables)
+        ( <COMMA> AddAssignment(assignments, tables) )*
         [ where = Where() ]
     )
     {
@@ -97,12 +101,27 @@ ConflictClause OnConflict() :
     }
 }
 
-void AddAssignment(List<SqlNode> list) :
+/** column, column[subscript], column[first:last], column.field, and longer paths. */
+ColumnTarget ColumnTarget(List<String> tables) :
 {
-    final SqlIdentifier column;
-    SqlNode value;
+    final SqlIdentifier name;
+    final List<SqlNode> steps = new ArrayList<SqlNode>();
     SqlNode subscript;
-    final List<SqlNode> subscripts = new ArrayList<SqlNode>();
+    SqlIdentifier field;
+}
+{
+    name = CompoundIdentifier()
+    (
+        <LBRACKET> subscript = Subscript() <RBRACKET> { steps.add(PartAssignment.subscript(subscript)); }
+        ( <DOT> field = SimpleIdentifier() { steps.add(PartAssignment.field(field)); } )*
+    )*
+    { return ColumnTarget.of(name, steps, tables); }
+}
+
+void AddAssignment(List<SqlNode> list, List<String> tables) :
+{
+    final ColumnTarget target;
+    SqlNode value;
     final SqlNodeList columns;
     final SqlNodeList values;
 }
@@ -111,11 +130,9 @@ void AddAssignment(List<SqlNode> list) :
     [ <ROW> ] values = ParenthesizedQueryOrCommaListWithDefault(ExprContext.ACCEPT_SUB_QUERY)
     { list.addAll(RowAssignment.of(columns, values)); }
 |
-    column = CompoundIdentifier()
-    ( <LBRACKET> subscript = Subscript() <RBRACKET> { subscripts.add(subscript); } )*
-    <EQ>
+    target = ColumnTarget(tables) <EQ>
     ( value = Default() | value = Expression(ExprContext.ACCEPT_SUB_QUERY) )
-    { list.add(ElementAssignment.of(list, Span.of(column).end(this), column, subscripts, value)); }
+    { target.assign(list, value, tables.get(tables.size() - 1)); }
 }
 
 SqlNodeList ReturningClause() :
@@ -145,11 +162,9 @@ SqlNode UpdateStatement() :
     <UPDATE> { s = span(); } [ <ONLY> ] table = CompoundTableIdentifier() [ <STAR> ]
     [ portion = Portion() ]
     [ LOOKAHEAD(2, { getToken(1).kind != SET }) [ <AS> ] alias = SimpleIdentifier() ]
-    <SET>
-    AddAssignment(assignments)
-    ( <COMMA> AddAssignment(assignments) )*
-    [
-        <FROM> from = FromClause()
+    <SET> AddAssignment(assignments, ColumnTarget.tables(table, alias))
+    ( <COMMA> AddAssignment(assignments, ColumnTarget.tables(table, alias)) )*
+    [ <FROM> from = FromClause()
     ]
     [ where = Where() ]
     [ returning = ReturningClause() ]
@@ -206,7 +221,7 @@ SqlNode MergeStatement() :
     <USING> source = TableRef()
     ( LOOKAHEAD({ joinAhead() }) source = JoinTable(source) )*
     <ON> condition = Expression(ExprContext.ACCEPT_SUB_QUERY)
-    ( LOOKAHEAD(1) action = MergeWhen() { actions.add(action); } )+
+    ( LOOKAHEAD(1) action = MergeWhen(ColumnTarget.tables(table, alias)) { actions.add(action); } )+
     [ returning = ReturningClause() ]
     {
         return new MergeStatement(s.end(this), new MergeStatement.Clauses(table, alias, source, condition,
@@ -214,7 +229,7 @@ SqlNode MergeStatement() :
     }
 }
 
-SqlNode MergeWhen() :
+SqlNode MergeWhen(List<String> tables) :
 {
     final Span s;
     MergeAction.Match match = MergeAction.Match.MATCHED;
@@ -234,14 +249,14 @@ SqlNode MergeWhen() :
     <THEN>
     (
         LOOKAHEAD({ match == MergeAction.Match.MATCHED })
-        action = MatchedAction(s, condition)
+        action = MatchedAction(s, condition, tables)
     |
         action = NotMatchedAction(s, condition)
     )
     { return action; }
 }
 
-SqlNode MatchedAction(Span s, SqlNode condition) :
+SqlNode MatchedAction(Span s, SqlNode condition, List<String> tables) :
 {
     MergeAction.Kind kind;
     final List<SqlNode> assignments = new ArrayList<SqlNode>();
@@ -249,8 +264,8 @@ SqlNode MatchedAction(Span s, SqlNode condition) :
 {
     (
         <UPDATE> { kind = MergeAction.Kind.UPDATE; } <SET>
-        AddAssignment(assignments)
-        ( <COMMA> AddAssignment(assignments) )*
+        AddAssignment(assignments, tables)
+        ( <COMMA> AddAssignment(assignments, tables) )*
     |
         <DELETE> { kind = MergeAction.Kind.DELETE; }
     |

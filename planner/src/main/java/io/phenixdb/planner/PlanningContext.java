@@ -194,6 +194,25 @@ public record PlanningContext(
         null);
   }
 
+  /** The same with a schema at the front of the search path. */
+  public PlanningContext preferring(String first) {
+    return new PlanningContext(
+        catalog,
+        first,
+        Stream.concat(Stream.of(schema), laterSchemas.stream()).toList(),
+        temporarySchema,
+        user,
+        statistics,
+        newObjectId,
+        internal,
+        rewrites,
+        postgresNames,
+        externalAccess,
+        rowSecurity,
+        generatedKeys,
+        definition);
+  }
+
   /** The same for another user, such as the owner of a view. */
   public PlanningContext withUser(String other) {
     return new PlanningContext(

@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.statistics.SampledStatistics;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -16,6 +17,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs every {@link Command}. Thread-safe: all state is in the context. */
@@ -62,7 +64,7 @@ public final class Commands implements CommandRunner {
       case Command.ChangeCatalog ignored -> Placement.WRITING;
       case Command.ChangeAndFill ignored -> Placement.WRITING;
       case Command.CreateTableAs ignored -> Placement.WRITING;
-      case Command.Script ignored -> Placement.WRITING;
+      case Command.Stages ignored -> Placement.WRITING;
       case Command.CreateDatabase _, Command.DropDatabase _ -> Placement.OUTSIDE;
       case Command.InSteps ignored -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
@@ -123,11 +125,10 @@ public final class Commands implements CommandRunner {
         }
         yield new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
       }
-      case Command.Script script -> {
+      case Command.Stages all -> {
         List<String> warnings = new ArrayList<>();
-        for (String statement : script.statements()) {
-          warnings.addAll(
-              run((Command) context.planAsWritten(statement), parameters, context).warnings());
+        for (Function<PlanningContext, Command> stage : all.stages()) {
+          warnings.addAll(run(stage.apply(context.planning()), parameters, context).warnings());
         }
         yield new Outcome(0, List.of(), warnings);
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.executor.expression.CheckedPartsEvaluator;
 import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
@@ -117,6 +118,9 @@ final class FunctionCompiler {
       case PatternFunction pattern -> call(pattern, PatternFunctions.of(pattern), arguments, type);
       case EncodingFunction encoding ->
           call(encoding, EncodingFunctions.of(encoding), arguments, type);
+      case ValueFunction.PART -> new ColumnEvaluator(0, type);
+      case ValueFunction.CHECKED_PARTS ->
+          new CheckedPartsEvaluator(arguments.get(0), arguments.get(1));
       case ValueFunction value ->
           call(value, ValueFunctions.of(value), values(value, arguments), type);
       case DatetimeFunction datetime ->

@@ -221,7 +221,7 @@ record PreparedPlan(
       case Command.ChangeCatalog ignored -> StatementKind.DEFINITION;
       case Command.ChangeAndFill ignored -> StatementKind.DEFINITION;
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
-      case Command.Script ignored -> StatementKind.DEFINITION;
+      case Command.Stages ignored -> StatementKind.DEFINITION;
       case Command.CreateDatabase _, Command.DropDatabase _ -> StatementKind.DEFINITION;
       case Command.InSteps ignored -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;

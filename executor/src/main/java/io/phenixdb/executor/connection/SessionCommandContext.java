@@ -11,6 +11,7 @@ import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.ConstraintModes;
@@ -182,8 +183,8 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
-  public PlannedStatement planAsWritten(String sql) {
-    return services.planner().plan(sql, preparer.context(session.schema(), transaction()));
+  public PlanningContext planning() {
+    return preparer.context(session.schema(), transaction());
   }
 
   @Override

@@ -38,9 +38,11 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
     checkPolicies(rows, policies, context);
     for (Check check : checks) {
       boolean ofView = check.rule() == Rule.CHECK_OPTION;
-      boolean ofDomain = check.rule() == Rule.DOMAIN_NOT_NULL;
+      if (check.rule() == Rule.DOMAIN) {
+        var unused = check.condition().evaluate(rows, context);
+      }
       boolean ofPartition = check.rule() == Rule.PARTITION;
-      if (!ofView && !ofDomain && !ofPartition && check.rule() != Rule.CONSTRAINT) {
+      if (!ofView && !ofPartition && check.rule() != Rule.CONSTRAINT) {
         continue;
       }
       LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
@@ -58,15 +60,7 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
               "a row of %s is not within the bound of %s; create a partition for it"
                   .formatted(table.name(), check.name()));
         }
-        if (ofDomain && result.get(i) == 0) {
-          throw new DatabaseException(
-              SqlState.NOT_NULL_VIOLATION,
-              "domain "
-                  + check.name()
-                  + " does not allow NULL, but a row of "
-                  + table.name()
-                  + " has it");
-        }
+
         if (!result.isNull(i) && result.get(i) == 0) {
           throw new DatabaseException(
                   SqlState.CHECK_VIOLATION,

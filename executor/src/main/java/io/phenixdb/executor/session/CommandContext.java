@@ -4,6 +4,7 @@ import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -59,8 +60,8 @@ public interface CommandContext {
    */
   PlannedStatement planAsOwner(String sql, TableDefinition view);
 
-  /** Plans a statement as if the user had sent it now. */
-  PlannedStatement planAsWritten(String sql);
+  /** What a statement would be planned with if the user sent it now. */
+  PlanningContext planning();
 
   /** Notes that the session has created the database's first role, and keeps the rights it had. */
   void createdFirstRole();

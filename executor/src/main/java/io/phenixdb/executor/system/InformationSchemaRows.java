@@ -120,7 +120,11 @@ final class InformationSchemaRows {
     DataType type = column.type();
     boolean identity = column.identity() != IdentityKind.NONE;
     boolean base = column.id() != 0;
-    TypeDefinition domain = reading.catalog().type(column.domainId());
+    TypeDefinition domain =
+        reading.catalog().type(column.domainId()) instanceof TypeDefinition own
+                && own.dimensionsAbove(type) == 0
+            ? own
+            : null;
     TypeWords words = TypeWords.of(type, reading);
     SequenceDefinition sequence = identity ? reading.catalog().sequence(column.sequenceId()) : null;
     sink.add(

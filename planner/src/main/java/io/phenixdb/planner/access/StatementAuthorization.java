@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,14 @@ public final class StatementAuthorization {
    */
   public static PlannedStatement authorize(
       PlannedStatement statement, PlanningContext context, Predicate<ModifyPlan> authorized) {
+    if (statement instanceof Command.Stages all) {
+      return new Command.Stages(
+          all.tag(),
+          all.stages().stream()
+              .<Function<PlanningContext, Command>>map(
+                  stage -> now -> (Command) authorize(stage.apply(now), now, authorized))
+              .toList());
+    }
     if (statement instanceof Command.InSteps all) {
       return new Command.InSteps(
           all.tag(),
@@ -173,7 +182,8 @@ public final class StatementAuthorization {
       case Command.Discard ignored -> {}
       case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");
       case Command.DropDatabase ignored -> check.requireExternalAccess("drop databases");
-      case Command.Script ignored -> {} // each statement is checked when it is planned
+      case Command.Stages ignored -> {} // each is authorized when it is planned
+
       case Command.SetConstraints ignored -> {}
       case Command.RunProcedure ignored -> {} // its statements are checked as they run
       case Command.Begin ignored -> {}

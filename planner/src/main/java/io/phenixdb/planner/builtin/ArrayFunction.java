@@ -64,6 +64,9 @@ public enum ArrayFunction implements ScalarFunction {
   ARRAY_POSITIONS(takes(ELEMENTS, ELEMENT).gives(array(INTEGER)).nullable().seesNulls()),
   /** Arguments: array, position from 1, element; NULL fills what lies between. */
   ARRAY_SET(takes(ELEMENTS, INTEGER, ELEMENT).gives(typeOf(0)).nullable().seesNulls().hidden()),
+  /** Arguments: array, first and last position from 1, the array whose elements go there. */
+  ARRAY_SET_SLICE(
+      takes(ELEMENTS, INTEGER, INTEGER, ELEMENTS).gives(typeOf(0)).nullable().seesNulls().hidden()),
   /** The bounds of all dimensions, such as [1:2][1:3]. */
   ARRAY_DIMS(takes(ANY_ARRAY).gives(VARCHAR).nullable()),
   /** The number of dimensions. */

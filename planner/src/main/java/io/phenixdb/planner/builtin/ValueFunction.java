@@ -28,7 +28,14 @@ public enum ValueFunction implements ScalarFunction {
    * check or by an empty text for NOT NULL; the value, 23514 or 23502.
    */
   DOMAIN_VALUE(
-      takes(ANY, ANY).repeating().gives(typeOf(0)).seesNulls().named("$DOMAIN_VALUE").hidden());
+      takes(ANY, ANY).repeating().gives(typeOf(0)).seesNulls().named("$DOMAIN_VALUE").hidden()),
+  /**
+   * Arguments: an array or a row, and an expression over {@link #PART} that may fail; the first
+   * one.
+   */
+  CHECKED_PARTS(takes(ANY, ANY).gives(typeOf(0)).seesNulls().named("$CHECKED_PARTS").hidden()),
+  /** Within {@link #CHECKED_PARTS}: each element of the array, or the row unless it is NULL. */
+  PART(Declaration.operator().seesNulls().varying(Stability.ROW));
 
   private final Declaration declaration;
 

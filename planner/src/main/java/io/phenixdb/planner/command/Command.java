@@ -1,6 +1,7 @@
 package io.phenixdb.planner.command;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.file.FileOptions;
@@ -175,8 +176,8 @@ public sealed interface Command extends PlannedStatement {
   /** SET CONSTRAINTS; without names for ALL. */
   record SetConstraints(List<QualifiedName> names, boolean deferred) implements Command {}
 
-  /** Statements that run one after the other; each is planned when the one before has run. */
-  record Script(String tag, List<String> statements) implements Command {}
+  /** A definition in stages; each is planned, and authorized, when the one before has run. */
+  record Stages(String tag, List<Function<PlanningContext, Command>> stages) implements Command {}
 
   record Savepoint(String name) implements Command {}
 

@@ -69,7 +69,7 @@ public final class StatementTag {
       case Command.InSteps all -> all.tag();
       case Command.CreateDatabase ignored -> "CREATE DATABASE";
       case Command.DropDatabase ignored -> "DROP DATABASE";
-      case Command.Script script -> script.tag();
+      case Command.Stages all -> all.tag();
       case Command.ChangeAndFill change -> changeAndFill(change.changes());
       case Command.CreateTableAs ignored -> SELECT;
       case Command.RefreshView ignored -> "REFRESH MATERIALIZED VIEW";

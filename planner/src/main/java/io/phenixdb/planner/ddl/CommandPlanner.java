@@ -7,6 +7,7 @@ import io.phenixdb.parser.access.DropRole;
 import io.phenixdb.parser.access.GrantStatement;
 import io.phenixdb.parser.access.PolicyStatement;
 import io.phenixdb.parser.access.RoleStatement;
+import io.phenixdb.parser.ddl.AlterAttributes;
 import io.phenixdb.parser.ddl.AlterDomain;
 import io.phenixdb.parser.ddl.AlterSequence;
 import io.phenixdb.parser.ddl.AlterType;
@@ -94,6 +95,7 @@ import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
+import io.phenixdb.planner.ddl.schema.DropTypePlanner;
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.ddl.schema.PartitionPlanner;
 import io.phenixdb.planner.ddl.schema.Partitions;
@@ -124,6 +126,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -159,13 +163,14 @@ public final class CommandPlanner {
       case RefreshMaterializedView refresh -> new MaterializedViewPlanner(scope).refresh(refresh);
       case CreateSequence create -> new SequencePlanner(scope).plan(create);
       case AlterSequence alter -> new SequencePlanner(scope).alter(alter);
-      case CreateSchema create -> SchemaPlanner.create(create, scope);
+      case CreateSchema create -> schema(create, scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
       case CreateEnum create -> new TypePlanner(scope).create(create);
       case CreateComposite create -> new CompositePlanner(scope).create(create);
       case CreateDomain create -> new DomainPlanner(scope).create(create);
       case AlterDomain alter -> new DomainPlanner(scope).alter(alter);
+      case AlterAttributes alter -> new CompositePlanner(scope).alter(alter);
       case AlterType alter -> new TypePlanner(scope).alter(alter);
       case CreateFunction create -> new FunctionPlanner(scope).create(create);
       case RoutineStatement routine -> new FunctionPlanner(scope).plan(routine);
@@ -173,7 +178,7 @@ public final class CommandPlanner {
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
       case DropStatement drop
           when drop.object() == SchemaObject.TYPE || drop.object() == SchemaObject.DOMAIN ->
-          new TypePlanner(scope).drop(drop);
+          new DropTypePlanner(scope, drop).plan();
       case DropStatement drop -> new DropPlanner(scope).plan(drop);
       case RoleStatement role -> new RolePlanner(scope).plan(role);
       case DropRole drop -> new RolePlanner(scope).drop(drop);
@@ -228,6 +233,25 @@ public final class CommandPlanner {
           throw StatementErrors.unsupported(other, other.title() + " is not supported", null);
       default -> null;
     };
+  }
+
+  /** CREATE SCHEMA, then its elements with the new schema at the front of the search path. */
+  private Command schema(CreateSchema statement, DdlScope scope) {
+    Command create = SchemaPlanner.create(statement, scope);
+    if (statement.elements().isEmpty()) {
+      return create;
+    }
+    List<Function<DdlScope, Command>> stages = new ArrayList<>();
+    stages.add(_ -> create);
+    for (SqlNode element : SchemaPlanner.elements(statement)) {
+      stages.add(now -> {
+        PlanningContext inside =
+            now.context()
+                .preferring(now.context().schemaNamed(CatalogNames.last(statement.name())));
+        return (Command) Objects.requireNonNull(plan(element, inside, now.queries().in(inside)));
+      });
+    }
+    return scope.inStages(statement.title(), stages);
   }
 
   /** ADVANCE CONSUMER in a schema that has no table for consumers yet. */

@@ -105,7 +105,7 @@ final class ChangePlanner {
         joined == null
             ? ReturningClause.of(statement.returning(), target, scope)
             : joined.clause(rows, own);
-    List<ModifyPlan.Check> checks = new ArrayList<>(target.checksOfUpdate(scope));
+    List<ModifyPlan.Check> checks = new ArrayList<>(target.checksOfUpdate(scope, affected));
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
 
     ModifyPlan.Update plan =

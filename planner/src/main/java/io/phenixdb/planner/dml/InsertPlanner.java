@@ -1,6 +1,7 @@
 package io.phenixdb.planner.dml;
 
 import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.planner.bind.expression.SetFunctions;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
@@ -10,6 +11,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.PlanNotes;
+import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -25,6 +27,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,11 +208,30 @@ final class InsertPlanner {
         .toList();
   }
 
+  /** A query whose assignments to parts of columns know the types of these columns. */
+  private SqlNode withTypedParts(SqlNode source) {
+    if (!(source instanceof SqlSelect select)
+        || select.getSelectList().size() != columns.size()
+        || select.getSelectList().stream().allMatch(item -> PartAssignment.of(item) == null)) {
+      return source;
+    }
+    SqlNodeList items = new SqlNodeList(source.getParserPosition());
+    for (int i = 0; i < columns.size(); i++) {
+      items.add(
+          Assigned.to(
+              target.definition().columns().get(columns.get(i)).type(),
+              select.getSelectList().get(i)));
+    }
+    SqlSelect typed = SqlNode.clone(select);
+    typed.setSelectList(items);
+    return typed;
+  }
+
   private PhysicalPlan query(SqlNode source) {
     PhysicalPlan plan =
         scope
             .query(
-                source,
+                withTypedParts(source),
                 columns.stream()
                     .map(ordinal -> target.definition().columns().get(ordinal).type())
                     .toList())

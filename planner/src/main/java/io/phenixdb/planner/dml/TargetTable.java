@@ -7,11 +7,11 @@ import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.Privilege;
@@ -31,9 +31,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -212,7 +212,9 @@ record TargetTable(
     }
     TypeDefinition domain = scope.context().catalog().type(column.domainId());
     String sql =
-        column.defaultSql() == null && domain != null ? domain.defaultSql() : column.defaultSql();
+        column.defaultSql() == null && domain != null && domain.dimensionsAbove(column.type()) == 0
+            ? domain.defaultSql()
+            : column.defaultSql();
     if (sql == null) {
       return new Expression.Constant(null, column.type());
     }
@@ -237,19 +239,44 @@ record TargetTable(
     }
   }
 
+  /** What new rows must satisfy. */
   List<ModifyPlan.Check> checks(StatementScope scope) {
+    return checks(scope, _ -> true, false);
+  }
+
+  /**
+   * The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them.
+   */
+  List<ModifyPlan.Check> checksOfUpdate(StatementScope scope, Set<Integer> assigned) {
+    return checks(scope, assigned::contains, scope.context().internal());
+  }
+
+  /**
+   * The checks of rows.
+   *
+   * @param written tells the ordinals of the columns whose domains are checked
+   * @param stored whether NOT VALID constraints are left out
+   */
+  private List<ModifyPlan.Check> checks(
+      StatementScope scope, IntPredicate written, boolean stored) {
     List<ModifyPlan.Check> checks = new ArrayList<>();
-    for (CheckDefinition check : definition.checks()) {
-      checks.add(
-          new ModifyPlan.Check(
-              check.name(),
-              condition(PhenixParser.parseExpression(check.sql()), scope),
-              ModifyPlan.Check.Rule.CONSTRAINT));
+    for (int ordinal = 0; ordinal < columnCount(); ordinal++) {
+      ColumnDefinition column = definition.columns().get(ordinal);
+      if (written.test(ordinal) && column.hasDomain()) {
+        checks.add(
+            new ModifyPlan.Check(
+                column.name(),
+                condition(DomainValue.of(column, stored), scope),
+                ModifyPlan.Check.Rule.DOMAIN));
+      }
     }
-    for (ColumnDefinition column : definition.columns()) {
-      TypeDefinition domain = scope.context().catalog().type(column.domainId());
-      if (domain != null) {
-        addChecks(checks, domain, column, scope);
+    for (CheckDefinition check : definition.checks()) {
+      if (!stored || !check.notValid()) {
+        checks.add(
+            new ModifyPlan.Check(
+                check.name(),
+                condition(PhenixParser.parseExpression(check.sql()), scope),
+                ModifyPlan.Check.Rule.CONSTRAINT));
       }
     }
     if (definition.partitioning() != null
@@ -282,30 +309,6 @@ record TargetTable(
                   new ModifyPlan.Check(alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
     }
     return checks;
-  }
-
-  private void addChecks(
-      List<ModifyPlan.Check> checks,
-      TypeDefinition domain,
-      ColumnDefinition column,
-      StatementScope scope) {
-    SqlIdentifier value = new SqlIdentifier(column.name(), SqlParserPos.ZERO);
-    if (!domain.nullable()) {
-      checks.add(
-          new ModifyPlan.Check(
-              domain.name().name(),
-              condition(
-                  SqlStdOperatorTable.IS_NOT_NULL.createCall(SqlParserPos.ZERO, value), scope),
-              ModifyPlan.Check.Rule.DOMAIN_NOT_NULL));
-    }
-    for (CheckDefinition check : domain.checks()) {
-      SqlNode condition = PhenixParser.parseExpression(check.sql());
-      checks.add(
-          new ModifyPlan.Check(
-              check.name(),
-              condition(DomainConditions.over(condition, () -> value), scope),
-              ModifyPlan.Check.Rule.CONSTRAINT));
-    }
   }
 
   /** The conditions of row policies that are in force for it, or null. */
@@ -342,18 +345,6 @@ record TargetTable(
   private ModifyPlan.Check check(
       SqlNode condition, ModifyPlan.Check.Rule rule, StatementScope scope) {
     return new ModifyPlan.Check("row policies", condition(condition, scope), rule);
-  }
-
-  /**
-   * The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them.
-   */
-  List<ModifyPlan.Check> checksOfUpdate(StatementScope scope) {
-    return checks(scope).stream()
-        .filter(check ->
-            !scope.context().internal()
-                || definition.checks().stream()
-                    .noneMatch(own -> own.notValid() && own.name().equals(check.name())))
-        .toList();
   }
 
   /** Raises an error unless an INSERT may give a column a value. */

@@ -133,29 +133,23 @@ public final class DumpScript {
     permanent(catalog.sequences()).stream()
         .filter(sequence -> !identities.contains(sequence.id()))
         .forEach(sequence -> add(text.of(sequence)));
-    List<TypeDefinition> types = permanent(catalog.types());
-    // A composite type is younger than the types of its fields.
-    types.stream()
-        .filter(type -> !type.isDomain())
-        .sorted(Comparator.comparingLong(TypeDefinition::id))
-        .forEach(type -> add(text.of(type)));
-    for (TypeDefinition domain : types.stream().filter(TypeDefinition::isDomain).toList()) {
-      String defaultSql = callsFunction(domain.defaultSql()) ? null : domain.defaultSql();
-      add(
-          domain.name(),
-          text.of(
-              new TypeDefinition(
-                  domain.id(),
-                  domain.name(),
-                  domain.type(),
-                  domain.nullable(),
-                  defaultSql,
-                  checks(domain.checks(), false),
-                  null)));
-    }
+    Set<Long> written = new HashSet<>();
+    permanent(catalog.types()).forEach(type -> type(type, written));
     catalog.functions().stream()
         .filter(function -> isPermanent(function.name().schema()))
         .forEach(function -> add(function.name(), RoutineText.of(function)));
+  }
+
+  /** A type, after those that it uses. */
+  private void type(TypeDefinition type, Set<Long> written) {
+    if (!written.add(type.id())) {
+      return;
+    }
+    catalog.types().values().stream()
+        .filter(other -> type.uses(other.id()))
+        .forEach(other -> type(other, written));
+    String defaultSql = callsFunction(type.defaultSql()) ? null : type.defaultSql();
+    add(type.name(), text.of(type.with(type.nullable(), defaultSql, checks(type.checks(), false))));
   }
 
   private List<CheckDefinition> checks(List<CheckDefinition> all, boolean late) {

@@ -71,8 +71,8 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     public enum Rule {
       /** A CHECK constraint, which must not be false (23514). */
       CONSTRAINT,
-      /** NOT NULL of a domain, whose name the check has (23502). */
-      DOMAIN_NOT_NULL,
+      /** A value of any type that raises an error where it violates a domain. */
+      DOMAIN,
       /** Row policies for rows that are inserted: must be true (42501). */
       INSERT_POLICY,
       /** Row policies for rows that updates leave behind: must be true (42501). */

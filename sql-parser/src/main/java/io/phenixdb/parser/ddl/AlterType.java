@@ -13,8 +13,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ALTER TYPE name action}: of an enumeration or a composite type, or of any type for RENAME
- * TO.
+ * {@code ALTER TYPE name action}: of an enumeration, or of any type for RENAME TO and SET SCHEMA.
  */
 public final class AlterType extends Statement {
 
@@ -30,8 +29,8 @@ public final class AlterType extends Statement {
     RENAME_LABEL("RENAME VALUE", "TO"),
     /** {@code RENAME TO name}. */
     RENAME("RENAME TO", ""),
-    /** {@code ALTER ATTRIBUTE field TYPE type}. */
-    FIELD_TYPE("ALTER ATTRIBUTE", "TYPE");
+    /** {@code SET SCHEMA name}. */
+    SET_SCHEMA("SET SCHEMA", "");
 
     private final String words;
     private final String link;

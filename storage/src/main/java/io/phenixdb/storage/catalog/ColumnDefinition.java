@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param comment from COMMENT ON, or null
  * @param generationSql canonical SQL text of the expression over the table's other columns that a
  *     generated column always holds, or null
- * @param domainId id of the domain that the column is of, or 0
+ * @param domainId id of the domain that the column or its elements are of, or 0
  * @param initial what rows hold that are older than the column, as {@code codec.InitialValue}
  *     writes it; null for NULL
  */
@@ -108,6 +108,32 @@ public record ColumnDefinition(
         sql,
         domainId,
         initial);
+  }
+
+  /** The column as one of a domain, or of none for 0. */
+  public ColumnDefinition withDomain(long other) {
+    return new ColumnDefinition(
+        id,
+        name,
+        type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        comment,
+        generationSql,
+        other,
+        initial);
+  }
+
+  /** Whether it, its elements or any of its fields are of a domain. */
+  public boolean hasDomain() {
+    return domainId != 0 || type.fieldDomains().findAny().isPresent();
+  }
+
+  /** Whether its type names a type that users have defined. */
+  public boolean uses(long typeId) {
+    return domainId == typeId || type.uses(typeId);
   }
 
   /** The column with another type in which its values are the same. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param nullable false for a domain that refuses NULL
  * @param defaultSql canonical SQL text of a domain's default, or null
  * @param checks of a domain; their conditions name its value {@value #VALUE}
+ * @param baseId id of the domain that a domain or its elements are based on, or 0
  */
 public record TypeDefinition(
     long id,
@@ -23,7 +24,8 @@ public record TypeDefinition(
     boolean nullable,
     @Nullable String defaultSql,
     List<CheckDefinition> checks,
-    @Nullable String comment) {
+    @Nullable String comment,
+    long baseId) {
 
   /** What the conditions of a domain call its value. */
   public static final String VALUE = "value";
@@ -35,12 +37,37 @@ public record TypeDefinition(
   /** An enumeration. */
   public static TypeDefinition of(QualifiedName name, EnumType enumeration) {
     return new TypeDefinition(
-        enumeration.id(), name, DataType.of(enumeration), true, null, List.of(), null);
+        enumeration.id(), name, DataType.of(enumeration), true, null, List.of(), null, 0);
   }
 
   /** A composite type. */
   public static TypeDefinition of(QualifiedName name, RowType row) {
-    return new TypeDefinition(row.id(), name, DataType.of(row), true, null, List.of(), null);
+    return new TypeDefinition(row.id(), name, DataType.of(row), true, null, List.of(), null, 0);
+  }
+
+  /** A domain with another default and other constraints. */
+  public TypeDefinition with(
+      boolean isNullable, @Nullable String otherDefault, List<CheckDefinition> otherChecks) {
+    return new TypeDefinition(
+        id, name, type, isNullable, otherDefault, otherChecks, comment, baseId);
+  }
+
+  /** A domain under another name. */
+  public TypeDefinition named(QualifiedName other) {
+    return new TypeDefinition(id, other, type, nullable, defaultSql, checks, comment, baseId);
+  }
+
+  /**
+   * For the type of something that refers to this domain: 0 if it is of it, 1 for an array of it,
+   * and so on.
+   */
+  public int dimensionsAbove(DataType user) {
+    return user.dimensions() - type.dimensions();
+  }
+
+  /** Whether its definition names another type that users have defined. */
+  public boolean uses(long typeId) {
+    return id != typeId && (baseId == typeId || type.uses(typeId));
   }
 
   /** Whether it is a domain. */
@@ -52,6 +79,7 @@ public record TypeDefinition(
   TypeDefinition with(DataType current) {
     return !type.uses(current.definedId())
         ? this
-        : new TypeDefinition(id, name, type.with(current), nullable, defaultSql, checks, comment);
+        : new TypeDefinition(
+            id, name, type.with(current), nullable, defaultSql, checks, comment, baseId);
   }
 }

@@ -55,21 +55,17 @@ final class TypeUses {
         SqlState.UNDEFINED_OBJECT, "the type of column " + column.name() + " does not exist");
   }
 
-  static boolean uses(ColumnDefinition column, long typeId) {
-    return column.domainId() == typeId || column.type().uses(typeId);
-  }
-
   static void requireUnused(
       long typeId, Collection<TableDefinition> tables, Collection<TypeDefinition> types) {
     for (TableDefinition table : tables) {
       for (ColumnDefinition column : table.columns()) {
-        if (uses(column, typeId)) {
+        if (column.uses(typeId)) {
           throw needed("column " + column.name() + " of table " + table.name());
         }
       }
     }
     for (TypeDefinition type : types) {
-      if (type.id() != typeId && type.type().uses(typeId)) {
+      if (type.uses(typeId)) {
         throw needed((type.isDomain() ? "domain " : "type ") + type.name());
       }
     }

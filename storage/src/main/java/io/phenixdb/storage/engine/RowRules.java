@@ -30,7 +30,7 @@ public interface RowRules {
           || !table.checks().isEmpty()
           || table.partitioning() != null
           || table.columns().stream()
-              .anyMatch(column -> column.isGenerated() || column.domainId() != 0);
+              .anyMatch(column -> column.isGenerated() || column.hasDomain());
     }
   }
 

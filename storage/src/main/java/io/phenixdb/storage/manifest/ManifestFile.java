@@ -112,6 +112,7 @@ public final class ManifestFile {
     if (hasExtendedType(catalog)
         || hasInterpretedRoutine(catalog)
         || hasConstraintMode(catalog)
+        || hasNestedDomain(catalog)
         || hasIndexOverArray(catalog)) {
       return FORMAT_VERSION;
     }
@@ -180,6 +181,18 @@ public final class ManifestFile {
             .anyMatch(trigger ->
                 trigger.options() != null
                     || trigger.events().contains(TriggerDefinition.Event.TRUNCATE));
+  }
+
+  /** Whether a domain is that of elements, of a field or of another domain, or is not validated. */
+  private static boolean hasNestedDomain(CatalogContents catalog) {
+    return catalog.types().stream()
+        .anyMatch(type ->
+            type.baseId() != 0
+                || type.checks().stream().anyMatch(CheckDefinition::notValid)
+                || catalog.tables().stream()
+                    .flatMap(table -> table.columns().stream())
+                    .anyMatch(column ->
+                        column.domainId() == type.id() && type.dimensionsAbove(column.type()) > 0));
   }
 
   private static boolean hasConstraintMode(CatalogContents catalog) {

@@ -199,9 +199,23 @@ public record DataType(
     return Stream.concat(Stream.of(this), inner.stream().flatMap(DataType::parts));
   }
 
-  /** Whether the enumeration or composite type with an id is among its {@link #parts}. */
+  /** The ids of the domains that fields among its {@link #parts} are of. */
+  public Stream<Long> fieldDomains() {
+    return parts()
+        .flatMap(part -> part.row == null ? Stream.empty() : part.row.fields().stream())
+        .map(RowType.Field::domainId)
+        .filter(id -> id != 0);
+  }
+
+  /** Whether a defined type is among its {@link #parts}, or is the domain of a field. */
   public boolean uses(long typeId) {
-    return parts().anyMatch(part -> part.definedId() == typeId);
+    return parts().anyMatch(part -> part.definedId() == typeId)
+        || fieldDomains().anyMatch(id -> id == typeId);
+  }
+
+  /** How many arrays are nested in each other; 0 for a type that is no array. */
+  public int dimensions() {
+    return component == null ? 0 : 1 + component.dimensions();
   }
 
   /** The type with another state of an enumeration or composite type wherever it uses that. */
@@ -213,7 +227,8 @@ public record DataType(
     }
     List<RowType.Field> fields =
         row.fields().stream()
-            .map(field -> new RowType.Field(field.name(), field.type().with(current)))
+            .map(field ->
+                new RowType.Field(field.name(), field.type().with(current), field.domainId()))
             .toList();
     return of(new RowType(row.id(), row.name(), row.sql(), fields));
   }

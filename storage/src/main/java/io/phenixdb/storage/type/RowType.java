@@ -11,8 +11,17 @@ import java.util.stream.IntStream;
  * @param sql the name as SQL text, with its schema
  */
 public record RowType(long id, String name, String sql, List<Field> fields) {
-  /** A field of a row. Every field may be NULL. */
-  public record Field(String name, DataType type) {}
+  /**
+   * A field of a row.
+   *
+   * @param domainId id of the domain that the field or its elements are of, or 0
+   */
+  public record Field(String name, DataType type, long domainId) {
+    /** A field that is of no domain. */
+    public Field(String name, DataType type) {
+      this(name, type, 0);
+    }
+  }
 
   public RowType {
     fields = List.copyOf(fields);

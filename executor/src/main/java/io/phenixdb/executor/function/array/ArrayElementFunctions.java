@@ -181,4 +181,47 @@ final class ArrayElementFunctions {
     }
     return false;
   }
+
+  /** An array with other elements between two positions. The largest INTEGER stands for its end. */
+  static void setSlice(Arguments args, int row, ColumnBuilder out) {
+    if (args.isNull(1, row) || args.isNull(2, row)) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "a bound of the slice that is set is NULL");
+    }
+    boolean missing = args.isNull(0, row);
+    if (args.isNull(3, row)) {
+      appendOwn(args, row, out);
+      return;
+    }
+    int start = missing ? 0 : start(args, 0, row);
+    int length = missing ? 0 : end(args, 0, row) - start;
+    long first = args.longAt(1, row);
+    long last = args.longAt(2, row) == Integer.MAX_VALUE ? length : args.longAt(2, row);
+    int source = start(args, 3, row);
+    int given = end(args, 3, row) - source;
+    if (first < 1 || last < first || first > length + (long) MOST_ADDED || last - first >= given) {
+      throw new DatabaseException(
+          SqlState.ARRAY_ELEMENT_ERROR,
+          "the slice [%d:%d] of an array of %d elements cannot be set to %d elements"
+              .formatted(first, last, length, given));
+    }
+    for (int i = 1; i <= Math.max(length, last); i++) {
+      if (i >= first && i <= last) {
+        out.elements().appendFrom(args.arrays(3).elements(), source + i - (int) first);
+      } else if (i > length) {
+        out.elements().appendNull();
+      } else {
+        out.elements().appendFrom(args.arrays(0).elements(), start + i - 1);
+      }
+    }
+    out.endArray();
+  }
+
+  private static void appendOwn(Arguments args, int row, ColumnBuilder out) {
+    if (args.isNull(0, row)) {
+      out.appendNull();
+    } else {
+      out.appendFrom(args.column(0), args.position(0, row));
+    }
+  }
 }

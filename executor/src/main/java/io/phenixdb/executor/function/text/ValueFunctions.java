@@ -35,6 +35,8 @@ public final class ValueFunctions {
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case DOMAIN_VALUE -> DomainValues::of;
+      case CHECKED_PARTS, PART ->
+          throw new IllegalArgumentException(function + " has an evaluator of its own");
     };
   }
 

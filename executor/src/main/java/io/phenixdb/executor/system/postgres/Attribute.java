@@ -2,8 +2,10 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,22 +53,32 @@ record Attribute(
   }
 
   /** The columns of a table that users see. */
-  static List<Attribute> of(List<ColumnDefinition> columns) {
+  static List<Attribute> of(List<ColumnDefinition> columns, Catalog catalog) {
     List<Attribute> attributes = new ArrayList<>();
     for (ColumnDefinition column : columns) {
       if (!column.isHidden()) {
-        attributes.add(of(attributes.size() + 1, column));
+        attributes.add(of(attributes.size() + 1, column, catalog));
       }
     }
     return attributes;
   }
 
-  private static Attribute of(int number, ColumnDefinition column) {
+  /** The OID of a type, which may be that of a domain or of an array of one. */
+  static long typeOid(DataType type, long domainId, Catalog catalog) {
+    if (!(catalog.type(domainId) instanceof TypeDefinition domain)) {
+      return PostgresType.oid(type);
+    }
+    return domain.dimensionsAbove(type) == 0
+        ? ObjectIds.of(domainId)
+        : ObjectIds.arrayOf(ObjectIds.of(domainId));
+  }
+
+  private static Attribute of(int number, ColumnDefinition column, Catalog catalog) {
     boolean domain = column.domainId() != 0;
     return new Attribute(
         number,
         column.name(),
-        domain ? ObjectIds.of(column.domainId()) : PostgresType.oid(column.type()),
+        typeOid(column.type(), column.domainId(), catalog),
         domain ? PostgresType.NO_MODIFIER : PostgresType.modifier(column.type()),
         length(column.type()),
         column.type().component() == null ? 0 : 1,

@@ -81,7 +81,7 @@ final class RelationReader {
             table.name(),
             table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
             SecuredObject.of(Kind.TABLE, table.id()),
-            Attribute.of(table.columns()),
+            Attribute.of(table.columns(), catalog),
             table,
             table.query(),
             table.comment()));
@@ -103,10 +103,7 @@ final class RelationReader {
       ColumnDefinition origin = table.columns().get(ordinal);
       boolean same = origin.type().shown().equals(column.type());
       if (same && (origin.domainId() != 0 || origin.type().enumeration() != null)) {
-        long type =
-            origin.domainId() != 0
-                ? ObjectIds.of(origin.domainId())
-                : PostgresType.oid(origin.type());
+        long type = Attribute.typeOid(origin.type(), origin.domainId(), catalog);
         return Attribute.plain(number, column.label(), type, origin.type());
       }
     }
@@ -123,7 +120,10 @@ final class RelationReader {
       for (RowType.Field field : row.fields()) {
         columns.add(
             Attribute.plain(
-                columns.size() + 1, field.name(), PostgresType.oid(field.type()), field.type()));
+                columns.size() + 1,
+                field.name(),
+                Attribute.typeOid(field.type(), field.domainId(), catalog),
+                field.type()));
       }
       relations.add(
           new Relation(

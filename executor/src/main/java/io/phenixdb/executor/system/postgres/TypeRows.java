@@ -72,6 +72,12 @@ final class TypeRows {
         .forEach((oid, type) -> {
           if (type.isDomain()) {
             domain(rows, oid, type);
+            array(
+                rows,
+                ObjectIds.arrayOf(oid),
+                "_" + type.name().name(),
+                objects.schemaOid(type.name().schema()),
+                oid);
           } else if (type.type().row() != null) {
             array(
                 rows,
@@ -309,10 +315,12 @@ final class TypeRows {
         known == null ? 'x' : storage(known),
         "typnotnull",
         !type.nullable(),
+        "typarray",
+        ObjectIds.arrayOf(oid),
         "typbasetype",
-        PostgresType.oid(base),
+        Attribute.typeOid(base, type.baseId(), objects.catalog()),
         "typtypmod",
-        PostgresType.modifier(base),
+        type.baseId() == 0 ? PostgresType.modifier(base) : PostgresType.NO_MODIFIER,
         "typndims",
         base.component() == null ? 0 : 1,
         "typcollation",

@@ -2,24 +2,24 @@ package io.phenixdb.planner.bind.expression;
 
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Coercion;
 import io.phenixdb.planner.bind.value.CommonTypes;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.Untyped;
-import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.lowering.ConstantFolder;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
 import io.phenixdb.planner.type.TypeMapping;
-import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -33,7 +33,6 @@ import java.util.Objects;
 import org.apache.calcite.avatica.util.TimeUnitRange;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -42,7 +41,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,15 +141,20 @@ final class CastBinder {
             : ArrayShapes.depth(value.getType());
     RexNode result =
         coercion.cast(value, ArrayShapes.deepened(make.types(), type, depth), safe, place);
-    TypeDefinition domain =
-        name instanceof SqlUserDefinedTypeNameSpec
-            ? binder.relations().context().findType(name.getTypeName().names)
-            : null;
-    return domain != null && domain.isDomain() ? checked(result, domain, place) : result;
+    PlanningContext context = binder.relations().context();
+    long domainId = DomainValue.domainId(name, context);
+    DomainChecks checks = new DomainChecks(binder, place, false);
+    return name instanceof SqlUserDefinedTypeNameSpec
+            && context.catalog().type(domainId) instanceof TypeDefinition domain
+        ? checks.checked(result, domain)
+        : checks.checked(result, domainId);
   }
 
   /** A value that is stored in a column. */
   RexNode assigned(SqlNode node, DataType type, Scope scope) {
+    if (PartAssignment.of(node) instanceof PartAssignment part) {
+      return new PartAssignments(binder, scope, node).bind(part, type);
+    }
     RelDataType target = make.type(type, false);
     RelDataType element = type.kind() == TypeKind.ARRAY ? target.getComponentType() : null;
     if (element != null
@@ -250,31 +253,5 @@ final class CastBinder {
             .filter(name -> !name.isBlank())
             .map(name -> coercion.convert(make.text(name.strip()), element))
             .toList());
-  }
-
-  /** A value of a domain's base type that fails unless it satisfies the domain's constraints. */
-  private RexNode checked(RexNode value, TypeDefinition domain, SqlNode place) {
-    if (domain.nullable() && domain.checks().isEmpty()) {
-      return value;
-    }
-    if (!RexUtil.isDeterministic(Expressions.repeatable(value, place))) {
-      throw StatementErrors.unsupported(
-          place,
-          "a volatile value cannot be cast to a domain",
-          "compute it in a subquery and cast its column");
-    }
-    List<RexNode> operands = new ArrayList<>(List.of(value, make.text(domain.name().name())));
-    if (!domain.nullable()) {
-      operands.addAll(List.of(make.test(SqlStdOperatorTable.IS_NOT_NULL, value), make.text("")));
-    }
-    Scope scope =
-        Scope.root()
-            .with((name, _) ->
-                name.isSimple() && name.getSimple().equals(TypeDefinition.VALUE) ? value : null);
-    for (CheckDefinition check : domain.checks()) {
-      operands.add(binder.condition(PhenixParser.parseExpression(check.sql()), scope, "CHECK"));
-      operands.add(make.text(check.name()));
-    }
-    return make.call(ValueFunction.DOMAIN_VALUE, make.type(value.getType(), true), operands);
   }
 }

@@ -16,6 +16,7 @@ import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -110,6 +111,10 @@ public final class ExpressionBinder {
   private RexNode call(SqlCall call, Scope scope) {
     if (call.getOperator() instanceof Assigned assigned) {
       return casts.assigned(call.operand(0), assigned.type(), scope);
+    }
+    if (call.getOperator() instanceof DomainValue domain) {
+      return new DomainChecks(this, call, domain.isStored())
+          .checked(bind(call.<SqlNode>operand(0), scope), domain.domainId());
     }
     if (call.getOperator() instanceof Preferring preferring) {
       return bind(

@@ -2,7 +2,6 @@ package io.phenixdb.planner.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.ddl.alter.AddColumn;
@@ -64,6 +63,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -115,7 +115,7 @@ public final class AlterTablePlanner {
     if (statement.actions().size() > 1
         && statement.actions().stream().noneMatch(AlterTablePlanner::needsOthers)
         && !statement.actions().stream().allMatch(AddColumn.class::isInstance)) {
-      return oneByOne(statement, found);
+      return oneByOne(statement);
     }
     if (found.query() == null
         || !statement.actions().stream()
@@ -144,20 +144,20 @@ public final class AlterTablePlanner {
   }
 
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
-  private static Command oneByOne(AlterTable statement, TableDefinition table) {
-    return new Command.Script(
+  private Command oneByOne(AlterTable statement) {
+    return scope.inStages(
         statement.title(),
         statement.actions().stream()
             .sorted(Comparator.comparing(action -> !(action instanceof DropConstraint)))
-            .map(action ->
-                CanonicalText.of(
-                    new AlterTable(
-                        SqlParserPos.ZERO,
-                        new SqlIdentifier(
-                            List.of(table.name().schema(), table.name().name()), SqlParserPos.ZERO),
-                        false,
-                        SqlNodeList.of(action))))
+            .map(action -> stage(statement.table(), action))
             .toList());
+  }
+
+  /** One action on a table as a stage of a definition. */
+  public static Function<DdlScope, Command> stage(SqlIdentifier table, SqlNode action) {
+    return now ->
+        new AlterTablePlanner(now)
+            .plan(new AlterTable(action.getParserPosition(), table, false, SqlNodeList.of(action)));
   }
 
   /** The renaming of a sequence or an index; null for anything else. */
@@ -311,7 +311,7 @@ public final class AlterTablePlanner {
     TypeDefinition domain = scope.catalog().type(column.domainId());
     boolean constant =
         ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
-    boolean restricted = !added.isEmpty() || (domain != null && !domain.checks().isEmpty());
+    boolean restricted = !added.isEmpty() || domain != null || column.type().row() != null;
     if (constant && !restricted) {
       alteration.fillAll(add, column, "CAST(" + column.defaultSql() + " AS " + column.type() + ")");
     } else if (column.identity() != IdentityKind.NONE

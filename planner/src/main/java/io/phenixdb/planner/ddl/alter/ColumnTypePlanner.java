@@ -52,10 +52,7 @@ final class ColumnTypePlanner {
     int ordinal = CatalogNames.column(draft.definition(), set.column());
     ColumnDefinition column = draft.columns.get(ordinal);
     DataType type = scope.queries().type(set.type());
-    if (scope.domain(set.type()) != null) {
-      throw StatementErrors.unsupported(
-          set, "a column cannot become one of a domain", "add a column of the domain and fill it");
-    }
+
     if (draft.tiering != null
         && draft.tiering.column() == ordinal
         && !TieringDefinition.givesAge(type)) {
@@ -83,6 +80,11 @@ final class ColumnTypePlanner {
       if (!type.equals(column.type())) {
         widenGenerated(draft, set, column);
       }
+    }
+    long domainId = scope.domainId(set.type());
+    draft.columns.set(ordinal, draft.columns.get(ordinal).withDomain(domainId));
+    if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
+      alteration.touch(set, List.of(ordinal), null);
     }
     SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
     if (sequence != null && !type.equals(column.type())) {

@@ -25,6 +25,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -171,7 +172,10 @@ public final class DropSet {
     altered.values().forEach(t -> changes.add(new CatalogChange.AlterTable(t.definition())));
     tables.keySet().forEach(id -> changes.add(new CatalogChange.DropTable(id)));
     sequenceIds.forEach(id -> changes.add(new CatalogChange.DropSequence(id)));
-    typeIds.forEach(id -> changes.add(new CatalogChange.DropType(id)));
+    // A type is younger than those that it was created with.
+    typeIds.stream()
+        .sorted(Comparator.reverseOrder())
+        .forEach(id -> changes.add(new CatalogChange.DropType(id)));
     for (TriggerDefinition trigger : scope.catalog().triggers()) {
       if (functionIds.contains(trigger.functionId()) && !tables.containsKey(trigger.tableId())) {
         requireCascade(place, "trigger " + trigger.name());

@@ -6,13 +6,13 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.function.DomainConditions;
 import io.phenixdb.planner.routine.RowVariables;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -101,7 +101,13 @@ public record StoredText(
                   null));
       case VALUE -> select(assigned(tree), null);
       case DOMAIN ->
-          select(DomainConditions.over(tree, () -> assigned(SqlLiteral.createNull(NOWHERE))), null);
+          select(
+              tree,
+              SqlStdOperatorTable.AS.createCall(
+                  NOWHERE,
+                  select(assigned(SqlLiteral.createNull(NOWHERE)), null),
+                  new SqlIdentifier("$domain", NOWHERE),
+                  new SqlIdentifier(TypeDefinition.VALUE, NOWHERE)));
     };
   }
 

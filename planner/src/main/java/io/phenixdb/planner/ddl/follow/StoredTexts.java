@@ -122,18 +122,16 @@ public final class StoredTexts {
                     "domain " + type.name(), kind, sql, type.name(), type.id(), null, type.type()));
     put(
         type,
-        new TypeDefinition(
-            type.id(),
-            type.name(),
-            type.type(),
+        type.with(
             type.nullable(),
             type.defaultSql() == null ? null : text.apply(StoredText.Kind.VALUE, type.defaultSql()),
             type.checks().stream()
                 .map(check ->
                     new CheckDefinition(
-                        check.name(), text.apply(StoredText.Kind.DOMAIN, check.sql())))
-                .toList(),
-            type.comment()),
+                        check.name(),
+                        text.apply(StoredText.Kind.DOMAIN, check.sql()),
+                        check.notValid()))
+                .toList()),
         CatalogChange.PutType::new);
   }
 

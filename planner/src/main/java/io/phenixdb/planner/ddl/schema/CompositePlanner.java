@@ -1,24 +1,29 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.parser.ddl.AlterType;
+import io.phenixdb.parser.ddl.AlterAttributes;
 import io.phenixdb.parser.ddl.ColumnDefinition;
 import io.phenixdb.parser.ddl.CreateComposite;
+import io.phenixdb.parser.ddl.alter.AddColumn;
+import io.phenixdb.parser.ddl.alter.DropColumn;
+import io.phenixdb.parser.ddl.alter.RenameColumn;
+import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 
 /** Plans composite types. */
 public final class CompositePlanner {
@@ -36,15 +41,7 @@ public final class CompositePlanner {
     scope.requireFree(statement.name(), name);
     List<RowType.Field> fields = new ArrayList<>();
     for (ColumnDefinition field : statement.fields()) {
-      String fieldName = CatalogNames.last(field.name());
-      if (RowType.of(fields).position(fieldName) >= 0) {
-        throw StatementErrors.at(
-            field, SqlState.DUPLICATE_COLUMN, "field \"" + fieldName + "\" is named twice");
-      } else if (scope.domain(field.type()) != null) {
-        throw StatementErrors.unsupported(
-            field.type(), "a field cannot be of a domain", "name the domain's own type");
-      }
-      fields.add(new RowType.Field(fieldName, scope.queries().type(field.type())));
+      fields.add(field(requireNew(fields, field.name()), field.type()));
     }
     TypeDefinition type = definition(scope.newId(), name, fields);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutType(type)));
@@ -54,36 +51,96 @@ public final class CompositePlanner {
     return TypeDefinition.of(name, new RowType(id, name.name(), ObjectText.name(name), fields));
   }
 
-  /** Plans ALTER ATTRIBUTE for a type whose values are stored nowhere. */
-  Command changeField(AlterType statement, TypeDefinition type) {
-    RowType row = type.type().row();
-    String name = CatalogNames.last((SqlIdentifier) statement.subject());
-    int position = row == null ? -1 : row.position(name);
-    if (row == null || position < 0) {
+  private RowType.Field field(String name, SqlDataTypeSpec type) {
+    return new RowType.Field(name, scope.queries().type(type), scope.domainId(type));
+  }
+
+  private static String requireNew(List<RowType.Field> fields, SqlIdentifier written) {
+    String name = CatalogNames.last(written);
+    if (RowType.of(fields).position(name) >= 0) {
       throw StatementErrors.at(
-          statement.subject(),
-          SqlState.UNDEFINED_COLUMN,
-          "type " + type.name().name() + " has no field \"" + name + "\"");
+          written, SqlState.DUPLICATE_COLUMN, "field \"" + name + "\" is named twice");
     }
-    DataType wanted =
-        scope.queries().type((SqlDataTypeSpec) Objects.requireNonNull(statement.other()));
-    boolean used =
-        wanted.uses(type.id())
-            || scope.catalog().tables().values().stream()
-                .flatMap(table -> table.columns().stream())
-                .anyMatch(column -> column.type().uses(type.id()))
-            || scope.catalog().types().values().stream()
-                .anyMatch(other -> other.id() != type.id() && other.type().uses(type.id()));
-    if (used) {
-      throw StatementErrors.unsupported(
-          statement,
-          "type " + type.name().name() + " cannot change while a column or a type uses it",
-          null);
+    return name;
+  }
+
+  private static int position(List<RowType.Field> fields, SqlIdentifier name) {
+    int position = RowType.of(fields).position(CatalogNames.last(name));
+    if (position < 0) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_COLUMN,
+          "the type has no field \"" + CatalogNames.last(name) + "\"");
+    }
+    return position;
+  }
+
+  /**
+   * Plans the changes of attributes. While a column stores values of the type, they can only be
+   * renamed.
+   */
+  public Command alter(AlterAttributes statement) {
+    TypeDefinition type = new TypePlanner(scope).find(statement.name());
+    if (type.isDomain() || !(type.type().row() instanceof RowType row)) {
+      throw StatementErrors.at(
+          statement.name(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + type.name().name() + "\" is not a composite type");
     }
     List<RowType.Field> fields = new ArrayList<>(row.fields());
-    fields.set(position, new RowType.Field(name, wanted));
-    return DdlScope.changed(
-        statement.title(),
-        List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields))));
+    statement.actions().forEach(action -> apply(fields, action));
+    if (RowType.of(fields).types().stream().anyMatch(field -> field.uses(type.id()))) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.INVALID_TABLE_DEFINITION,
+          "type " + type.name() + " cannot contain itself");
+    }
+    if (!fields.equals(row.fields()) && !(statement.actions().getFirst() instanceof RenameColumn)) {
+      requireUnstored(statement, type);
+    }
+    List<CatalogChange> changes =
+        List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields)));
+    new DependentTexts(scope)
+        .requireValid(statement, "alter type " + type.name(), changes, _ -> true);
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  private void apply(List<RowType.Field> fields, SqlNode action) {
+    switch (action) {
+      case AddColumn add ->
+          fields.add(field(requireNew(fields, add.column().name()), add.column().type()));
+      case DropColumn drop -> {
+        if (!drop.ifExists()
+            || RowType.of(fields).position(CatalogNames.last(drop.column())) >= 0) {
+          fields.remove(position(fields, drop.column()));
+        }
+      }
+      case SetColumnType set ->
+          fields.set(
+              position(fields, set.column()), field(CatalogNames.last(set.column()), set.type()));
+      case RenameColumn rename -> {
+        int position = position(fields, rename.column());
+        RowType.Field old = fields.get(position);
+        fields.set(
+            position,
+            new RowType.Field(requireNew(fields, rename.newName()), old.type(), old.domainId()));
+      }
+      default -> throw new IllegalArgumentException("no action on an attribute: " + action);
+    }
+  }
+
+  private void requireUnstored(SqlNode place, TypeDefinition type) {
+    for (TableDefinition table : scope.catalog().tables().values()) {
+      if (table.columns().stream().anyMatch(column -> column.type().uses(type.id()))) {
+        throw StatementErrors.unsupported(
+            place,
+            "the fields of type "
+                + type.name()
+                + " cannot change while table "
+                + table.name()
+                + " stores its values",
+            null);
+      }
+    }
   }
 }

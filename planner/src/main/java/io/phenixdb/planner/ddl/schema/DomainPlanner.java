@@ -5,6 +5,8 @@ import io.phenixdb.parser.ddl.CreateDomain;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.alter.AddConstraint;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
+import io.phenixdb.parser.ddl.alter.NamedAction;
+import io.phenixdb.parser.ddl.alter.RenameConstraint;
 import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.tree.Identifiers;
@@ -28,7 +30,9 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /** Plans CREATE DOMAIN and ALTER DOMAIN. */
 public final class DomainPlanner {
@@ -44,25 +48,23 @@ public final class DomainPlanner {
     var definition = statement.definition();
     QualifiedName name = scope.names().created(definition.name());
     new TypePlanner(scope).requireFree(definition.name(), name);
-    if (scope.domain(definition.type()) != null) {
-      throw StatementErrors.unsupported(
-          definition.type(), "a domain over a domain is not supported", "name its own type");
-    }
+
     var properties = definition.properties();
     if (properties.identity() != null || properties.generation() != null) {
       throw StatementErrors.at(
           statement, SqlState.SYNTAX_ERROR, "a domain has no identity and no generated values");
     }
     DataType type = scope.queries().type(definition.type());
+    long baseId = scope.domainId(definition.type());
+    String defaultSql =
+        properties.defaultValue() == null
+                && scope.catalog().type(baseId) instanceof TypeDefinition base
+                && base.dimensionsAbove(type) == 0
+            ? base.defaultSql()
+            : new ColumnPlanner(scope).defaultText(properties.defaultValue(), type);
     TypeDefinition domain =
         new TypeDefinition(
-            scope.newId(),
-            name,
-            type,
-            !properties.notNull(),
-            new ColumnPlanner(scope).defaultText(properties.defaultValue(), type),
-            List.of(),
-            null);
+            scope.newId(), name, type, !properties.notNull(), defaultSql, List.of(), null, baseId);
     for (TableConstraint constraint : definition.constraints()) {
       domain = with(domain, check(domain, constraint));
     }
@@ -76,16 +78,11 @@ public final class DomainPlanner {
   private static TypeDefinition with(TypeDefinition domain, CheckDefinition check) {
     List<CheckDefinition> checks = new ArrayList<>(domain.checks());
     checks.add(check);
-    return with(domain, domain.nullable(), domain.defaultSql(), checks);
+    return with(domain, checks);
   }
 
-  private static TypeDefinition with(
-      TypeDefinition domain,
-      boolean nullable,
-      @Nullable String defaultSql,
-      List<CheckDefinition> checks) {
-    return new TypeDefinition(
-        domain.id(), domain.name(), domain.type(), nullable, defaultSql, checks, domain.comment());
+  private static TypeDefinition with(TypeDefinition domain, List<CheckDefinition> checks) {
+    return domain.with(domain.nullable(), domain.defaultSql(), checks);
   }
 
   /** A condition over the value, planned as that of a table with this one column. */
@@ -122,11 +119,28 @@ public final class DomainPlanner {
     return switch (statement.action()) {
       case SetColumnDefault set -> {
         String text = new ColumnPlanner(scope).defaultText(set.value(), domain.type());
-        yield changed(title, with(domain, domain.nullable(), text, domain.checks()));
+        yield changed(title, domain.with(domain.nullable(), text, domain.checks()));
       }
       case SetColumnNotNull set -> {
-        TypeDefinition after = with(domain, !set.notNull(), domain.defaultSql(), domain.checks());
+        TypeDefinition after = domain.with(!set.notNull(), domain.defaultSql(), domain.checks());
         yield set.notNull() ? verified(title, after) : changed(title, after);
+      }
+      case AddConstraint add when add.constraint().timing().notValid() ->
+          changed(title, with(domain, check(domain, add.constraint()).withNotValid(true)));
+      case NamedAction validate ->
+          verified(title, replaced(domain, validate.name(), check -> check.withNotValid(false)));
+      case RenameConstraint rename -> {
+        String name = CatalogNames.last(rename.newName());
+        if (domain.checks().stream().anyMatch(check -> check.name().equals(name))) {
+          throw StatementErrors.at(
+              rename, SqlState.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
+        }
+        yield changed(
+            title,
+            replaced(
+                domain,
+                rename.constraint(),
+                check -> new CheckDefinition(name, check.sql(), check.notValid())));
       }
       case AddConstraint add -> verified(title, with(domain, check(domain, add.constraint())));
       case DropConstraint drop -> without(title, domain, drop);
@@ -134,15 +148,44 @@ public final class DomainPlanner {
     };
   }
 
+  private static TypeDefinition replaced(
+      TypeDefinition domain, SqlIdentifier constraint, UnaryOperator<CheckDefinition> change) {
+    String name = CatalogNames.last(constraint);
+    if (domain.checks().stream().noneMatch(check -> check.name().equals(name))) {
+      throw StatementErrors.at(constraint, SqlState.UNDEFINED_OBJECT, missing(name, domain));
+    }
+    return with(
+        domain,
+        domain.checks().stream()
+            .map(check -> check.name().equals(name) ? change.apply(check) : check)
+            .toList());
+  }
+
+  private static String missing(String constraint, TypeDefinition domain) {
+    return "constraint \""
+        + constraint
+        + "\" of domain \""
+        + domain.name().name()
+        + "\" does not exist";
+  }
+
+  /** Whether values of a type, their elements or their fields must satisfy a domain. */
+  private boolean satisfies(DataType type, long domainId, TypeDefinition domain) {
+    return Stream.concat(Stream.of(domainId), type.fieldDomains())
+        .anyMatch(id ->
+            id == domain.id()
+                || (scope.catalog().type(id) instanceof TypeDefinition other
+                    && satisfies(other.type(), other.baseId(), domain)));
+  }
+
   private Command without(String title, TypeDefinition domain, DropConstraint drop) {
     String name = CatalogNames.last(drop.constraint());
     List<CheckDefinition> rest =
         domain.checks().stream().filter(check -> !check.name().equals(name)).toList();
     if (rest.size() < domain.checks().size()) {
-      return changed(title, with(domain, domain.nullable(), domain.defaultSql(), rest));
+      return changed(title, with(domain, rest));
     }
-    String message =
-        "constraint \"" + name + "\" of domain \"" + domain.name().name() + "\" does not exist";
+    String message = missing(name, domain);
     if (drop.ifExists()) {
       return DdlScope.skipped(title, message);
     }
@@ -154,9 +197,15 @@ public final class DomainPlanner {
     List<String> updates = new ArrayList<>();
     for (TableDefinition table : scope.catalog().tables().values()) {
       for (ColumnDefinition column : table.columns()) {
-        if (column.domainId() == domain.id()) {
+        if (satisfies(column.type(), column.domainId(), domain)) {
           String name = Identifiers.text(column.name());
-          updates.add("UPDATE " + ObjectText.name(table.name()) + " SET " + name + " = " + name);
+          updates.add(
+              "UPDATE "
+                  + ObjectText.name(table.name())
+                  + " SET "
+                  + name
+                  + " = "
+                  + (column.isGenerated() ? "DEFAULT" : name));
         }
       }
     }

@@ -1,6 +1,10 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.CreateSchema;
+import io.phenixdb.parser.ddl.CreateSequence;
+import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.ddl.CreateView;
+import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -14,9 +18,12 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 
 /** Plans CREATE SCHEMA. Stateless. */
 public final class SchemaPlanner {
@@ -50,6 +57,39 @@ public final class SchemaPlanner {
           statement.name(), SqlState.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
     }
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateSchema(name)));
+  }
+
+  /**
+   * The elements in the order in which they are created; 42P15 for one that names another schema.
+   */
+  public static List<SqlNode> elements(CreateSchema statement) {
+    for (SqlNode element : statement.elements()) {
+      SqlIdentifier name =
+          switch (element) {
+            case CreateSequence sequence -> sequence.name();
+            case CreateTable table -> table.name();
+            case PartitionStatement partition -> partition.name();
+            case CreateView view -> view.clauses().name();
+            default -> statement.name();
+          };
+      if (!name.isSimple()
+          && !name.names.get(name.names.size() - 2).equals(statement.name().getSimple())) {
+        throw StatementErrors.at(
+            name,
+            SqlState.INVALID_SCHEMA_DEFINITION,
+            CatalogNames.text(name) + " is not in the schema that is being created");
+      }
+    }
+    return statement.elements().stream()
+        .sorted(
+            Comparator.comparingInt(element ->
+                switch (element) {
+                  case CreateSequence _ -> 0;
+                  case CreateTable _, PartitionStatement _ -> 1;
+                  case CreateView _ -> 2;
+                  default -> 3;
+                }))
+        .toList();
   }
 
   private static Stream<QualifiedName> names(Catalog catalog) {

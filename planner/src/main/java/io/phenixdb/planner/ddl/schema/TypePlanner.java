@@ -2,16 +2,10 @@ package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
-import io.phenixdb.parser.ddl.DropStatement;
-import io.phenixdb.parser.ddl.SchemaObject;
-import io.phenixdb.parser.ddl.alter.DropColumn;
+import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.alter.Alteration;
-import io.phenixdb.planner.ddl.alter.DropColumnPlanner;
-import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.follow.LabelRenaming;
-import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.follow.StoredTexts;
 import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -20,9 +14,7 @@ import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.EnumType;
@@ -33,7 +25,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** Plans enumerations, and DROP of all types that users have defined. */
+/** Plans enumerations, and the renaming of all types that users have defined. */
 public final class TypePlanner {
   private static final int MAX_LABEL_CHARACTERS = 63;
 
@@ -94,7 +86,7 @@ public final class TypePlanner {
     return type;
   }
 
-  private static String missing(SqlIdentifier name) {
+  static String missing(SqlIdentifier name) {
     return "type \"" + CatalogNames.text(name) + "\" does not exist";
   }
 
@@ -102,36 +94,11 @@ public final class TypePlanner {
   public Command alter(AlterType statement) {
     TypeDefinition type = find(statement.name());
     EnumType enumeration = type.type().enumeration();
-    if (type.isDomain()) {
-      throw StatementErrors.at(
-          statement.name(),
-          SqlState.WRONG_OBJECT_TYPE,
-          "\"" + type.name().name() + "\" is a domain, no enumeration",
-          "write ALTER DOMAIN");
+    if (statement.action() == AlterType.Action.RENAME
+        || statement.action() == AlterType.Action.SET_SCHEMA) {
+      return rename(statement, type);
     }
-    if (statement.action() == AlterType.Action.FIELD_TYPE) {
-      return new CompositePlanner(scope).changeField(statement, type);
-    }
-    if (statement.action() == AlterType.Action.RENAME) {
-      QualifiedName name =
-          new QualifiedName(
-              type.name().schema(), CatalogNames.last((SqlIdentifier) statement.subject()));
-      requireFree(statement.subject(), name);
-      TypeRenaming renaming = new TypeRenaming(scope, type, name);
-      List<CatalogChange> texts =
-          new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
-      texts.addAll(renaming.functions());
-      TypeDefinition renamed =
-          enumeration == null
-              ? CompositePlanner.definition(
-                  type.id(), name, Objects.requireNonNull(type.type().row()).fields())
-              : TypeDefinition.of(
-                  name,
-                  new EnumType(
-                      type.id(), name.name(), ObjectText.name(name), enumeration.labels()));
-      return followed(statement, texts, renamed, type.name().name());
-    }
-    if (enumeration == null) {
+    if (enumeration == null || type.isDomain()) {
       throw StatementErrors.at(
           statement.name(),
           SqlState.WRONG_OBJECT_TYPE,
@@ -161,6 +128,35 @@ public final class TypePlanner {
         StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId),
         TypeDefinition.of(type.name(), renamed),
         label);
+  }
+
+  private Command rename(AlterType statement, TypeDefinition type) {
+    String word = CatalogNames.last((SqlIdentifier) statement.subject());
+    QualifiedName name =
+        statement.action() == AlterType.Action.RENAME
+            ? new QualifiedName(type.name().schema(), word)
+            : new QualifiedName(scope.context().schemaNamed(word), type.name().name());
+    if (statement.action() == AlterType.Action.SET_SCHEMA && name.equals(type.name())) {
+      return DdlScope.changed(statement.title(), List.of());
+    }
+    scope.names().requireOwnSchema(statement.subject(), name.schema());
+    new AccessCheck(scope.context()).requireCreate(name.schema());
+    requireFree(statement.subject(), name);
+    TypeRenaming renaming = new TypeRenaming(scope, type, name);
+    List<CatalogChange> texts =
+        new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
+    texts.addAll(renaming.functions());
+    TypeDefinition renamed =
+        type.isDomain()
+            ? type.named(name)
+            : type.type().enumeration() instanceof EnumType enumeration
+                ? TypeDefinition.of(
+                    name,
+                    new EnumType(
+                        type.id(), name.name(), ObjectText.name(name), enumeration.labels()))
+                : CompositePlanner.definition(
+                    type.id(), name, Objects.requireNonNull(type.type().row()).fields());
+    return followed(statement, texts, renamed, type.name().name());
   }
 
   /** A renaming together with the changes of the texts that have the old name. */
@@ -194,81 +190,5 @@ public final class TypePlanner {
           place, SqlState.INVALID_ARGUMENT, "\"" + label + "\" is not an existing enum label");
     }
     return position;
-  }
-
-  /** DROP TYPE and DROP DOMAIN; with CASCADE the columns of the type go too. */
-  public Command drop(DropStatement statement) {
-    List<CatalogChange> changes = new ArrayList<>();
-    List<String> notices = new ArrayList<>();
-    for (SqlNode node : statement.names()) {
-      SqlIdentifier name = (SqlIdentifier) node;
-      TypeDefinition type = scope.names().findType(name);
-      if (type == null && statement.ifExists()) {
-        notices.add(missing(name) + ", skipping");
-        continue;
-      }
-      TypeDefinition found = find(name);
-      if (statement.object() == SchemaObject.DOMAIN && !found.isDomain()) {
-        throw StatementErrors.at(
-            name,
-            SqlState.WRONG_OBJECT_TYPE,
-            "\"" + found.name().name() + "\" is not a domain",
-            "write DROP TYPE");
-      }
-      requireUnnamed(name, found);
-      for (TableDefinition table : scope.catalog().tables().values()) {
-        List<ColumnDefinition> columns =
-            table.columns().stream().filter(column -> uses(column, found)).toList();
-        if (!columns.isEmpty()) {
-          changes.addAll(dropped(statement, name, table, columns));
-        }
-      }
-      changes.add(new CatalogChange.DropType(found.id()));
-    }
-    return new Command.ChangeCatalog(
-        statement.title(), changes, notices.isEmpty() ? null : String.join("; ", notices));
-  }
-
-  private static boolean uses(ColumnDefinition column, TypeDefinition type) {
-    return column.domainId() == type.id() || column.type().uses(type.id());
-  }
-
-  /** Refuses to drop a type (2BP01) that a stored text names. */
-  private void requireUnnamed(SqlNode place, TypeDefinition type) {
-    TypeRenaming finder = new TypeRenaming(scope, type, type.name());
-    for (StoredText text : StoredTexts.of(scope.catalog())) {
-      if (finder.isNamedIn(text)) {
-        throw StatementErrors.at(
-            place,
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "type " + type.name() + " cannot be dropped: " + text.owner() + " names it",
-            "drop that first");
-      }
-    }
-  }
-
-  private List<CatalogChange> dropped(
-      DropStatement statement,
-      SqlIdentifier name,
-      TableDefinition table,
-      List<ColumnDefinition> columns) {
-    ColumnDefinition column = columns.getFirst();
-    if (!statement.cascade()) {
-      throw DropSet.needed(
-          name,
-          "type " + CatalogNames.text(name),
-          "column " + column.name() + " of table " + table.name());
-    }
-    if (columns.size() > 1) {
-      throw StatementErrors.unsupported(
-          name,
-          "several columns of table " + table.name() + " are of the type",
-          "drop them with ALTER TABLE first");
-    }
-    SqlIdentifier place = new SqlIdentifier(column.name(), name.getParserPosition());
-    Alteration alteration = new Alteration(scope, table);
-    new DropColumnPlanner(scope)
-        .drop(alteration, new DropColumn(name.getParserPosition(), place, false, true));
-    return ((Command.ChangeCatalog) alteration.command(statement.title())).changes();
   }
 }

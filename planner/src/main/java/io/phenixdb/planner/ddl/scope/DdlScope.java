@@ -2,19 +2,22 @@ package io.phenixdb.planner.ddl.scope;
 
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
@@ -69,13 +72,29 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
         schema, Naming.free(wanted, name -> isRelation(new QualifiedName(schema, name))));
   }
 
-  /** The domain that a type names, or null. */
-  public @Nullable TypeDefinition domain(SqlDataTypeSpec type) {
-    TypeDefinition found =
-        type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec
-            ? names.findType(type.getTypeName())
-            : null;
-    return found != null && found.isDomain() ? found : null;
+  /** The id of the domain that a type names, or that its elements are of; else 0. */
+  public long domainId(SqlDataTypeSpec type) {
+    return DomainValue.domainId(type.getTypeNameSpec(), context);
+  }
+
+  /** A definition whose stages are each planned with the catalog that the one before has left. */
+  public Command inStages(String tag, List<Function<DdlScope, Command>> stages) {
+    return new Command.Stages(tag, stages.stream().map(this::later).toList());
+  }
+
+  private Function<PlanningContext, Command> later(Function<DdlScope, Command> stage) {
+    return now -> {
+      try {
+        return stage.apply(of(now, queries.in(now)));
+      } catch (RuntimeException e) {
+        throw PlanningErrors.translate(e);
+      }
+    };
+  }
+
+  /** A name with its schema, for a statement that the planner builds. */
+  public static SqlIdentifier identifier(QualifiedName name) {
+    return new SqlIdentifier(List.of(name.schema(), name.name()), SqlParserPos.ZERO);
   }
 
   /** Whether an index of any kind has a name. */

@@ -28,6 +28,7 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
@@ -149,8 +150,7 @@ public final class DdlText {
 
   private String column(TableDefinition table, ColumnDefinition column) {
     StringBuilder text = new StringBuilder(Identifiers.text(column.name()));
-    TypeDefinition domain = catalog.type(column.domainId());
-    text.append(' ').append(domain == null ? column.type() : ObjectText.name(domain.name()));
+    text.append(' ').append(type(column.type(), column.domainId()));
     if (column.identity() != IdentityKind.NONE) {
       text.append(" GENERATED ")
           .append(column.identity().name().replace('_', ' '))
@@ -174,6 +174,13 @@ public final class DdlText {
       text.append(" NOT NULL");
     }
     return text.toString();
+  }
+
+  private String type(DataType type, long domainId) {
+    TypeDefinition domain = catalog.type(domainId);
+    return domain == null
+        ? type.toString()
+        : ObjectText.name(domain.name()) + " ARRAY".repeat(domain.dimensionsAbove(type));
   }
 
   /** A key as a constraint; {@code words} is PRIMARY KEY or UNIQUE. */
@@ -334,11 +341,14 @@ public final class DdlText {
       return "CREATE TYPE "
           + ObjectText.name(type.name())
           + row.fields().stream()
-              .map(field -> Identifiers.text(field.name()) + " " + field.type())
+              .map(field ->
+                  Identifiers.text(field.name()) + " " + type(field.type(), field.domainId()))
               .collect(Collectors.joining(", ", " AS (", ")"));
     }
     StringBuilder text = new StringBuilder("CREATE DOMAIN ");
-    text.append(ObjectText.name(type.name())).append(" AS ").append(type.type());
+    text.append(ObjectText.name(type.name()))
+        .append(" AS ")
+        .append(type(type.type(), type.baseId()));
     if (type.defaultSql() != null) {
       text.append(" DEFAULT ").append(type.defaultSql());
     }

@@ -15,7 +15,6 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -65,8 +64,7 @@ public final class ColumnPlanner {
     IdentityColumn identity = properties.identity();
     SqlNode defaultValue = properties.defaultValue();
     SqlNode generation = properties.generation();
-    TypeDefinition domain = scope.domain(node.type());
-    long domainId = domain == null ? 0 : domain.id();
+    long domainId = scope.domainId(node.type());
     if (generation != null) {
       if (identity != null || defaultValue != null) {
         throw StatementErrors.at(
@@ -194,7 +192,7 @@ public final class ColumnPlanner {
             && cast.getKind() == SqlKind.CAST
             && cast.operand(0) instanceof SqlCharStringLiteral label
             && cast.operand(1) instanceof SqlDataTypeSpec target
-            && scope.domain(target) == null
+            && scope.domainId(target) == 0
             && scope.queries().type(target).equals(type)
         ? label
         : value;
