@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.phenixdb.parser.PhenixParser;
 import org.junit.jupiter.api.Test;
 
 /** Which packages of this module may use which. */
@@ -106,6 +107,11 @@ class ArchitectureTest {
         "function..");
     mayNotUse("explain..", "operator..", "expression..");
     mayNotUse("hash..", "operator..", "expression..");
+  }
+
+  @Test
+  void onlyThePlannerCallsTheParser() {
+    noClasses().should().dependOnClassesThat().areAssignableTo(PhenixParser.class).check(CLASSES);
   }
 
   private static void mayNotUse(String layer, String... others) {

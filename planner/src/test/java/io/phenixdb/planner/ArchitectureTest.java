@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.adapter.file.FileRewriter;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +25,7 @@ class ArchitectureTest {
   private static final List<List<String>> ORDER =
       List.of(
           List.of("error"),
+          List.of("stored"),
           List.of("system"),
           List.of("statistics"),
           List.of("file"),
@@ -145,6 +148,26 @@ class ArchitectureTest {
         .haveNameMatching(
             "org\\.apache\\.calcite\\.(sql\\.validate\\.SqlValidator(Impl)?|sql2rel\\.SqlToRelConverter|adapter\\.enumerable\\..*)")
         .check(classes);
+  }
+
+  /** The name of a type in an option of a file is the one other text that users write. */
+  @Test
+  void onlyTheEntryForStatementsAndTheLoaderOfDefinitionsCallTheParser() {
+    TreeSet<String> callers = new TreeSet<>();
+    for (JavaClass type : classes) {
+      type.getAccessesFromSelf().stream()
+          .filter(access -> access.getTargetOwner().isEquivalentTo(PhenixParser.class))
+          .filter(access -> access.getName().startsWith("parse"))
+          .forEach(access ->
+              callers.add(
+                  type.isEquivalentTo(FileRewriter.class)
+                      ? "FileRewriter: " + access.getName()
+                      : type.getSimpleName()));
+    }
+    assertEquals(
+        new TreeSet<>(
+            List.of("CalcitePlanner", "VariableBinder", "StoredSql", "FileRewriter: parseType")),
+        callers);
   }
 
   private static int layer(JavaClass type) {

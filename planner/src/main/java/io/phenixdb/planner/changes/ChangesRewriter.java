@@ -1,6 +1,9 @@
 package io.phenixdb.planner.changes;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.text;
+
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
@@ -8,7 +11,6 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -112,10 +114,10 @@ public final class ChangesRewriter {
     given.computeIfPresent("WAIT", (key, wait) -> TimeBucketCalls.interval(wait));
     List<SqlNode> operands =
         List.of(
-            typed(given.get("SINCE"), "TIMESTAMP '1970-01-01 00:00:00'", DataType.TIMESTAMP),
-            typed(given.get("AFTER"), "0", DataType.BIGINT),
-            typed(given.get("WAIT"), "INTERVAL '0' SECOND", DataType.INTERVAL_MICROS),
-            typed(given.get("MAX_ROWS"), Long.toString(Long.MAX_VALUE), DataType.BIGINT));
+            typed(given.get("SINCE"), text("1970-01-01 00:00:00"), DataType.TIMESTAMP),
+            typed(given.get("AFTER"), number(0), DataType.BIGINT),
+            typed(given.get("WAIT"), text("0 seconds"), DataType.INTERVAL_MICROS),
+            typed(given.get("MAX_ROWS"), number(Long.MAX_VALUE), DataType.BIGINT));
     return new ChangesFunction(table, consumer != null).table(call.getParserPosition(), operands);
   }
 
@@ -138,10 +140,8 @@ public final class ChangesRewriter {
     return given;
   }
 
-  private static SqlNode typed(@Nullable SqlNode value, String otherwise, DataType type) {
-    return value == null
-        ? PhenixParser.parseExpression("CAST(" + otherwise + " AS " + type + ")")
-        : Placeholders.expression("CAST(\"$value\" AS " + type + ")", Map.of("$value", value));
+  private static SqlNode typed(@Nullable SqlNode value, SqlNode otherwise, DataType type) {
+    return cast(Objects.requireNonNullElse(value, otherwise), type);
   }
 
   private static RuntimeException wrong(SqlNode place) {

@@ -1,9 +1,9 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.ReadGuard;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.access.Privilege;
@@ -195,7 +195,7 @@ final class ActingUser {
       @Override
       public RelNode visible(TableDefinition table, LogicalTableScan scan) {
         RelNode rows = super.visible(table, scan);
-        SqlNode bound = ((SqlSelect) PhenixParser.parseQuery(partition.sql())).getWhere();
+        SqlNode bound = ((SqlSelect) StoredSql.query(partition.sql())).getWhere();
         Filter filter = bound == null ? null : filter(table, bound);
         return filter == null ? rows : LogicalFilter.create(rows, filter.getCondition());
       }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.scope.BoundQuery;
@@ -16,10 +15,11 @@ import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.routine.InterpretedCalls;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.planner.time.AggregateTexts;
+import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -160,7 +160,7 @@ final class CatalogRelations implements Relations {
     Supplier<BoundQuery> own =
         schema.equals(ownSchema)
             ? ownTables.get(names.getLast())
-            : schema.equals(AggregateTexts.SCHEMA) ? continuous.part(names.getLast()) : null;
+            : schema.equals(AggregateQueries.SCHEMA) ? continuous.part(names.getLast()) : null;
     if (own != null) {
       return new Named(own.get(), schema, null);
     }
@@ -222,7 +222,7 @@ final class CatalogRelations implements Relations {
 
   /** The query of a view, bound in the name of its owner. */
   BoundQuery view(ViewDefinition view, ReadGuard guard) {
-    return view(view, PhenixParser.parseQuery(view.sql()), guard);
+    return view(view, StoredSql.query(view.sql()), guard);
   }
 
   /** The same with another query in the place of the view's. */

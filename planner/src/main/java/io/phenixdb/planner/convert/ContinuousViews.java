@@ -1,11 +1,10 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.catalog.ReadGuard;
 import io.phenixdb.planner.policy.RowConditions;
-import io.phenixdb.planner.time.AggregateTexts;
+import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -19,11 +18,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Continuous aggregates as one statement reads them. The name of one stands for the query of {@link
- * AggregateTexts#current}, which is bound in the name of its owner. Confined to the statement.
+ * AggregateQueries#current}, which is bound in the name of its owner. Confined to the statement.
  */
 final class ContinuousViews {
   private final ActingUser user;
@@ -42,10 +42,10 @@ final class ContinuousViews {
     List<ColumnDefinition> shown =
         view.columns().stream().filter(column -> !column.isHidden()).toList();
     return user.visible(
-        view, () -> relations.typed(rows(view, AggregateTexts::current).rel(), shown));
+        view, () -> relations.typed(rows(view, AggregateQueries::current).rel(), shown));
   }
 
-  /** The part of a view that has a name in {@link AggregateTexts#SCHEMA}, or null. */
+  /** The part of a view that has a name in {@link AggregateQueries#SCHEMA}, or null. */
   @Nullable Supplier<BoundQuery> part(String name) {
     for (TableDefinition view : user.context().catalog().tables().values()) {
       TableDefinition stale = StaleTable.of(view);
@@ -53,20 +53,20 @@ final class ContinuousViews {
         continue;
       }
       ReadGuard guard = user.guardOfAggregate(() -> requirePart(view));
-      if (name.equals(AggregateTexts.Part.FRESH.name(view))) {
+      if (name.equals(AggregateQueries.Part.FRESH.name(view))) {
         return () -> {
           guard.read(view);
-          return relations.typed(rows(view, AggregateTexts::fresh), view.columns());
+          return relations.typed(rows(view, AggregateQueries::fresh), view.columns());
         };
       }
       TableDefinition stored =
-          name.equals(AggregateTexts.Part.STORED.name(view))
+          name.equals(AggregateQueries.Part.STORED.name(view))
               ? view
-              : name.equals(AggregateTexts.Part.STALE.name(view)) ? stale : null;
+              : name.equals(AggregateQueries.Part.STALE.name(view)) ? stale : null;
       if (stored != null) {
         return () ->
             relations.scan(
-                stored, new QualifiedName(AggregateTexts.SCHEMA, name), guard, List.of());
+                stored, new QualifiedName(AggregateQueries.SCHEMA, name), guard, List.of());
       }
     }
     return null;
@@ -85,15 +85,15 @@ final class ContinuousViews {
     }
   }
 
-  private BoundQuery rows(TableDefinition view, Function<AggregateTexts, String> query) {
-    AggregateTexts texts = new AggregateTexts(view, user.context().catalog());
+  private BoundQuery rows(TableDefinition view, Function<AggregateQueries, SqlNode> query) {
+    AggregateQueries queries = new AggregateQueries(view, user.context().catalog());
     expanding.push(view.id());
     try {
       return user.asOwnerOf(
           view,
           () -> {
-            texts.inputs().forEach(input -> requireAllRows(view, input));
-            return relations.bind(PhenixParser.parseQuery(query.apply(texts)));
+            queries.inputs().forEach(input -> requireAllRows(view, input));
+            return relations.bind(query.apply(queries));
           });
     } finally {
       expanding.pop();

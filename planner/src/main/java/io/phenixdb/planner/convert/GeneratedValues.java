@@ -1,9 +1,9 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -41,10 +41,9 @@ final class GeneratedValues {
       // The times of versions are defaults: storage gives them their values.
       if (sql != null && column.isIndexTerms()) {
         expressions.put(
-            ordinal,
-            terms(planning.storedExpression(PhenixParser.parseExpression(sql), table), column));
+            ordinal, terms(planning.storedExpression(StoredSql.expression(sql), table), column));
       } else if (sql != null && SystemVersioning.words(table, column) == null) {
-        SqlNode parsed = PhenixParser.parseExpression(sql);
+        SqlNode parsed = StoredSql.expression(sql);
         SqlNode converted = Assigned.to(column.type(), parsed);
         Expression value = planning.storedExpression(converted, table);
         expressions.put(ordinal, column.isIndexCondition() ? trueOrNull(value) : value);

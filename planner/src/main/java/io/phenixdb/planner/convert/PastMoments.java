@@ -1,12 +1,18 @@
 package io.phenixdb.planner.convert;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.text;
+
+import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.type.DataType;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -16,13 +22,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The moments that a statement names to tell versions of rows apart, in conditions that are written
- * as text. Immutable.
- */
+/** The moments that a statement names to tell versions of rows apart. Immutable. */
 public final class PastMoments {
-  private static final String FIRST = "$first";
-  private static final String LAST = "$last";
 
   /** Functions that are called without parentheses, and look like columns until then. */
   private static final Set<String> NOW =
@@ -67,42 +68,31 @@ public final class PastMoments {
   }
 
   /** The first moment as a column has it. */
-  public String earliest(ColumnDefinition column) {
-    return moment(FIRST, first, column);
+  public SqlNode earliest(ColumnDefinition column) {
+    return moment(Objects.requireNonNull(first), column);
   }
 
   /** The last moment, or the only one, as a column has it. */
-  public String latest(ColumnDefinition column) {
-    return last == null ? earliest(column) : moment(LAST, last, column);
+  public SqlNode latest(ColumnDefinition column) {
+    return last == null ? earliest(column) : moment(last, column);
   }
 
   /** A text such as '-10s' counts from now, as in CockroachDB; times without a zone are in UTC. */
-  private static String moment(String name, @Nullable SqlNode given, ColumnDefinition column) {
-    String quoted = '"' + name + '"';
+  private static SqlNode moment(SqlNode given, ColumnDefinition column) {
     boolean ago =
         given instanceof SqlLiteral literal
             && literal.getKind() == SqlKind.LITERAL
             && literal.toValue() instanceof String text
             && text.startsWith("-");
-    String moment =
+    SqlNode moment =
         ago
-            ? "(CURRENT_TIMESTAMP + CAST(" + quoted + " AS INTERVAL))"
-            : "CAST(" + quoted + " AS TIMESTAMP WITH TIME ZONE)";
-    // A query of its own is computed once, and what it gives tells which segments to pass over.
-    return "(SELECT "
-        + moment
-        + (column.type().equals(DataType.TIMESTAMP_TZ) ? ")" : " AT TIME ZONE 'UTC')");
-  }
-
-  /** A condition in whose text moments stand. */
-  public SqlNode condition(String text) {
-    Map<String, SqlNode> given = new HashMap<>();
-    if (first != null) {
-      given.put(FIRST, first);
-    }
-    if (last != null) {
-      given.put(LAST, last);
-    }
-    return Placeholders.expression(text, given);
+            ? plus(call("now"), cast(given, DataType.INTERVAL))
+            : cast(given, DataType.TIMESTAMP_TZ);
+    // A query of its own is computed once, and its result tells which segments to skip.
+    return select(
+            column.type().equals(DataType.TIMESTAMP_TZ)
+                ? moment
+                : apply(FunctionOperator.AT_TIME_ZONE, moment, text("UTC")))
+        .build();
   }
 }

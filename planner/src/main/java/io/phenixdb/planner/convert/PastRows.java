@@ -1,15 +1,21 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.greater;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.truth;
+
 import io.phenixdb.parser.time.PastTable;
-import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.resolve.TableNameShuttle;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -20,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -136,7 +143,7 @@ final class PastRows extends SqlShuttle {
     boolean[] found = {false};
     SqlNode stored =
         new NameQualifier(context.inside(view.name(), view.id()))
-            .qualify(PhenixParser.parseQuery(view.sql()));
+            .qualify(StoredSql.query(view.sql()));
     ViewHistoryAccess access = new ViewHistoryAccess(view, stored, context, delegated);
     access.requireAllowed(past);
     SqlNode query =
@@ -193,23 +200,25 @@ final class PastRows extends SqlShuttle {
     ColumnDefinition start = table.columns().get(table.ordinalOf(versioning.startColumnId()));
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments moments = new PastMoments(past.first(), past.last());
-    String present = "TRUE";
-    String old = "TRUE";
+    SqlNode present = truth(true);
+    SqlNode old = present;
     if (past.range() != PastTable.Range.ALL) {
-      String before = past.range() == PastTable.Range.FROM_TO ? " < " : " <= ";
-      present = column(start) + before + moments.latest(start);
+      BinaryOperator<SqlNode> before =
+          past.range() == PastTable.Range.FROM_TO ? Trees::less : Trees::atMost;
+      present = before.apply(name(ROWS, start.name()), moments.latest(start));
       if (past.last() != null) {
-        present += " AND " + moments.earliest(start) + before + moments.latest(start);
+        present = and(present, before.apply(moments.earliest(start), moments.latest(start)));
       }
-      old = present + " AND " + column(end) + " > " + moments.earliest(end);
+      old =
+          and(CopyingShuttle.copy(present), greater(name(ROWS, end.name()), moments.earliest(end)));
     }
     return SqlStdOperatorTable.UNION_ALL.createCall(
         past.getParserPosition(),
         select(
             table,
             StatementScope.source(partition == null ? table.name() : partition.name(), ROWS),
-            moments.condition(present)),
-        select(table, relations.history(table, partition, ROWS), moments.condition(old)));
+            present),
+        select(table, relations.history(table, partition, ROWS), old));
   }
 
   private static SqlNode select(TableDefinition table, SqlNode from, SqlNode condition) {
@@ -223,9 +232,5 @@ final class PastRows extends SqlShuttle {
               new SqlIdentifier("c" + i, ZERO)));
     }
     return Selects.of(ZERO, items, from, condition);
-  }
-
-  private static String column(ColumnDefinition column) {
-    return ROWS + '.' + Identifiers.text(column.name());
   }
 }

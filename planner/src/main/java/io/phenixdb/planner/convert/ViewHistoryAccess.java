@@ -1,6 +1,5 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.builtin.CatalogFunction;
@@ -10,6 +9,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
@@ -182,7 +182,6 @@ final class ViewHistoryAccess {
     TableDefinition table = table(name, inner);
     return table != null
         ? RowConditions.of(owner, table) != null
-        : inner != null
-            && dependsOnReader(PhenixParser.parseQuery(inner.sql()), ownerOf(inner, owner));
+        : inner != null && dependsOnReader(StoredSql.query(inner.sql()), ownerOf(inner, owner));
   }
 }

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.ddl;
 
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.DropPolicy;
 import io.phenixdb.parser.access.DropRole;
@@ -257,11 +257,11 @@ public final class CommandPlanner {
   /** ADVANCE CONSUMER in a schema that has no table for consumers yet. */
   private static Command firstConsumer(AdvanceConsumer advance, DdlScope scope) {
     Consumers consumers = Consumers.of(advance.table(), scope.context());
-    CreateTable create = (CreateTable) PhenixParser.parseStatement(consumers.createSql());
-    var unused = scope.queries().columns(PhenixParser.parseQuery(consumers.positionSql(advance)));
+    CreateTable create = consumers.create();
+    var unused = scope.queries().columns(consumers.given(advance));
     return new Command.CreateTableAs(
         ((Command.ChangeCatalog) new CreateTablePlanner(scope).plan(create)).changes(),
-        consumers.advanceSql(advance),
+        CanonicalText.of(consumers.advance(advance)),
         scope.queries().parameters());
   }
 

@@ -1,7 +1,10 @@
 package io.phenixdb.planner.dml;
 
+import static io.phenixdb.planner.syntax.Trees.atMost;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.truth;
+
 import io.phenixdb.parser.time.DeleteHistory;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.Query;
@@ -19,6 +22,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -33,17 +37,17 @@ final class HistoryDeletion {
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments before = new PastMoments(statement.before(), null);
-    String condition =
+    SqlNode condition =
         statement.before() == null
-            ? "TRUE"
-            : ROWS + '.' + Identifiers.text(end.name()) + " <= " + before.earliest(end);
+            ? truth(true)
+            : atMost(name(ROWS, end.name()), before.earliest(end));
     Query rows =
         scope.query(
             Selects.of(
                 SqlParserPos.ZERO,
                 SqlNodeList.of(ChangePlanner.rowId(ROWS)),
                 scope.history(table, ROWS),
-                before.condition(condition)));
+                condition));
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             Objects.requireNonNull(scope.context().catalog().table(versioning.historyTableId())),

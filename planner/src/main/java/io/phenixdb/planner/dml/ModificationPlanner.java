@@ -1,6 +1,5 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeStatement;
@@ -38,7 +37,7 @@ public final class ModificationPlanner {
       case AdvanceConsumer advance -> {
         Consumers consumers = Consumers.of(advance.table(), scope.context());
         yield consumers.areKept()
-            ? plan(PhenixParser.parseStatement(consumers.advanceSql(advance)), scope)
+            ? plan(consumers.advance(advance), scope)
             : null; // a command, which makes their table first
       }
       case MergeStatement merge -> new MergePlanner(merge, scope).plan();

@@ -1,29 +1,45 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.greater;
+import static io.phenixdb.planner.syntax.Trees.integers;
+import static io.phenixdb.planner.syntax.Trees.less;
+import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.or;
+import static io.phenixdb.planner.syntax.Trees.when;
+
+import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.MergeStatement;
 import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.parser.time.PortionClause;
-import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.Periods;
-import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +57,21 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 final class PortionChanges {
+  private static final SqlParserPos ZERO = SqlParserPos.ZERO;
+
+  /** The pieces of a row: within the portion, before it and behind it. */
+  private static final int WITHIN = 0;
+
+  private static final int BEFORE = 1;
+  private static final int BEHIND = 2;
+
   private final TableDefinition table;
   private final String alias;
   private final ColumnDefinition start;
   private final ColumnDefinition end;
-  private final Map<String, SqlNode> given = new HashMap<>();
+  private final SqlNode from;
+  private final SqlNode to;
+  private final @Nullable SqlNode condition;
 
   private PortionChanges(
       SqlNode target,
@@ -56,7 +82,7 @@ final class PortionChanges {
       StatementScope scope) {
     SqlIdentifier name = (SqlIdentifier) target;
     this.table = new CatalogNames(scope.context()).filledByUsers(name);
-    this.alias = Identifiers.text(alias == null ? CatalogNames.last(name) : alias.getSimple());
+    this.alias = alias == null ? CatalogNames.last(name) : alias.getSimple();
     if (others != null) {
       throw StatementErrors.unsupported(
           others,
@@ -66,11 +92,9 @@ final class PortionChanges {
     ValidTime time = Periods.find(portion.period(), table.name().name(), table.validTime());
     this.start = table.columns().get(table.ordinalOf(time.startColumnId()));
     this.end = table.columns().get(table.ordinalOf(time.endColumnId()));
-    given.put("$from", portion.from());
-    given.put("$to", portion.to());
-    if (condition != null) {
-      given.put("$where", condition);
-    }
+    this.from = cast(portion.from(), start.type());
+    this.to = cast(portion.to(), start.type());
+    this.condition = condition;
   }
 
   static MergeStatement update(UpdateStatement update, StatementScope scope) {
@@ -82,7 +106,7 @@ final class PortionChanges {
             update.from(),
             update.getCondition(),
             scope);
-    List<String> assignments = new ArrayList<>();
+    List<SqlNode> assignments = new ArrayList<>();
     for (int i = 0; i < update.getTargetColumnList().size(); i++) {
       SqlIdentifier column = (SqlIdentifier) update.getTargetColumnList().get(i);
       String name = CatalogNames.last(column);
@@ -92,12 +116,13 @@ final class PortionChanges {
             SqlState.INVALID_ARGUMENT,
             "column " + name + " follows from FOR PORTION OF: leave it out of SET");
       }
-      changes.given.put("$value" + i, update.getSourceExpressionList().get(i));
-      assignments.add(Identifiers.text(name) + " = \"$value" + i + '"');
+      assignments.add(
+          new Assignment(
+              column.getParserPosition(), column, update.getSourceExpressionList().get(i)));
     }
-    assignments.add(changes.set(changes.start, "GREATEST", "$from"));
-    assignments.add(changes.set(changes.end, "LEAST", "$to"));
-    return changes.merge("UPDATE SET " + String.join(", ", assignments), update.returning());
+    assignments.add(changes.narrowed(changes.start, "greatest", changes.from));
+    assignments.add(changes.narrowed(changes.end, "least", changes.to));
+    return changes.merge(MergeAction.Kind.UPDATE, assignments, update.returning());
   }
 
   static MergeStatement delete(DeleteStatement delete, StatementScope scope) {
@@ -108,115 +133,79 @@ final class PortionChanges {
             delete.using(),
             delete.getCondition(),
             scope)
-        .merge("DELETE", delete.returning());
+        .merge(MergeAction.Kind.DELETE, List.of(), delete.returning());
   }
 
-  private String set(ColumnDefinition column, String function, String moment) {
-    return Identifiers.text(column.name())
-        + " = "
-        + function
-        + '('
-        + own(column)
-        + ", "
-        + moment(moment)
-        + ')';
+  private SqlNode narrowed(ColumnDefinition column, String function, SqlNode moment) {
+    return new Assignment(ZERO, name(column.name()), call(function, own(column), moment));
   }
 
-  private String own(ColumnDefinition column) {
-    return alias + '.' + Identifiers.text(column.name());
+  private SqlNode own(ColumnDefinition column) {
+    return name(alias, column.name());
   }
 
-  private String moment(String name) {
-    return "CAST(\"" + name + "\" AS " + start.type() + ')';
+  private static SqlNode isPiece(String source, int piece) {
+    return equal(name(source, "$piece"), number(piece));
   }
 
-  private MergeStatement merge(String change, @Nullable SqlNodeList returning) {
-    String target =
-        Identifiers.text(table.name().schema())
-            + '.'
-            + Identifiers.text(table.name().name())
-            + " AS "
-            + alias;
-    List<String> items = new ArrayList<>();
-    List<String> columns = new ArrayList<>();
-    List<String> values = new ArrayList<>();
-    for (ColumnDefinition column : table.columns()) {
-      if (!column.isHidden() && !column.isGenerated()) {
-        String name = "\"$c" + columns.size() + '"';
-        items.add(own(column) + " AS " + name);
-        columns.add(Identifiers.text(column.name()));
-        values.add(
-            column.equals(start)
-                ? "CASE WHEN \"$s\".\"$piece\" = 2 THEN " + moment("$to") + " ELSE " + name + " END"
-                : column.equals(end)
-                    ? "CASE WHEN \"$s\".\"$piece\" = 1 THEN "
-                        + moment("$from")
-                        + " ELSE "
-                        + name
-                        + " END"
-                    : name);
-      }
-    }
-    String text =
-        "MERGE INTO "
-            + target
-            + " USING (SELECT "
-            + alias
-            + ".\"$row_id\" AS \"$row\", \"$k\".\"$piece\" AS \"$piece\", "
-            + String.join(", ", items)
-            + " FROM "
-            + target
-            + " CROSS JOIN (VALUES (0), (1), (2)) AS \"$k\" (\"$piece\") WHERE "
-            + (given.containsKey("$where") ? "\"$where\" AND " : "")
-            + moment("$from")
-            + " < "
-            + moment("$to")
-            + " AND "
-            + own(start)
-            + " < "
-            + moment("$to")
-            + " AND "
-            + own(end)
-            + " > "
-            + moment("$from")
-            + " AND (\"$k\".\"$piece\" = 0 OR \"$k\".\"$piece\" = 1 AND "
-            + own(start)
-            + " < "
-            + moment("$from")
-            + " OR \"$k\".\"$piece\" = 2 AND "
-            + own(end)
-            + " > "
-            + moment("$to")
-            + ")) AS \"$s\" ON \"$s\".\"$piece\" = 0 AND \"$s\".\"$row\" = "
-            + alias
-            + ".\"$row_id\" WHEN MATCHED THEN "
-            + change
-            + " WHEN NOT MATCHED THEN INSERT ("
-            + String.join(", ", columns)
-            + ") VALUES ("
-            + String.join(", ", values)
-            + ")";
-    MergeStatement merge =
-        (MergeStatement) Placeholders.filled(PhenixParser.parseStatement(text), given);
+  private MergeStatement merge(
+      MergeAction.Kind change, List<SqlNode> assignments, @Nullable SqlNodeList returning) {
+    List<ColumnDefinition> stored =
+        table.columns().stream().filter(each -> !each.isHidden() && !each.isGenerated()).toList();
+    SqlNode matched =
+        new MergeAction(
+            ZERO,
+            MergeAction.Match.MATCHED,
+            null,
+            change,
+            list(assignments),
+            null,
+            SqlNodeList.EMPTY);
     return new MergeStatement(
-        merge.getParserPosition(),
+        ZERO,
         new MergeStatement.Clauses(
-            merge.clauses().table(),
-            merge.clauses().alias(),
-            merge.clauses().source(),
-            merge.clauses().condition(),
-            SqlNodeList.of(merge.actions().get(0), remainder(merge.actions().get(1))),
+            name(table.name()),
+            name(alias),
+            as(pieces(stored), "$s"),
+            and(
+                isPiece("$s", WITHIN),
+                equal(name("$s", "$row"), name(alias, HiddenColumns.ROW_ID))),
+            SqlNodeList.of(matched, remainder(stored)),
             returning));
   }
 
-  private static MergeAction remainder(MergeAction insert) {
+  /** One row for each piece that a chosen row has. */
+  private SqlNode pieces(List<ColumnDefinition> stored) {
+    SqlNode exists =
+        or(
+            List.of(
+                isPiece("$k", WITHIN),
+                and(isPiece("$k", BEFORE), less(own(start), from)),
+                and(isPiece("$k", BEHIND), greater(own(end), to))));
+    return select(aliased(stored.stream().map(this::own).toList(), numbered("$c", stored.size())))
+        .item(name(alias, HiddenColumns.ROW_ID), "$row")
+        .item(name("$k", "$piece"), "$piece")
+        .from(name(table.name()), alias)
+        .from(as(integers(WITHIN, BEHIND), "$k", List.of("$piece")))
+        .where(condition)
+        .where(and(less(from, to), less(own(start), to), greater(own(end), from), exists))
+        .build();
+  }
+
+  /** Inserts the pieces outside the portion with their old values. */
+  private MergeAction remainder(List<ColumnDefinition> stored) {
+    List<SqlNode> values = new ArrayList<>(names(numbered("$c", stored.size())));
+    int first = stored.indexOf(start);
+    int last = stored.indexOf(end);
+    values.set(first, when(isPiece("$s", BEHIND), to, values.get(first)));
+    values.set(last, when(isPiece("$s", BEFORE), from, values.get(last)));
     return new MergeAction(
-        insert.getParserPosition(),
-        insert.match(),
+        ZERO,
+        MergeAction.Match.NOT_MATCHED,
         null,
         MergeAction.Kind.REMAINDER,
-        insert.assignments(),
-        insert.columns(),
-        insert.values());
+        SqlNodeList.EMPTY,
+        list(names(stored.stream().map(ColumnDefinition::name).toList())),
+        list(values));
   }
 }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
@@ -10,6 +9,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -218,7 +218,7 @@ record TargetTable(
     if (sql == null) {
       return new Expression.Constant(null, column.type());
     }
-    SqlNode parsed = PhenixParser.parseExpression(sql);
+    SqlNode parsed = StoredSql.expression(sql);
     SqlNode converted = Assigned.to(column.type(), parsed);
     return scope.defaultValue(converted, definition);
   }
@@ -275,7 +275,7 @@ record TargetTable(
         checks.add(
             new ModifyPlan.Check(
                 check.name(),
-                condition(PhenixParser.parseExpression(check.sql()), scope),
+                condition(StoredSql.expression(check.sql()), scope),
                 ModifyPlan.Check.Rule.CONSTRAINT));
       }
     }
@@ -284,7 +284,7 @@ record TargetTable(
       checks.add(
           new ModifyPlan.Check(
               "any partition",
-              condition(PhenixParser.parseExpression(inAny), scope),
+              condition(StoredSql.expression(inAny), scope),
               ModifyPlan.Check.Rule.PARTITION));
     }
     if (partition != null) {
@@ -295,7 +295,7 @@ record TargetTable(
       checks.add(
           new ModifyPlan.Check(
               "partition " + partition.name().name(),
-              condition(PhenixParser.parseExpression(within), scope),
+              condition(StoredSql.expression(within), scope),
               ModifyPlan.Check.Rule.PARTITION));
     }
     if (view != null && !view.checks().isEmpty()) {

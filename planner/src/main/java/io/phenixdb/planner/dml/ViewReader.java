@@ -1,12 +1,12 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.policy.RowConditions;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
@@ -65,7 +65,7 @@ final class ViewReader {
   ViewRows view(ViewDefinition view, PlanningContext user, boolean checked) {
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
     new AccessCheck(user).require(privilege, view);
-    SqlNode query = PhenixParser.parseQuery(view.sql());
+    SqlNode query = StoredSql.query(view.sql());
     String obstacle = ChangeableQueries.obstacle(query);
     if (obstacle != null) {
       throw StatementErrors.at(

@@ -2,18 +2,20 @@ package io.phenixdb.planner.graph;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PathAutomaton;
 import io.phenixdb.planner.physical.PathSpecification.Step;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -148,8 +150,7 @@ final class ComparisonPlanner {
       Set<DataType> types = types(values);
       if (types.size() > 1) {
         DataType common = common(types);
-        SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + common + ")");
-        cast.setOperand(0, written);
+        SqlNode cast = Trees.cast(written, common);
         values = steps.values(elements.get(position), cast);
         types = Set.of(common);
       }
@@ -166,11 +167,11 @@ final class ComparisonPlanner {
   }
 
   private DataType common(Set<DataType> types) {
-    String all =
+    List<SqlNode> all =
         types.stream()
-            .map(type -> "SELECT CAST(NULL AS " + type + ") AS x")
-            .sorted()
-            .collect(Collectors.joining(" UNION ALL "));
-    return queries.columns(PhenixParser.parseQuery(all)).getFirst().type();
+            .sorted(Comparator.comparing(DataType::toString))
+            .<SqlNode>map(type -> SelectBuilder.select(Trees.nullOf(type)).build())
+            .toList();
+    return queries.columns(Trees.unionAll(all)).getFirst().type();
   }
 }

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.graph;
 
+import static io.phenixdb.planner.syntax.Trees.cast;
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.graph.LabelExpression;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
@@ -348,12 +348,6 @@ final class GraphAlgorithmRewriter {
       throw StatementErrors.at(
           element, SqlState.INVALID_ARGUMENT, element + " is no vertex key: keys are " + type);
     }
-  }
-
-  private static SqlNode cast(SqlNode value, DataType type) {
-    SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + type + ")");
-    cast.setOperand(0, value);
-    return cast;
   }
 
   /** Key columns by name, the table's alias where there are several, then the results. */

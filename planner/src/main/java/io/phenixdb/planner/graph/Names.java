@@ -1,12 +1,11 @@
 package io.phenixdb.planner.graph;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.function.ProbabilityCall;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
@@ -43,15 +42,7 @@ record Names(SqlParserPos position) {
   }
 
   SqlNode text(SqlNode node) {
-    SqlNode cast = PhenixParser.parseExpression("CAST(NULL AS VARCHAR)");
-    return withOperand(cast, node);
-  }
-
-  /** A NULL of a type. */
-  SqlNode nullOf(DataType type) {
-    return type.kind() == TypeKind.NULL
-        ? SqlLiteral.createNull(position)
-        : PhenixParser.parseExpression("CAST(NULL AS " + type + ")");
+    return Trees.cast(node, DataType.VARCHAR);
   }
 
   SqlNode integer(int value) {
@@ -83,10 +74,5 @@ record Names(SqlParserPos position) {
 
   private SqlNode concat(SqlNode left, SqlNode right) {
     return SqlStdOperatorTable.CONCAT.createCall(position, left, right);
-  }
-
-  private static SqlNode withOperand(SqlNode call, SqlNode operand) {
-    ((org.apache.calcite.sql.SqlCall) call).setOperand(0, operand);
-    return call;
   }
 }

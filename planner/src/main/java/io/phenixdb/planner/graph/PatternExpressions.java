@@ -2,8 +2,9 @@ package io.phenixdb.planner.graph;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -134,13 +135,11 @@ final class PatternExpressions extends SqlShuttle {
   private SqlNode property(ElementVariable element, SqlIdentifier id) {
     String name = id.names.get(1);
     if (binding == null) {
-      return new Names(id.getParserPosition()).nullOf(typeOf(element, id, name));
+      return Trees.nullOf(typeOf(element, id, name));
     }
     int position = binding.table(element);
     SqlNode value = property(tables, element, position, name, id);
-    return value != null
-        ? value
-        : new Names(id.getParserPosition()).nullOf(typeOf(element, id, name));
+    return value != null ? value : Trees.nullOf(typeOf(element, id, name));
   }
 
   /** The property of an element bound to a table, or null when that table has none of the name. */
@@ -156,7 +155,7 @@ final class PatternExpressions extends SqlShuttle {
       return new Names(id.getParserPosition()).column(element.name, table, property.column());
     }
     return requireNonNull(
-        PhenixParser.parseExpression(expression)
+        StoredSql.expression(expression)
             .accept(
                 new SqlShuttle() {
                   @Override

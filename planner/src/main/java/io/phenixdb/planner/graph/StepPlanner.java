@@ -2,7 +2,6 @@ package io.phenixdb.planner.graph;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.error.StatementErrors;
@@ -13,6 +12,8 @@ import io.phenixdb.planner.physical.PathAutomaton;
 import io.phenixdb.planner.physical.PathSpecification;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -212,9 +213,7 @@ final class StepPlanner {
     Expression planned = null;
     if (cost != null) {
       SqlNode own = requireNonNull(cost.accept(new ElementExpression(element, position)));
-      SqlCall asDouble = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS DOUBLE)");
-      asDouble.setOperand(0, own);
-      planned = compact(asDouble, element, position, columns);
+      planned = compact(Trees.cast(own, DataType.DOUBLE), element, position, columns);
     }
     return new PathSpecification.Step(position, columns, condition, planned);
   }
@@ -279,10 +278,12 @@ final class StepPlanner {
 
   /** The type of an aggregate over values of a type. */
   DataType aggregateType(String function, DataType argument) {
-    String call = function.equals("LISTAGG") ? "LISTAGG(x, ',')" : function + "(x)";
-    SqlNode query =
-        PhenixParser.parseQuery(
-            "SELECT " + call + " FROM (VALUES (CAST(NULL AS " + argument + "))) AS v (x)");
+    SqlNode value = Trees.nullOf(argument);
+    SqlNode call =
+        function.equals("LISTAGG")
+            ? Trees.call(function, value, Trees.text(","))
+            : Trees.call(function, value);
+    SqlNode query = SelectBuilder.select(call).build();
     return queries.columns(query).getFirst().type();
   }
 
@@ -361,7 +362,7 @@ final class StepPlanner {
               property.column() < 0
                   ? DataType.VARCHAR
                   : tables.table(edge.kind, other).columns().get(property.column()).type();
-          return new Names(id.getParserPosition()).nullOf(type);
+          return Trees.nullOf(type);
         }
       }
       throw PatternExpressions.undefinedProperty(edge, id, name);

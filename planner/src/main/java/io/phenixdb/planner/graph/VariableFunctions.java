@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.physical.PathOutput;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class VariableFunctions {
   private SqlNode output(SqlCall call, PatternLink link, PathOutput output) {
     Names names = new Names(call.getParserPosition());
     String column = requireNonNull(link.path()).demands().column(output);
-    return binding == null ? names.nullOf(output.type()) : names.name(link.pathAlias(), column);
+    return binding == null ? Trees.nullOf(output.type()) : names.name(link.pathAlias(), column);
   }
 
   /** What {@link #isOfElement} tells of an element in one of its tables. */
@@ -179,14 +180,14 @@ final class VariableFunctions {
     PatternExpressions.demand(edge, pattern, call);
     Names names = new Names(call.getParserPosition());
     return binding == null
-        ? names.nullOf(DataType.DOUBLE)
+        ? Trees.nullOf(DataType.DOUBLE)
         : names.probability(tables.graph(), binding.table(edge), edge.name);
   }
 
   private SqlNode id(SqlCall call, ElementVariable element, DataType type) {
     Names names = new Names(call.getParserPosition());
     return binding == null
-        ? names.nullOf(type)
+        ? Trees.nullOf(type)
         : keys.value(names, element, binding.table(element), type);
   }
 
@@ -210,7 +211,7 @@ final class VariableFunctions {
 
   private SqlNode length(Names names, PatternLink link) {
     return binding == null
-        ? names.nullOf(DataType.INTEGER)
+        ? Trees.nullOf(DataType.INTEGER)
         : names.name(link.pathAlias(), PathExpandFunction.LENGTH);
   }
 
@@ -262,7 +263,7 @@ final class VariableFunctions {
     Names names = new Names(call.getParserPosition());
     elements.forEach(element -> PatternExpressions.demand(element, pattern, call));
     if (binding == null) {
-      return names.nullOf(DataType.array(component));
+      return Trees.nullOf(DataType.array(component));
     }
     List<SqlNode> values = new ArrayList<>();
     elements.forEach(element -> values.add(id(call, element, component)));

@@ -1,14 +1,12 @@
 package io.phenixdb.planner.parameter;
 
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.type.DataType;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.apache.calcite.sql.SqlCall;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Types that parameters have in place of those that their statement infers. Immutable.
@@ -33,11 +31,9 @@ public record ParameterCasts(Map<Integer, DataType> types) {
   /** The node that stands for a parameter: the parameter itself, or its cast. */
   public SqlNode apply(SqlDynamicParam parameter) {
     DataType type = types.get(parameter.getIndex());
-    if (type == null) {
-      return parameter;
-    }
-    SqlCall written = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + type + ")");
-    return SqlStdOperatorTable.CAST.createCall(
-        parameter.getParserPosition(), List.of(parameter, written.<SqlNode>operand(1)));
+    // The context completes the dimension of a vector.
+    boolean open =
+        type == null || type.equals(DataType.OPEN_VECTOR) || type.equals(DataType.OPEN_HALFVEC);
+    return open ? parameter : Trees.cast(parameter, Objects.requireNonNull(type));
   }
 }

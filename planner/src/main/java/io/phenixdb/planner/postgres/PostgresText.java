@@ -1,7 +1,7 @@
 package io.phenixdb.planner.postgres;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class PostgresText {
    * @param columns names that replace those of the query, or empty
    */
   public static String view(String canonical, List<String> columns, ObjectNaming naming) {
-    SqlNode query = RelationNames.replaced(PhenixParser.parseQuery(canonical), naming::parts);
+    SqlNode query = RelationNames.replaced(StoredSql.query(canonical), naming::parts);
     SqlNode named =
         columns.isEmpty() || columns.equals(names(query)) ? query : named(query, columns);
     return new QueryText(naming).top(named) + ";";
@@ -79,15 +79,14 @@ public final class PostgresText {
 
   /** An expression, or several with commas: a default, a condition, the keys of an index. */
   public static String expression(String canonical, ObjectNaming naming) {
-    SqlCall row = (SqlCall) PhenixParser.parseExpression("ROW(" + canonical + ")");
     QueryText text = new QueryText(naming);
-    return row.getOperandList().stream()
+    return StoredSql.expressions(canonical).stream()
         .map(expression -> text.expression(RelationNames.replaced(expression, naming::parts)))
         .collect(Collectors.joining(", "));
   }
 
   /** The tables, views and graphs that a query of canonical text reads. */
   public static Set<QualifiedName> relations(String canonical) {
-    return RelationNames.of(PhenixParser.parseQuery(canonical));
+    return RelationNames.of(StoredSql.query(canonical));
   }
 }

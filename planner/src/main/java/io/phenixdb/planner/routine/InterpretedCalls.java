@@ -1,6 +1,5 @@
 package io.phenixdb.planner.routine;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.planner.DefinitionScope;
@@ -10,7 +9,9 @@ import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -69,7 +70,7 @@ public final class InterpretedCalls {
         || Body.split(function.body()).size() != 1) {
       return false;
     }
-    SqlNode body = PhenixParser.parseStatement(function.body());
+    SqlNode body = StoredSql.statement(function.body());
     return body.isA(SqlKind.QUERY);
   }
 
@@ -121,7 +122,7 @@ public final class InterpretedCalls {
       SqlNode text =
           FunctionOperator.FIELD_TEXT.createCall(
               NOWHERE, new SqlIdentifier(List.of(ROW, ROW), NOWHERE), position);
-      items.add(named(cast(text, field.type().toString()), field.name()));
+      items.add(named(Trees.cast(text, field.type()), field.name()));
     }
     SqlNode packed =
         call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
@@ -172,16 +173,9 @@ public final class InterpretedCalls {
   public List<SqlNode> arguments(FunctionDefinition function, SqlCall call) {
     NameQualifier names = new NameQualifier(context.inside(function));
     List<SqlNode> given =
-        Overloads.arguments(
-            function, call, sql -> names.qualify(PhenixParser.parseExpression(sql)));
+        Overloads.arguments(function, call, sql -> names.qualify(StoredSql.expression(sql)));
     return IntStream.range(0, given.size())
-        .mapToObj(i -> cast(given.get(i), types.scalar(function.inputs().get(i).type()).toString()))
+        .mapToObj(i -> Trees.cast(given.get(i), types.scalar(function.inputs().get(i).type())))
         .toList();
-  }
-
-  /** {@code CAST(value AS type)}. */
-  static SqlNode cast(SqlNode value, String type) {
-    SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + type + ")");
-    return cast.getOperator().createCall(value.getParserPosition(), value, cast.operand(1));
   }
 }

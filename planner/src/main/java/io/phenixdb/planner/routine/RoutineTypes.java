@@ -2,10 +2,10 @@ package io.phenixdb.planner.routine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -15,7 +15,6 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -66,8 +65,7 @@ public final class RoutineTypes {
   }
 
   private DataType resolved(String text) {
-    SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + text + ")");
-    return queries.type(cast.operand(1));
+    return queries.type(StoredSql.type(text));
   }
 
   /** The type of a parameter; 0A000 for a record. */

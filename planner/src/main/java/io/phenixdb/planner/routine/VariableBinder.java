@@ -9,6 +9,7 @@ import io.phenixdb.parser.routine.CallProcedure;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.syntax.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -83,7 +84,6 @@ public final class VariableBinder {
       List<String> names, DeclaredType type, int field, SqlParserPos position) {
     EmbeddedPlan.Binding binding = new EmbeddedPlan.Binding(List.copyOf(names), type, field);
     bindings.add(binding);
-    return InterpretedCalls.cast(
-        new SqlDynamicParam(bindings.size() - 1, position), binding.valueType().toString());
+    return Trees.cast(new SqlDynamicParam(bindings.size() - 1, position), binding.valueType());
   }
 }

@@ -1,6 +1,11 @@
 package io.phenixdb.planner.tiering;
 
+import io.phenixdb.parser.expression.IntervalLiterals;
 import java.math.BigDecimal;
+import org.apache.calcite.avatica.util.TimeUnit;
+import org.apache.calcite.sql.SqlIntervalQualifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * The time after which a rule moves rows. Immutable.
@@ -26,6 +31,14 @@ public record TierAge(long months, long micros) {
   /** It as an interval in SQL. */
   public String sql() {
     return "INTERVAL '" + amount().number() + "' " + amount().unit();
+  }
+
+  /** It as an interval literal. */
+  public SqlNode interval() {
+    SqlParserPos position = SqlParserPos.ZERO;
+    SqlIntervalQualifier unit =
+        new SqlIntervalQualifier(TimeUnit.valueOf(amount().unit()), null, position);
+    return IntervalLiterals.qualified(position, 1, amount().number(), unit);
   }
 
   /** It in words, such as "30 days". */

@@ -1,24 +1,44 @@
 package io.phenixdb.planner.tiering;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.atMost;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.minus;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.or;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.truth;
+
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.catalog.HiddenColumns;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlCase;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * The rules of one table as SQL over it: policies, and the steps of TIERING. Immutable.
+ * The rules of one table as queries and expressions over it: policies, and the steps of TIERING.
+ * Immutable.
  *
  * @param alias by which the columns are qualified
  */
@@ -29,33 +49,29 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
     policies = policies.stream().filter(policy -> policy.tableId() == table.id()).toList();
   }
 
-  /** FROM and WHERE of the rows that a policy moves now: those in nearer tiers. */
-  public String movedBy(TierPolicy policy) {
+  /** A query without items over the rows that a policy moves now: those in nearer tiers. */
+  public SelectBuilder movedBy(TierPolicy policy) {
     TierPlace target = policy.target();
-    String nearer =
+    List<String> nearer =
         Arrays.stream(Tier.values())
             .filter(tier -> tier.compareTo(target.tier()) < 0 || !target.own().isEmpty())
-            .map(Tier::name)
-            .collect(Collectors.joining(", "));
-    return " FROM "
-        + Identifiers.text(table.name().schema())
-        + "."
-        + Identifiers.text(table.name().name())
-        + " FOR TIER ("
-        + nearer
-        + ") AS "
-        + Identifiers.text(alias)
-        + " WHERE "
-        + (target.own().isEmpty()
-            ? ""
-            : column(HiddenColumns.TIER) + " IN ('HOT', 'WARM', 'COLD') AND ")
-        + since(policy.ofNoAccess() ? HiddenColumns.LAST_READ : HiddenColumns.WRITTEN, age(policy))
-        + chosen(policy);
+            .map(tier -> tier.name().toLowerCase(Locale.ROOT))
+            .toList();
+    SelectBuilder rows =
+        select()
+            .from(
+                new TieredTable(SqlParserPos.ZERO, name(table.name()), list(names(nearer))), alias);
+    if (!target.own().isEmpty()) {
+      rows.where(or(Arrays.stream(Tier.values()).map(tier -> isIn(tier.name())).toList()));
+    }
+    String since = policy.ofNoAccess() ? HiddenColumns.LAST_READ : HiddenColumns.WRITTEN;
+    return rows.where(isOlder(since, age(policy))).where(chosen(policy));
   }
 
   /** The ids of the rows that a policy moves now, as a query. */
   public String rowsMovedBy(TierPolicy policy) {
-    return "SELECT " + column(HiddenColumns.ROW_ID) + movedBy(policy);
+    return CanonicalText.of(
+        movedBy(policy).items(List.of(name(alias, HiddenColumns.ROW_ID))).build());
   }
 
   /** What a policy does, in words. */
@@ -70,61 +86,58 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
   }
 
   /** An expression that says why a row is in its tier. */
-  public String reason() {
-    String tier = column(HiddenColumns.TIER);
-    StringBuilder text = new StringBuilder("CASE WHEN ").append(tier).append(" = 'HOT' THEN ");
-    text.append(literal("HOT: no rule has moved it since it was written"));
+  public SqlNode reason() {
+    List<SqlNode> rules = new ArrayList<>(List.of(isIn(Tier.HOT.name())));
+    List<SqlNode> reasons =
+        new ArrayList<>(List.of(text("HOT: no rule has moved it since it was written")));
     TieringDefinition tiering = table.tiering();
     if (tiering != null) {
       String column = table.columns().get(tiering.column()).name();
       for (TieringDefinition.Step step : tiering.steps()) {
         if (step.tier() != null && step.tier() != Tier.HOT) {
+          String tier = step.tier().name();
           TierAge age = new TierAge(step.afterMonths(), step.afterMicros());
-          String why = "TIERING moves rows whose " + column + " is older than " + age.words();
-          because(text, step.tier().name(), since(column, age), why);
+          rules.add(and(isIn(tier), isOlder(column, age)));
+          reasons.add(
+              text(
+                  tier + ": TIERING moves rows whose " + column + " is older than " + age.words()));
         }
       }
     }
     for (TierPolicy policy : policies) {
       // That a row was read since it was moved does not bring it back.
-      String rule = since(HiddenColumns.WRITTEN, age(policy)) + chosen(policy);
-      because(text, policy.target().name(), rule, words(policy));
+      String tier = policy.target().name();
+      rules.add(and(isIn(tier), isOlder(HiddenColumns.WRITTEN, age(policy)), chosen(policy)));
+      reasons.add(text(tier + ": " + words(policy)));
     }
-    return text.append(" ELSE ")
-        .append(tier)
-        .append(" || ")
-        .append(literal(": moved by hand, or by a rule that is gone"))
-        .append(" END")
-        .toString();
+    SqlNode otherwise =
+        apply(
+            FunctionOperator.JOINED,
+            name(alias, HiddenColumns.TIER),
+            text(": moved by hand, or by a rule that is gone"));
+    return new SqlCase(SqlParserPos.ZERO, null, list(rules), list(reasons), otherwise);
   }
 
-  private void because(StringBuilder text, String tier, String rule, String why) {
-    text.append(" WHEN ")
-        .append(column(HiddenColumns.TIER))
-        .append(" = ")
-        .append(literal(tier))
-        .append(" AND ")
-        .append(rule)
-        .append(" THEN ")
-        .append(literal(tier + ": " + why));
+  private SqlNode isIn(String tier) {
+    return equal(name(alias, HiddenColumns.TIER), text(tier));
   }
 
-  private String since(String column, TierAge age) {
-    return column(column) + " <= CURRENT_TIMESTAMP - " + age.sql();
+  private SqlNode isOlder(String column, TierAge age) {
+    return atMost(name(alias, column), minus(call("now"), age.interval()));
   }
 
   private static TierAge age(TierPolicy policy) {
     return new TierAge(policy.afterMonths(), policy.afterMicros());
   }
 
-  /** The policy's own condition behind another one. */
-  private String chosen(TierPolicy policy) {
+  /** The policy's own condition. */
+  private SqlNode chosen(TierPolicy policy) {
     String condition = policy.condition();
     if (condition == null) {
-      return "";
+      return truth(true);
     }
     SqlNode qualified =
-        PhenixParser.parseExpression(condition)
+        StoredSql.expression(condition)
             .accept(
                 new SqlShuttle() {
                   @Override
@@ -135,14 +148,6 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
                         : id;
                   }
                 });
-    return " AND (" + CanonicalText.of(Objects.requireNonNull(qualified)) + ")";
-  }
-
-  private String column(String name) {
-    return Identifiers.text(alias) + "." + Identifiers.text(name);
-  }
-
-  private static String literal(String text) {
-    return "'" + text.replace("'", "''") + "'";
+    return Objects.requireNonNull(qualified);
   }
 }

@@ -1,7 +1,14 @@
 package io.phenixdb.planner.time;
 
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.divided;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.truth;
+
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -22,6 +29,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.apache.calcite.util.Litmus;
@@ -56,12 +64,12 @@ public final class AdditiveColumns {
           "ARG_MAX", "MAX");
 
   private final AggregateQuery query;
-  private final Function<String, DataType> types;
+  private final Function<SqlNode, DataType> types;
   private final List<@Nullable String> parts = new ArrayList<>();
-  private final List<@Nullable String> merges = new ArrayList<>();
+  private final List<@Nullable SqlNode> merges = new ArrayList<>();
   private boolean additive = true;
 
-  private AdditiveColumns(AggregateQuery query, Function<String, DataType> types) {
+  private AdditiveColumns(AggregateQuery query, Function<SqlNode, DataType> types) {
     this.query = query;
     this.types = types;
   }
@@ -71,13 +79,13 @@ public final class AdditiveColumns {
    *
    * @param types tells the type of an aggregate over the sources
    */
-  public static List<AdditiveColumn> of(AggregateQuery query, Function<String, DataType> types) {
+  public static List<AdditiveColumn> of(AggregateQuery query, Function<SqlNode, DataType> types) {
     return new AdditiveColumns(query, types).find();
   }
 
   /** The query whose one column has the type of an aggregate over the sources. */
-  public static String typeQuery(AggregateQuery query, String aggregate) {
-    return query.where("TRUE", List.of(aggregate), List.of());
+  public static SqlNode typeQuery(AggregateQuery query, SqlNode aggregate) {
+    return query.where(truth(true), List.of(aggregate), List.of());
   }
 
   private List<AdditiveColumn> find() {
@@ -97,13 +105,16 @@ public final class AdditiveColumns {
     }
     for (int i = 0; i < items.size(); i++) {
       if (!keys.contains(i)) {
-        String merge = CanonicalText.of(Objects.requireNonNull(items.get(i).accept(new Merging())));
+        SqlNode merge = Objects.requireNonNull(items.get(i).accept(new Merging()));
         merges.set(i, merge);
       }
     }
     return additive
         ? IntStream.range(0, parts.size())
-            .mapToObj(i -> new AdditiveColumn(parts.get(i), merges.get(i)))
+            .mapToObj(i ->
+                new AdditiveColumn(
+                    parts.get(i),
+                    merges.get(i) instanceof SqlNode merge ? CanonicalText.of(merge) : null))
             .toList()
         : List.of();
   }
@@ -156,51 +167,62 @@ public final class AdditiveColumns {
   }
 
   /** How an aggregate follows from parts. */
-  private String merged(SqlNode aggregate) {
+  private SqlNode merged(SqlNode aggregate) {
     SqlCall call = (SqlCall) bare(aggregate);
     String name = name(call);
-    String text = CanonicalText.of(aggregate);
     if (PICKED_BY.containsKey(name)) {
       String by = PICKED_BY.get(name);
       int key = merging(like(aggregate, by, call.operand(1)), by);
-      int value = column(text);
-      merges.set(value, name + "(c" + value + ", c" + key + ")");
-      return Objects.requireNonNull(merges.get(value));
+      int value = column(aggregate);
+      merges.set(value, function(name, part(value), part(key)));
+      return merge(value);
     }
     String mergedBy = MERGED_BY.get(name);
     if (mergedBy != null) {
-      return Objects.requireNonNull(merges.get(merging(text, mergedBy)));
+      return merge(merging(aggregate, mergedBy));
     }
-    String sum = merges.get(merging(like(aggregate, "SUM", call.operand(0)), "SUM"));
-    String count = merges.get(merging(like(aggregate, "COUNT", call.operand(0)), "SUM"));
-    DataType type = types.apply(text);
-    String dividend = type.kind() == TypeKind.DOUBLE ? "CAST(" + sum + " AS DOUBLE)" : sum;
-    return "CAST(" + dividend + " / NULLIF(" + count + ", 0) AS " + type + ")";
+    SqlNode sum = merge(merging(like(aggregate, "SUM", call.operand(0)), "SUM"));
+    SqlNode count = merge(merging(like(aggregate, "COUNT", call.operand(0)), "SUM"));
+    DataType type = types.apply(aggregate);
+    SqlNode dividend = type.kind() == TypeKind.DOUBLE ? cast(sum, type) : sum;
+    return cast(divided(dividend, call("nullif", count, number(0))), type);
+  }
+
+  private SqlNode merge(int column) {
+    return Objects.requireNonNull(merges.get(column));
+  }
+
+  private static SqlNode part(int column) {
+    return Trees.name("c" + column);
+  }
+
+  private static SqlNode function(String name, SqlNode... arguments) {
+    return call(name.toLowerCase(Locale.ROOT), arguments);
   }
 
   /** Another aggregate over the same rows. */
-  private static String like(SqlNode aggregate, String function, SqlNode argument) {
-    String call = function + "(" + CanonicalText.of(argument) + ")";
+  private static SqlNode like(SqlNode aggregate, String function, SqlNode argument) {
+    SqlNode call = function(function, argument);
     return aggregate.getKind() == SqlKind.FILTER
-        ? call + " FILTER (WHERE " + CanonicalText.of(((SqlCall) aggregate).operand(1)) + ")"
+        ? apply(SqlStdOperatorTable.FILTER, call, ((SqlCall) aggregate).<SqlNode>operand(1))
         : call;
   }
 
   /** The column that keeps an aggregate, which another one merges. */
-  private int merging(String aggregate, String by) {
+  private int merging(SqlNode aggregate, String by) {
     int column = column(aggregate);
-    String merge = by + "(c" + column + ")";
+    SqlNode merge = function(by, part(column));
     if (by.equals("SUM")) {
       DataType type = types.apply(aggregate);
       additive &= type.isNumeric();
-      merge = type.isNumeric() ? "CAST(" + merge + " AS " + type + ")" : merge;
+      merge = type.isNumeric() ? cast(merge, type) : merge;
     }
     merges.set(column, merge);
     return column;
   }
 
-  private int column(String aggregate) {
-    String text = CanonicalText.of(PhenixParser.parseExpression(aggregate));
+  private int column(SqlNode aggregate) {
+    String text = CanonicalText.of(aggregate);
     if (!parts.contains(text)) {
       parts.add(text);
       merges.add(null);
@@ -216,7 +238,7 @@ public final class AdditiveColumns {
     public @Nullable SqlNode visit(SqlCall call) {
       if (isKnown(call)) {
         found++;
-        return PhenixParser.parseExpression(merged(call));
+        return merged(call);
       }
       int before = found;
       SqlNode visited = super.visit(call);

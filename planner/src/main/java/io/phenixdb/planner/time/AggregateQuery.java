@@ -1,8 +1,13 @@
 package io.phenixdb.planner.time;
 
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.number;
+
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.resolve.TableNameShuttle;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -63,7 +68,7 @@ public final class AggregateQuery {
    */
   public AggregateQuery(String sql, Catalog catalog) {
     this.catalog = catalog;
-    if (!(PhenixParser.parseQuery(sql) instanceof SqlSelect one) || one.getFrom() == null) {
+    if (!(StoredSql.query(sql) instanceof SqlSelect one) || one.getFrom() == null) {
       throw refused(
           "is one SELECT from tables, without WITH, UNION, ORDER BY or LIMIT",
           "write those in the queries that read it");
@@ -231,10 +236,10 @@ public final class AggregateQuery {
     return timed.table().columns().get(timed.table().columnOrdinal(buckets.time().names.getLast()));
   }
 
-  /** The bucket that a time of the base table falls into, through all views between; as SQL. */
-  String bucketOf(String time) {
+  /** The bucket that a time of the base table falls into, through all views between. */
+  SqlNode bucketOf(SqlNode time) {
     boolean direct = timed.table().continuous() == null;
-    return buckets.of(direct ? time : of(timed.table(), catalog).bucketOf(time));
+    return buckets.bucketOf(direct ? time : of(timed.table(), catalog).bucketOf(time));
   }
 
   /** The base tables that the query depends on, that of the time first. */
@@ -270,31 +275,20 @@ public final class AggregateQuery {
   }
 
   /** The query with one more condition on the rows that it groups. */
-  String where(String condition) {
-    return CanonicalText.of(restricted(condition));
+  SqlSelect where(SqlNode condition) {
+    SqlSelect copy = (SqlSelect) select.clone(SqlParserPos.ZERO);
+    SqlNode own = select.getWhere();
+    copy.setWhere(own == null ? condition : and(condition, own));
+    return CopyingShuttle.copy(copy);
   }
 
   /** The same with other columns, grouped by some of them. */
-  String where(String condition, List<String> columns, List<Integer> groupOrdinals) {
-    SqlSelect other = restricted(condition);
-    other.setSelectList(parsed(columns));
-    List<String> groups = groupOrdinals.stream().map(i -> Integer.toString(i + 1)).toList();
-    other.setGroupBy(groups.isEmpty() ? null : parsed(groups));
-    return CanonicalText.of(other);
-  }
-
-  private static SqlNodeList parsed(List<String> expressions) {
-    return new SqlNodeList(
-        expressions.stream().map(PhenixParser::parseExpression).toList(), SqlParserPos.ZERO);
-  }
-
-  private SqlSelect restricted(String condition) {
-    SqlSelect copy = (SqlSelect) select.clone(SqlParserPos.ZERO);
-    SqlNode more = PhenixParser.parseExpression(condition);
-    SqlNode own = select.getWhere();
-    copy.setWhere(
-        own == null ? more : SqlStdOperatorTable.AND.createCall(SqlParserPos.ZERO, more, own));
-    return copy;
+  SqlNode where(SqlNode condition, List<SqlNode> columns, List<Integer> groupOrdinals) {
+    SqlSelect other = where(condition);
+    other.setSelectList(list(columns.stream().map(CopyingShuttle::copy).toList()));
+    List<SqlNode> groups = groupOrdinals.stream().map(i -> number(i + 1L)).toList();
+    other.setGroupBy(groups.isEmpty() ? null : list(groups));
+    return other;
   }
 
   /** The query over what is stored of the continuous aggregates that it reads. */
@@ -308,7 +302,7 @@ public final class AggregateQuery {
                     catalog.table(new QualifiedName(name.names.get(0), name.names.get(1)));
                 return table == null || table.continuous() == null
                     ? name
-                    : AggregateTexts.Part.STORED.identifier(table);
+                    : AggregateQueries.Part.STORED.identifier(table);
               }
 
               @Override

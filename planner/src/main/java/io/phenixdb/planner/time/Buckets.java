@@ -1,8 +1,6 @@
 package io.phenixdb.planner.time;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.storage.type.DataType;
@@ -79,11 +77,11 @@ record Buckets(
     }
   }
 
-  /** The bucket of another time, as SQL. */
-  String of(String otherTime) {
+  /** The bucket of another time. */
+  SqlNode bucketOf(SqlNode otherTime) {
     List<SqlNode> operands = new ArrayList<>(call.getOperandList());
-    operands.set(1, PhenixParser.parseExpression(otherTime));
-    return CanonicalText.of(call.getOperator().createCall(SqlParserPos.ZERO, operands));
+    operands.set(1, otherTime);
+    return call.getOperator().createCall(SqlParserPos.ZERO, operands);
   }
 
   /** Whether all buckets of a type of time are {@link #length} long. */

@@ -66,6 +66,23 @@ public final class CreateTable extends Statement {
     this.clauses = clauses;
   }
 
+  /** Returns the statement for a plain table with some columns and constraints. */
+  public static CreateTable of(SqlParserPos position, SqlIdentifier name, SqlNodeList elements) {
+    return new CreateTable(
+        position,
+        new Clauses(
+            name,
+            false,
+            false,
+            elements,
+            null,
+            null,
+            null,
+            null,
+            true,
+            CommitAction.PRESERVE_ROWS));
+  }
+
   /** Returns the clauses as written. */
   public Clauses clauses() {
     return clauses;

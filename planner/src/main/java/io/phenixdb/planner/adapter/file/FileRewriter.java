@@ -130,11 +130,8 @@ public final class FileRewriter {
     int step = value.getKind() == SqlKind.MAP_VALUE_CONSTRUCTOR ? 2 : 1;
     List<FileColumn> columns = new ArrayList<>();
     for (int i = 0; i < texts.size(); i += step) {
-      SqlCall cast =
-          (SqlCall) PhenixParser.parseExpression("CAST(NULL AS " + texts.get(i + step - 1) + ")");
-      columns.add(
-          new FileColumn(
-              step == 2 ? texts.get(i) : "", types.apply((SqlDataTypeSpec) cast.operand(1))));
+      SqlDataTypeSpec type = PhenixParser.parseType(texts.get(i + step - 1));
+      columns.add(new FileColumn(step == 2 ? texts.get(i) : "", types.apply(type)));
     }
     return columns;
   }

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.bind.expression;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -80,7 +80,7 @@ final class DomainChecks {
             .with((name, _) ->
                 name.isSimple() && name.getSimple().equals(TypeDefinition.VALUE) ? value : null);
     for (CheckDefinition check : checks) {
-      operands.add(binder.condition(PhenixParser.parseExpression(check.sql()), scope, "CHECK"));
+      operands.add(binder.condition(StoredSql.expression(check.sql()), scope, "CHECK"));
       operands.add(make.text(check.name()));
     }
     return make.call(ValueFunction.DOMAIN_VALUE, make.type(value.getType(), true), operands);

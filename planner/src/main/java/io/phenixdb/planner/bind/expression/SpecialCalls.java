@@ -1,6 +1,5 @@
 package io.phenixdb.planner.bind.expression;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceFunction;
 import io.phenixdb.planner.bind.scope.Scope;
@@ -177,12 +176,11 @@ final class SpecialCalls {
           case "LAST_READ" -> alias.plus(HiddenColumns.LAST_READ, position);
           case "LAST_WRITTEN" -> alias.plus(HiddenColumns.WRITTEN, position);
           default ->
-              PhenixParser.parseExpression(
-                  new TierRules(
-                          source.table(),
-                          binder.relations().context().catalog().tierPolicies(),
-                          source.alias())
-                      .reason());
+              new TierRules(
+                      source.table(),
+                      binder.relations().context().catalog().tierPolicies(),
+                      source.alias())
+                  .reason();
         },
         scope);
   }

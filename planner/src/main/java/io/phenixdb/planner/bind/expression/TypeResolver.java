@@ -10,6 +10,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.syntax.ResolvedTypeName;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -62,6 +63,7 @@ public final class TypeResolver {
           make.types().createVectorType(vector.dimension(), vector.element());
       case SearchTypeNameSpec search ->
           make.type(search.isQuery() ? DataType.TSQUERY : DataType.TSVECTOR, false);
+      case ResolvedTypeName resolved -> make.type(resolved.type(), false);
       case SqlBasicTypeNameSpec basic -> make.type(basic(basic, make.types()), false);
       case ExtendedTypeNameSpec extended -> make.type(sized(extended), false);
 

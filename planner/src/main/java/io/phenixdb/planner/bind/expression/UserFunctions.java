@@ -1,6 +1,5 @@
 package io.phenixdb.planner.bind.expression;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.scope.Algebra;
@@ -12,6 +11,7 @@ import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.routine.InterpretedCalls;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -214,7 +214,7 @@ public final class UserFunctions {
   }
 
   private SqlNode body(FunctionDefinition function) {
-    return binder.relations().prepared(PhenixParser.parseStatement(function.body()));
+    return binder.relations().prepared(StoredSql.statement(function.body()));
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */
@@ -308,7 +308,7 @@ public final class UserFunctions {
                           given.containsKey(i)
                               ? given.get(i)
                               : binder.bind(
-                                  PhenixParser.parseExpression(Objects.requireNonNull(otherwise)),
+                                  StoredSql.expression(Objects.requireNonNull(otherwise)),
                                   Scope.root());
                       return cast(value, parameters.get(i).type(), call);
                     })
@@ -316,7 +316,7 @@ public final class UserFunctions {
   }
 
   private RexNode cast(RexNode value, String type, SqlNode place) {
-    return binder.casts().cast(value, PhenixParser.parseType(type).getTypeNameSpec(), false, place);
+    return binder.casts().cast(value, StoredSql.type(type).getTypeNameSpec(), false, place);
   }
 
   private static DatabaseException wrongArguments(FunctionDefinition function, SqlCall call) {

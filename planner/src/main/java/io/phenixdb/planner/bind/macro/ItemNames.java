@@ -3,6 +3,7 @@ package io.phenixdb.planner.bind.macro;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
+import io.phenixdb.planner.syntax.ResolvedTypeName;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
@@ -107,6 +108,7 @@ public final class ItemNames {
     }
     return item.getKind() == SqlKind.CAST
             && ((SqlCall) item).operand(1) instanceof SqlDataTypeSpec target
+            && !(target.getTypeNameSpec() instanceof ResolvedTypeName)
         ? typeName(target.getTypeNameSpec())
         : null;
   }

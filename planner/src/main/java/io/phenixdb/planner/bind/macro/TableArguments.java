@@ -1,9 +1,6 @@
 package io.phenixdb.planner.bind.macro;
 
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.syntax.Placeholders;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -26,7 +23,7 @@ public final class TableArguments {
   private final SqlCall call;
   private final String usage;
   private final Map<String, SqlNode> given = new HashMap<>();
-  private final Map<String, SqlNode> described = new HashMap<>();
+
   private final List<String> keys = new ArrayList<>();
 
   /**
@@ -69,28 +66,15 @@ public final class TableArguments {
     return node;
   }
 
-  /** The columns that keep series apart, as SQL text. */
+  /** The columns that keep series apart. */
   public List<String> keys() {
     return keys;
   }
 
-  /** The one column that a DESCRIPTOR names, as SQL text. */
-  public String column(String name) {
-    return name(only(name));
-  }
-
-  /** The same as a name for {@link #query}, so that errors point at the column as it is written. */
-  public String placedColumn(String name) {
-    described.put("$" + name, only(name));
-    return "\"$" + name + '"';
-  }
-
-  /** A query in which {@code "$NAME"} stands for the argument of that name. */
-  public SqlNode query(String text) {
-    Map<String, SqlNode> nodes = new HashMap<>();
-    given.forEach((name, node) -> nodes.put("$" + name, node));
-    nodes.putAll(described);
-    return Placeholders.filled(PhenixParser.parseQuery(text), nodes);
+  /** The one column that a DESCRIPTOR names, as a simple name at its position. */
+  public SqlIdentifier column(String name) {
+    SqlNode column = only(name);
+    return new SqlIdentifier(name(column), column.getParserPosition());
   }
 
   private RuntimeException wrong(SqlNode place) {
@@ -139,6 +123,6 @@ public final class TableArguments {
     if (!(column instanceof SqlIdentifier name)) {
       throw wrong(column);
     }
-    return Identifiers.text(name.names.getLast());
+    return name.names.getLast();
   }
 }

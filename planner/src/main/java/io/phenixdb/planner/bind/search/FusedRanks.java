@@ -1,26 +1,38 @@
 package io.phenixdb.planner.bind.search;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.divided;
+import static io.phenixdb.planner.syntax.Trees.isNotNull;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.ordered;
+import static io.phenixdb.planner.syntax.Trees.over;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.unionAll;
+
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceOperator;
 import io.phenixdb.planner.bind.macro.NamedArguments;
-import io.phenixdb.planner.syntax.Placeholders;
+import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
-import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FusedRanks {
   /** Lets the first places count; the 60 of the paper found less evidence than words alone. */
-  private static final String DEFAULT_K = "5";
+  private static final int DEFAULT_K = 5;
 
   /** Rows of each ranking that count, whatever the LIMIT: so the pages of a result fit together. */
   private static final int DEFAULT_CANDIDATES = 100;
@@ -74,9 +86,7 @@ final class FusedRanks {
     candidates =
         arguments.get("CANDIDATES") instanceof SqlDynamicParam parameter
             ? parameter
-            : number(
-                "" + arguments.number("CANDIDATES", DEFAULT_CANDIDATES, 1, Integer.MAX_VALUE),
-                call);
+            : number(arguments.number("CANDIDATES", DEFAULT_CANDIDATES, 1, Integer.MAX_VALUE));
     SqlNode given = arguments.get("WEIGHTS");
     weights =
         given instanceof SqlCall array && given.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
@@ -91,60 +101,50 @@ final class FusedRanks {
    * The rows that are ranked.
    *
    * @param from a table as it stands in FROM
-   * @param keys expressions that tell its rows apart, as text
+   * @param keys expressions that tell its rows apart
    */
-  record Rows(SqlNode from, @Nullable SqlNode condition, List<String> keys) {}
+  record Rows(SqlNode from, @Nullable SqlNode condition, List<SqlNode> keys) {}
 
   /** The query, with the columns {@code $key0}, {@code $key1}, ... and {@code $rank}. */
   SqlNode query(Rows rows) {
-    Map<String, SqlNode> given = new HashMap<>();
-    given.put("$from", rows.from());
-    given.put("$k", Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K, rows.from())));
-    List<String> named = new ArrayList<>();
-    List<String> keys = new ArrayList<>();
-    for (String key : rows.keys()) {
-      keys.add("\"$key" + keys.size() + '"');
-      named.add(key + " AS " + keys.getLast());
-    }
-    String key = String.join(", ", keys);
-    List<String> parts = new ArrayList<>();
+    List<SqlNode> keys = names(numbered("$key", rows.keys().size()));
+    SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
+    List<SqlNode> parts = new ArrayList<>();
     for (int i = 0; i < arguments.placed().size(); i++) {
       SqlNode ranking = arguments.placed().get(i);
-      String order = isDistance(ranking) ? "\"$value\"" : "\"$value\" DESC NULLS LAST";
-      given.put("$best" + i, best(ranking, String.join(", ", named), order, rows));
-      given.put("$weight" + i, weights.isEmpty() ? number("1", ranking) : weights.get(i));
+      SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(i), DataType.DOUBLE);
+      SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
       parts.add(
-          """
-          SELECT %s, CAST("$weight%d" AS DOUBLE) / (CAST("$k" AS DOUBLE) + RANK() OVER (ORDER BY %s))
-            AS "$part" FROM "$best%d" AS b WHERE "$value" IS NOT NULL
-          """
-              .formatted(key, i, order, i));
+          select(keys)
+              .item(divided(weight, plus(cast(k, DataType.DOUBLE), rank)), "$part")
+              .from(best(ranking, rows), "b")
+              .where(isNotNull(name("$value")))
+              .build());
     }
-    return Placeholders.filled(
-        PhenixParser.parseQuery(
-            "SELECT %s, SUM(\"$part\") AS \"$rank\" FROM (%s) AS p GROUP BY %s"
-                .formatted(key, String.join(" UNION ALL ", parts), key)),
-        given);
+    return select(keys)
+        .item(call("sum", name("$part")), "$rank")
+        .from(unionAll(parts), "p")
+        .groupBy(keys)
+        .build();
   }
 
   /** The first rows of a ranking. */
-  private SqlNode best(SqlNode ranking, String keys, String order, Rows rows) {
-    SqlNode always = SqlLiteral.createBoolean(true, ranking.getParserPosition());
-    SqlOrderBy all =
-        (SqlOrderBy)
-            Placeholders.filled(
-                PhenixParser.parseQuery(
-                    """
-                    SELECT %s, "$ranking" AS "$value" FROM "$from" WHERE "$condition" AND "$matches"
-                    ORDER BY %s
-                    """
-                        .formatted(keys, order)),
-                Map.of(
-                    "$ranking", ranking,
-                    "$from", rows.from(),
-                    "$condition", Objects.requireNonNullElse(rows.condition(), always),
-                    "$matches", Objects.requireNonNullElse(matches(ranking), always)));
-    return new SqlOrderBy(all.getParserPosition(), all.query, all.orderList, null, candidates);
+  private SqlNode best(SqlNode ranking, Rows rows) {
+    SqlNode all =
+        select(aliased(rows.keys(), numbered("$key", rows.keys().size())))
+            .item(ranking, "$value")
+            .from(rows.from())
+            .where(rows.condition())
+            .where(matches(ranking))
+            .build();
+    return ordered(all, order(ranking), candidates);
+  }
+
+  private static SqlNode order(SqlNode ranking) {
+    SqlNode value = name("$value");
+    return isDistance(ranking)
+        ? value
+        : apply(SqlStdOperatorTable.NULLS_LAST, apply(SqlStdOperatorTable.DESC, value));
   }
 
   private static boolean isDistance(SqlNode ranking) {
@@ -163,9 +163,5 @@ final class FusedRanks {
     return call.getOperator().getName().equalsIgnoreCase("ts_rank") && call.operandCount() == 2
         ? FunctionOperator.call("$ts_matches", call.getParserPosition(), call.getOperandList())
         : null;
-  }
-
-  private static SqlNode number(String digits, SqlNode near) {
-    return SqlLiteral.createExactNumeric(digits, near.getParserPosition());
   }
 }

@@ -1,34 +1,64 @@
 package io.phenixdb.planner.bind.search;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.columns;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.integers;
+import static io.phenixdb.planner.syntax.Trees.isNotNull;
+import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.over;
+import static io.phenixdb.planner.syntax.Trees.pairwise;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.times;
+import static io.phenixdb.planner.syntax.Trees.when;
+
+import io.phenixdb.parser.graph.EdgeDirection;
+import io.phenixdb.parser.graph.EdgePattern;
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.graph.LabelExpression;
+import io.phenixdb.parser.graph.NodePattern;
+import io.phenixdb.parser.graph.PathPattern;
+import io.phenixdb.parser.graph.PathPrefix;
+import io.phenixdb.parser.graph.Quantifier;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.macro.NamedArguments;
 import io.phenixdb.planner.bind.macro.TableNames;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.syntax.Placeholders;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * {@code TABLE(CONTEXT('t', (SELECT key, score ...), ...))}: the hits of a search with the rows
@@ -38,6 +68,7 @@ import org.apache.calcite.sql.SqlNode;
 public final class HitContext {
   private static final int MOST_STEPS = 100;
   private static final int MOST_HOPS = 10;
+  private static final BigDecimal DEFAULT_DECAY = new BigDecimal("0.5");
   private static final List<String> OF_ORDERS =
       List.of("ORDER_BY", "PARTITION_BY", "BEFORE", "AFTER");
   private static final Set<TypeKind> COUNTING =
@@ -47,10 +78,13 @@ public final class HitContext {
   private final NamedArguments arguments;
   private final TableDefinition table;
   private final List<Integer> key;
-  private final Map<String, SqlNode> given = new HashMap<>();
+  private final List<String> keyNames;
+
+  /** {@code k0}, {@code k1} and so on: the key in the inner queries. */
+  private final List<String> innerKeys;
 
   /** The hits in FROM: {@code h} with the columns {@code k0}, {@code k1}, ... and {@code score}. */
-  private final String hits;
+  private final SqlNode hits;
 
   /** Reads a call. */
   public HitContext(SqlCall call, TableNames tables) {
@@ -73,16 +107,19 @@ public final class HitContext {
       throw arguments.invalid(
           query, "takes hits with the primary key of " + table.name() + " and, perhaps, a score");
     }
-    String keys = keys(", ", i -> "k" + i);
+    this.keyNames = key.stream().map(column -> table.columns().get(column).name()).toList();
+    this.innerKeys = numbered("k", key.size());
+    List<String> given = new ArrayList<>(innerKeys);
+    if (scores == 1) {
+      given.add("s");
+    }
     this.hits =
-        "(SELECT %s, CAST(%s AS DOUBLE) AS score FROM \"$hits\" AS given (%s)) AS h"
-            .formatted(keys, scores == 0 ? "1" : "s", scores == 0 ? keys : keys + ", s");
-    given.put("$hits", query);
-    given.put(
-        "$decay",
-        Objects.requireNonNullElse(
-            arguments.get("DECAY"),
-            SqlLiteral.createExactNumeric("0.5", call.getParserPosition())));
+        as(
+            select(names(innerKeys))
+                .item(cast(scores == 0 ? number(1) : name("s"), DataType.DOUBLE), "score")
+                .from(as(query, "given", given))
+                .build(),
+            "h");
   }
 
   /**
@@ -99,80 +136,71 @@ public final class HitContext {
     if (mixed) {
       throw arguments.wrong(call, "goes either along ORDER_BY or along a GRAPH");
     }
-    String reached = graph == null ? alongOrder() : alongGraph(graph(graph, context), patterns);
-    return Placeholders.filled(
-        PhenixParser.parseQuery(
-            """
-            SELECT %s, SUM(r.score * POWER(CAST("$decay" AS DOUBLE), r.steps)) AS score,
-              MIN(r.steps) AS steps
-            FROM (%s) AS r WHERE r.k0 IS NOT NULL GROUP BY %s
-            """
-                .formatted(
-                    keys(", ", i -> "r.k" + i + " AS " + keyName(i)),
-                    reached,
-                    keys(", ", i -> "r.k" + i))),
-        given);
+    SqlNode reached = graph == null ? alongOrder() : alongGraph(graph(graph, context), patterns);
+    SqlNode decay = Objects.requireNonNullElse(arguments.get("DECAY"), number(DEFAULT_DECAY));
+    SqlNode share = call("power", cast(decay, DataType.DOUBLE), name("r", "steps"));
+    List<SqlNode> keys = columns("r", innerKeys);
+    return select(aliased(keys, keyNames))
+        .item(call("sum", times(name("r", "score"), share)), "score")
+        .item(call("min", name("r", "steps")), "steps")
+        .from(reached, "r")
+        .where(isNotNull(keys.getFirst()))
+        .groupBy(keys)
+        .build();
   }
 
   /** Whole numbers are looked up; other values are numbered first, in the partitions with hits. */
-  private String alongOrder() {
-    List<ColumnDefinition> order = columns("ORDER_BY");
-    List<String> partition = columns("PARTITION_BY").stream().map(HitContext::name).toList();
+  private SqlNode alongOrder() {
+    List<ColumnDefinition> order = listed("ORDER_BY");
+    List<String> orderNames = order.stream().map(ColumnDefinition::name).toList();
+    List<String> partition = listed("PARTITION_BY").stream().map(ColumnDefinition::name).toList();
     boolean counts = order.size() == 1 && COUNTING.contains(order.getFirst().type().kind());
-    String rows = counts ? tableName() : numbered(order, partition);
-    String place = counts ? name(order.getFirst()) : "\"$place\"";
-    String steps =
-        IntStream.rangeClosed(
-                -arguments.number("BEFORE", 1, 0, MOST_STEPS),
-                arguments.number("AFTER", 1, 0, MOST_STEPS))
-            .mapToObj(step -> "(" + step + ")")
-            .collect(Collectors.joining(", "));
-    return """
-    SELECT %s, h.score, ABS(d.step) AS steps
-    FROM %s JOIN %s AS a ON %s CROSS JOIN (VALUES %s) AS d (step)
-    LEFT JOIN %s AS n ON n.%s = a.%s + NULLIF(d.step, 0)%s
-    """
-        .formatted(
-            keys(
-                ", ",
-                i ->
-                    "CASE d.step WHEN 0 THEN a.%1$s ELSE n.%1$s END AS k%2$d"
-                        .formatted(keyName(i), i)),
-            hits,
-            rows,
-            isHit("a"),
-            steps,
-            rows,
-            place,
-            place,
-            partition.stream()
-                .map(" AND n.%1$s = a.%1$s"::formatted)
-                .collect(Collectors.joining()));
+    SqlNode rows = counts ? name(table.name()) : placed(orderNames, partition);
+    String place = counts ? orderNames.getFirst() : "$place";
+    SqlNode steps =
+        integers(
+            -arguments.number("BEFORE", 1, 0, MOST_STEPS),
+            arguments.number("AFTER", 1, 0, MOST_STEPS));
+    SqlNode step = name("d", "step");
+    List<SqlNode> reached =
+        keyNames.stream()
+            .map(column -> when(equal(step, number(0)), name("a", column), name("n", column)))
+            .toList();
+    SqlNode isNeighbor =
+        and(
+            equal(name("n", place), plus(name("a", place), call("nullif", step, number(0)))),
+            pairwise(Trees::equal, columns("n", partition), columns("a", partition)));
+    return select(aliased(reached, innerKeys))
+        .item(name("h", "score"), "score")
+        .item(call("abs", step), "steps")
+        .from(hits)
+        .join(as(rows, "a"), isHit(columns("a", keyNames)))
+        .from(as(steps, "d", List.of("step")))
+        .leftJoin(as(rows, "n"), isNeighbor)
+        .build();
   }
 
-  private String numbered(List<ColumnDefinition> order, List<String> partition) {
-    List<String> kept = new ArrayList<>(partition);
-    IntStream.range(0, key.size()).mapToObj(this::keyName).forEach(kept::add);
-    return """
-    (SELECT %s, CASE WHEN %s IS NOT NULL THEN ROW_NUMBER() OVER (%s ORDER BY %s, %s) END AS "$place"
-     FROM %s AS t WHERE EXISTS (SELECT 1 FROM %s JOIN %s AS a ON %s WHERE TRUE%s))
-    """
-        .formatted(
-            kept.stream().distinct().collect(Collectors.joining(", ")),
-            name(order.getFirst()),
-            partition.isEmpty() ? "" : "PARTITION BY " + String.join(", ", partition),
-            order.stream().map(HitContext::name).collect(Collectors.joining(", ")),
-            keys(", ", this::keyName),
-            tableName(),
-            hits,
-            tableName(),
-            isHit("a"),
-            partition.stream()
-                .map(" AND a.%1$s IS NOT DISTINCT FROM t.%1$s"::formatted)
-                .collect(Collectors.joining()));
+  /** The rows of the partitions with hits, each with its place in the order. */
+  private SqlNode placed(List<String> order, List<String> partition) {
+    SqlNode hitsOfPartition =
+        select(number(1))
+            .from(hits)
+            .join(as(name(table.name()), "a"), isHit(columns("a", keyNames)))
+            .where(pairwise(Trees::same, columns("a", partition), columns("t", partition)))
+            .build();
+    SqlNode place = over(call("row_number"), names(partition), withKey(order));
+    return select(withKey(partition))
+        .item(when(isNotNull(name(order.getFirst())), place, null), "$place")
+        .from(name(table.name()), "t")
+        .where(apply(SqlStdOperatorTable.EXISTS, hitsOfPartition))
+        .build();
   }
 
-  private List<ColumnDefinition> columns(String argument) {
+  private List<SqlNode> withKey(List<String> columns) {
+    return names(Stream.concat(columns.stream(), keyNames.stream()).distinct().toList());
+  }
+
+  private List<ColumnDefinition> listed(String argument) {
     String names = arguments.text(argument);
     List<ColumnDefinition> columns = new ArrayList<>();
     for (String name : names == null ? new String[0] : names.split(",", -1)) {
@@ -199,24 +227,40 @@ public final class HitContext {
     return graph;
   }
 
-  private String alongGraph(PropertyGraphDefinition graph, UnaryOperator<SqlNode> patterns) {
+  private SqlNode alongGraph(PropertyGraphDefinition graph, UnaryOperator<SqlNode> patterns) {
     Label label = label(graph);
     List<String> properties = keyProperties(label);
-    String paths =
-        """
-        SELECT * FROM GRAPH_TABLE (%1$s.%2$s MATCH p = ANY SHORTEST (a IS %3$s)-[]-{0,%4$d}(n IS %3$s)
-          COLUMNS (%5$s, PATH_LENGTH(p) AS steps))
-        """
-            .formatted(
-                Identifiers.text(graph.name().schema()),
-                Identifiers.text(graph.name().name()),
-                Identifiers.text(label.name()),
-                arguments.number("HOPS", 1, 1, MOST_HOPS),
-                keys(
-                    ", ", i -> "a.%1$s AS a%2$d, n.%1$s AS k%2$d".formatted(properties.get(i), i)));
-    given.put("$paths", patterns.apply(PhenixParser.parseQuery(paths)));
-    return "SELECT %s, h.score, g.steps FROM %s JOIN \"$paths\" AS g ON %s"
-        .formatted(keys(", ", i -> "g.k" + i), hits, keys(" AND ", i -> "g.a" + i + " = h.k" + i));
+    List<String> startKeys = numbered("a", key.size());
+    List<SqlNode> shown = new ArrayList<>(aliased(columns("a", properties), startKeys));
+    shown.addAll(aliased(columns("n", properties), innerKeys));
+    shown.add(as(call("path_length", name("p")), "steps"));
+    SqlNode paths =
+        new GraphTable(
+            call.getParserPosition(),
+            name(graph.name()),
+            SqlNodeList.of(path(label)),
+            null,
+            list(shown));
+    return select(columns("g", innerKeys))
+        .items(List.of(name("h", "score"), name("g", "steps")))
+        .from(hits)
+        .join(as(patterns.apply(Selects.all(paths)), "g"), isHit(columns("g", startKeys)))
+        .build();
+  }
+
+  /** {@code p = ANY SHORTEST (a IS label)-[]-{0,hops}(n IS label)}. */
+  private SqlNode path(Label label) {
+    SqlParserPos position = call.getParserPosition();
+    LabelExpression ofTable = new LabelExpression.Name(label.name(), position);
+    Quantifier hops = new Quantifier(0, arguments.number("HOPS", 1, 1, MOST_HOPS));
+    return new PathPattern(
+        position,
+        name("p"),
+        new PathPrefix(PathPrefix.Search.ANY_SHORTEST, null, PathPrefix.Mode.WALK),
+        SqlNodeList.of(
+            new NodePattern(position, name("a"), ofTable, null),
+            new EdgePattern(position, EdgeDirection.ANY, null, null, null, null, hops),
+            new NodePattern(position, name("n"), ofTable, null)));
   }
 
   /** One that the table alone has, and by which its key can be read. */
@@ -245,28 +289,11 @@ public final class HitContext {
     return key.stream()
         .flatMap(column ->
             label.properties().stream().filter(property -> property.column() == column).limit(1))
-        .map(property -> Identifiers.text(property.name()))
+        .map(property -> property.name())
         .toList();
   }
 
-  private String isHit(String alias) {
-    return keys(" AND ", i -> alias + '.' + keyName(i) + " = h.k" + i);
-  }
-
-  /** A text for each column of the key. */
-  private String keys(String between, IntFunction<String> text) {
-    return IntStream.range(0, key.size()).mapToObj(text).collect(Collectors.joining(between));
-  }
-
-  private String keyName(int place) {
-    return name(table.columns().get(key.get(place)));
-  }
-
-  private static String name(ColumnDefinition column) {
-    return Identifiers.text(column.name());
-  }
-
-  private String tableName() {
-    return Identifiers.text(table.name().schema()) + '.' + Identifiers.text(table.name().name());
+  private SqlNode isHit(List<SqlNode> keys) {
+    return pairwise(Trees::equal, keys, columns("h", innerKeys));
   }
 }

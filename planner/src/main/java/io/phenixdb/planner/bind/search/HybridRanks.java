@@ -1,24 +1,26 @@
 package io.phenixdb.planner.bind.search;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.columns;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.pairwise;
+
 import io.phenixdb.parser.tier.TieredTable;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.bind.macro.ItemNames;
 import io.phenixdb.planner.bind.macro.TableNames;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Placeholders;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -111,14 +113,17 @@ public final class HybridRanks extends SqlShuttle {
         from.getKind() == SqlKind.AS
             ? ((SqlIdentifier) ((SqlCall) from).operand(1)).getSimple()
             : name.names.getLast();
-    List<String> keys =
-        keyColumns(table).stream()
-            .map(column -> Identifiers.text(alias) + '.' + Identifiers.text(column))
-            .toList();
+    List<SqlNode> keys = columns(alias, keyColumns(table));
     FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);
     SqlNode joined = from;
     for (int i = 0; i < calls.size(); i++) {
-      joined = joined(joined, new FusedRanks(calls.get(i)).query(rows), "\"$fused" + i + '"', keys);
+      String fused = "$fused" + i;
+      joined =
+          SelectBuilder.joined(
+              joined,
+              JoinType.INNER,
+              as(new FusedRanks(calls.get(i)).query(rows), fused),
+              pairwise(Trees::equal, keys, columns(fused, numbered("$key", keys.size()))));
     }
     select.setFrom(joined);
     select.setWhere(null);
@@ -146,18 +151,5 @@ public final class HybridRanks extends SqlShuttle {
     return key == null
         ? List.of(HiddenColumns.ROW_ID)
         : key.columns().stream().map(column -> table.columns().get(column).name()).toList();
-  }
-
-  private static SqlNode joined(SqlNode from, SqlNode fusion, String alias, List<String> keys) {
-    String same =
-        IntStream.range(0, keys.size())
-            .mapToObj(i -> keys.get(i) + " = " + alias + ".\"$key" + i + '"')
-            .collect(Collectors.joining(" AND "));
-    SqlNode query =
-        Placeholders.filled(
-            PhenixParser.parseQuery(
-                "SELECT 1 FROM \"$from\" JOIN \"$fusion\" AS " + alias + " ON " + same),
-            Map.of("$from", from, "$fusion", fusion));
-    return Objects.requireNonNull(((SqlSelect) query).getFrom());
   }
 }

@@ -1,7 +1,19 @@
 package io.phenixdb.planner.bind.search;
 
-import io.phenixdb.parser.PhenixParser;
-import io.phenixdb.parser.tree.Identifiers;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.atMost;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.columns;
+import static io.phenixdb.planner.syntax.Trees.less;
+import static io.phenixdb.planner.syntax.Trees.minus;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.ordered;
+import static io.phenixdb.planner.syntax.Trees.row;
+
 import io.phenixdb.planner.bind.macro.TableNames;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -11,13 +23,10 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlShuttle;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +38,6 @@ public final class SimilarRows {
 
   /** Neighbours that are looked at for each row. */
   private static final int MAX_NEIGHBORS = 100;
-
-  /** Stands for the similarity until the text is parsed; no name of a user begins so. */
-  private static final String SIMILARITY = "$similarity";
 
   private SimilarRows() {}
 
@@ -46,57 +52,31 @@ public final class SimilarRows {
     KeyDefinition key = Objects.requireNonNull(table.primaryKey());
     List<String> keys =
         key.columns().stream().map(column -> table.columns().get(column).name()).toList();
-    return withSimilarity(
-        PhenixParser.parseQuery(text(table, keys, Identifiers.text(vector.name()))),
-        call.operand(1));
+    return pairs(name(table.name()), keys, vector.name(), call.operand(1));
   }
 
-  private static String text(TableDefinition table, List<String> keys, String vector) {
-    String source =
-        Identifiers.text(table.name().schema()) + "." + Identifiers.text(table.name().name());
-    String distance = vector + " <=> a." + vector;
-    return "SELECT "
-        + listed(keys, name -> "a." + Identifiers.text(name))
-        + ", "
-        + listed(
-            keys,
-            name -> "b." + Identifiers.text(name) + " AS " + Identifiers.text("similar_" + name))
-        + ", 1 - b.distance AS similarity FROM "
-        + source
-        + " AS a CROSS JOIN LATERAL (SELECT "
-        + listed(keys, Identifiers::text)
-        + ", "
-        + distance
-        + " AS distance FROM "
-        + source
-        + " WHERE "
-        + distance
-        + " <= 1 - \""
-        + SIMILARITY
-        + "\" ORDER BY "
-        + distance
-        + " LIMIT "
-        + MAX_NEIGHBORS
-        + ") AS b WHERE ("
-        + listed(keys, name -> "a." + Identifiers.text(name))
-        + ") < ("
-        + listed(keys, name -> "b." + Identifiers.text(name))
-        + ")";
+  /** Each row {@code a} with each of its neighbours {@code b} that has a greater key. */
+  private static SqlNode pairs(
+      SqlNode table, List<String> keys, String vector, SqlNode similarity) {
+    SqlNode distance = call("cosine_distance", name(vector), name("a", vector));
+    SqlNode near =
+        select(names(keys))
+            .item(distance, "distance")
+            .from(table)
+            .where(atMost(distance, minus(number(1), similarity)))
+            .build();
+    SqlNode neighbors = ordered(near, distance, number(MAX_NEIGHBORS));
+    return select(columns("a", keys))
+        .items(aliased(columns("b", keys), keys.stream().map(key -> "similar_" + key).toList()))
+        .item(minus(number(1), name("b", "distance")), "similarity")
+        .from(table, "a")
+        .from(apply(SqlStdOperatorTable.LATERAL, neighbors), "b")
+        .where(less(key("a", keys), key("b", keys)))
+        .build();
   }
 
-  private static String listed(List<String> names, Function<String, String> text) {
-    return names.stream().map(text).collect(Collectors.joining(", "));
-  }
-
-  private static SqlNode withSimilarity(SqlNode query, SqlNode similarity) {
-    return Objects.requireNonNull(
-        query.accept(
-            new SqlShuttle() {
-              @Override
-              public SqlNode visit(SqlIdentifier id) {
-                return id.isSimple() && id.getSimple().equals(SIMILARITY) ? similarity : id;
-              }
-            }));
+  private static SqlNode key(String alias, List<String> keys) {
+    return keys.size() == 1 ? name(alias, keys.getFirst()) : row(columns(alias, keys));
   }
 
   private static ColumnDefinition vector(

@@ -1,22 +1,31 @@
 package io.phenixdb.planner.bind.time;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.atMost;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.less;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.truth;
+
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MomentTexts;
 import io.phenixdb.planner.bind.macro.NamedArguments;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.TimeBucketCalls;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.Litmus;
@@ -124,44 +133,38 @@ final class BucketRange {
   }
 
   /** All buckets as a table {@code $s} with a column {@code $b}, and maybe one behind the end. */
-  String series() {
-    String from = start == null ? extreme("MIN") : typed("$start", moment(start));
-    String to = finish == null ? extreme("MAX") : typed("$finish", moment(finish));
-    return "UNNEST(TIME_BUCKETS(%s, %s, \"$width\"%s)) AS \"$s\" (\"$b\")"
-        .formatted(from, to, zone == null ? "" : ", \"$zone\"");
+  SqlNode series() {
+    List<SqlNode> operands = new ArrayList<>();
+    operands.add(bound(start, "min"));
+    operands.add(bound(finish, "max"));
+    operands.add(TimeBucketCalls.interval(bucket.operand(0)));
+    if (zone != null) {
+      operands.add(zone);
+    }
+    return as(
+        apply(SqlStdOperatorTable.UNNEST, call("time_buckets", operands)), "$s", List.of("$b"));
   }
 
   /** The condition that ends the series. */
-  String end() {
-    String last = finish == null ? extreme("MAX") : typed("$finish", moment(finish));
-    return "\"$s\".\"$b\" " + (finish == null || withFinish ? "<= " : "< ") + last;
+  SqlNode end() {
+    SqlNode last = bound(finish, "max");
+    return finish == null || withFinish
+        ? atMost(name("$s", "$b"), last)
+        : less(name("$s", "$b"), last);
   }
 
-  private static String extreme(String function) {
-    return "(SELECT " + function + "(\"$b\") FROM \"$filled\")";
-  }
-
-  /** A bound as the type of the buckets: a date among timestamps is its midnight. */
-  private static String typed(String bound, SqlNode value) {
-    if (value instanceof SqlCharStringLiteral) {
-      // Only in a select list does a text get the type of what stands beside it.
-      return "(SELECT COALESCE(MIN(\"$b\"), \"" + bound + "\") FROM \"$filled\" WHERE FALSE)";
+  /**
+   * A bound in the type of the buckets: a date among timestamps is its midnight.
+   *
+   * @param extreme finds the bound among the groups if none is given
+   */
+  private static SqlNode bound(@Nullable SqlNode given, String extreme) {
+    SqlNode ofGroups = call(extreme, name("$b"));
+    if (given == null) {
+      return select(ofGroups).from(name("$filled")).build();
     }
-    return "COALESCE((SELECT MIN(\"$b\") FROM \"$filled\" WHERE FALSE), \"" + bound + "\")";
-  }
-
-  /** What the names in these texts stand for. */
-  void addTo(Map<String, SqlNode> parts) {
-    parts.put("$width", TimeBucketCalls.interval(bucket.operand(0)));
-    if (zone != null) {
-      parts.put("$zone", zone);
-    }
-    if (start != null) {
-      parts.put("$start", moment(start));
-    }
-    if (finish != null) {
-      parts.put("$finish", moment(finish));
-    }
+    SqlNode typedNull = select(ofGroups).from(name("$filled")).where(truth(false)).build();
+    return call("coalesce", typedNull, moment(given));
   }
 
   /** A plain text is a timestamp. Any other gets the type of the buckets later. */
@@ -170,10 +173,6 @@ final class BucketRange {
         || !MomentTexts.isPlain(text.getValueAs(String.class), SqlTypeName.TIMESTAMP)) {
       return bound;
     }
-    SqlCall cast = (SqlCall) PhenixParser.parseExpression("CAST(x AS TIMESTAMP)");
-    List<SqlNode> operands = new ArrayList<>(cast.getOperandList());
-    assert operands.get(0) instanceof SqlIdentifier : cast;
-    operands.set(0, bound);
-    return cast.getOperator().createCall(bound.getParserPosition(), operands);
+    return cast(bound, DataType.TIMESTAMP);
   }
 }

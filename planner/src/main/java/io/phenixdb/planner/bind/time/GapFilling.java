@@ -1,20 +1,30 @@
 package io.phenixdb.planner.bind.time;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.columns;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.pairwise;
+import static io.phenixdb.planner.syntax.Trees.star;
+import static io.phenixdb.planner.syntax.Trees.when;
+import static io.phenixdb.planner.syntax.Trees.with;
+
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.bind.expression.AggregateSyntax;
 import io.phenixdb.planner.bind.macro.ItemNames;
 import io.phenixdb.planner.bind.macro.NamedArguments;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -38,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   SELECT TIME_BUCKET_GAPFILL(w, t) AS day, k, LOCF(AVG(v)) FROM m GROUP BY day, k
  *
- *   WITH $filled ($b, $k1, $v1) AS (SELECT TIME_BUCKET(w, t), k, AVG(v) FROM m GROUP BY 1, 2)
- *   SELECT $b AS day, $k1 AS k, LAST_VALUE($v1) IGNORE NULLS OVER (...)
+ *   WITH $filled ($b, $k0, $v0) AS (SELECT TIME_BUCKET(w, t), k, AVG(v) FROM m GROUP BY 1, 2)
+ *   SELECT $b AS day, $k0 AS k, LAST_VALUE($v0) IGNORE NULLS OVER (...)
  *   FROM (all buckets) CROSS JOIN (all k) LEFT JOIN $filled ON (the same bucket and k)
  * </pre>
  *
@@ -58,8 +68,7 @@ public final class GapFilling {
   private final BucketRange range;
   private final List<SqlNode> keys = new ArrayList<>();
   private final List<SqlNode> values = new ArrayList<>();
-  private final List<String> filledValues = new ArrayList<>();
-  private final Map<String, SqlNode> parts = new HashMap<>();
+  private final List<SqlNode> filledValues = new ArrayList<>();
 
   private GapFilling(SqlSelect select, SqlCall bucket) {
     this.select = select;
@@ -137,9 +146,7 @@ public final class GapFilling {
     }
     SqlNode having =
         select.getHaving() == null ? null : withItems(select.getHaving()).accept(new Outside());
-    parts.put("$inner", inner(groups));
-    range.addTo(parts);
-    SqlSelect filled = (SqlSelect) with(PhenixParser.parseQuery(text()));
+    SqlSelect filled = select(star()).from(filledRows(inner(groups)), "$rows").build();
     filled.setSelectList(new SqlNodeList(items, select.getSelectList().getParserPosition()));
     filled.setWhere(having);
     return filled;
@@ -195,54 +202,30 @@ public final class GapFilling {
     return inner;
   }
 
-  private String text() {
-    String names = "\"$b\"" + each(keys, ", \"$k%d\"") + each(values, ", \"$v%d\"");
-    String all =
-        keys.isEmpty()
-            ? ""
-            : " CROSS JOIN (SELECT DISTINCT "
-                + each(keys, ", \"$k%d\"").substring(2)
-                + " FROM \"$filled\") AS \"$k\"";
-    return "SELECT * FROM (SELECT *"
-        + String.join("", filledValues)
-        + " FROM (WITH \"$filled\" ("
-        + names
-        + ") AS (SELECT * FROM \"$inner\") SELECT \"$s\".\"$b\""
-        + each(keys, ", \"$k\".\"$k%d\"")
-        + each(values, ", \"$i\".\"$v%d\"")
-        + " FROM "
-        + range.series()
-        + all
-        + " LEFT JOIN \"$filled\" AS \"$i\" ON \"$i\".\"$b\" = \"$s\".\"$b\""
-        + each(keys, " AND \"$i\".\"$k%1$d\" IS NOT DISTINCT FROM \"$k\".\"$k%1$d\"")
-        + " WHERE "
-        + range.end()
-        + ") AS \"$rows\") AS \"$rows\"";
-  }
-
-  private static String each(List<SqlNode> nodes, String format) {
-    IntFunction<String> text = number -> format.formatted(number);
-    return IntStream.rangeClosed(1, nodes.size()).mapToObj(text).collect(Collectors.joining());
-  }
-
-  /** Puts the parts where their names stand. */
-  private SqlNode with(SqlNode template) {
-    return Objects.requireNonNull(
-        template.accept(
-            new SqlShuttle() {
-              @Override
-              public SqlNode visit(SqlIdentifier name) {
-                SqlNode part = name.isSimple() ? parts.get(name.getSimple()) : null;
-                return part == null
-                    ? name
-                    : name.getSimple().equals("$inner")
-                        ? SqlStdOperatorTable.AS.createCall(
-                            part.getParserPosition(),
-                            part,
-                            new SqlIdentifier("$rows", part.getParserPosition()))
-                        : part;
-              }
-            }));
+  /** Each bucket with each key, the values of its group, and the values that fill the gaps. */
+  private SqlNode filledRows(SqlNode groups) {
+    List<String> keyNames = numbered("$k", keys.size());
+    List<String> valueNames = numbered("$v", values.size());
+    SelectBuilder all =
+        select(Trees.name("$s", "$b"))
+            .items(columns("$k", keyNames))
+            .items(columns("$i", valueNames))
+            .from(range.series());
+    if (!keys.isEmpty()) {
+      all.from(select(names(keyNames)).distinct().from(Trees.name("$filled")).build(), "$k");
+    }
+    SqlNode ofGroup =
+        and(
+            equal(Trees.name("$i", "$b"), Trees.name("$s", "$b")),
+            pairwise(Trees::same, columns("$i", keyNames), columns("$k", keyNames)));
+    all.leftJoin(as(Trees.name("$filled"), "$i"), ofGroup).where(range.end());
+    List<String> columns = new ArrayList<>(List.of("$b"));
+    columns.addAll(keyNames);
+    columns.addAll(valueNames);
+    return select(star())
+        .items(aliased(filledValues, numbered("$f", filledValues.size())))
+        .from(with("$filled", columns, groups, all.build()), "$rows")
+        .build();
   }
 
   private static SqlNode column(String name, int number, SqlParserPos position) {
@@ -251,6 +234,9 @@ public final class GapFilling {
 
   /** Turns an expression over groups into one over the columns of filled rows. */
   private final class Outside extends SqlShuttle {
+    private final FilledValues fill =
+        new FilledValues(names(numbered("$k", keys.size())), Trees.name("$b"));
+
     @Override
     public @Nullable SqlNode visit(SqlIdentifier name) {
       return key(name) == null ? name : key(name);
@@ -273,16 +259,14 @@ public final class GapFilling {
           throw StatementErrors.unsupported(
               call, BETWEEN + " with more than a value", "write COALESCE");
         }
-        return filled(interpolated(valueName(call.operand(0))), call);
+        return filled(fill.interpolated(value(call.operand(0)), range.isOfIntegers()), call);
       }
       if (call.getKind() == SqlKind.OVER || call.isA(SqlKind.QUERY)) {
         throw StatementErrors.unsupported(
             call, "a window or query beside " + NAME, "put the query into FROM (...)");
       }
       boolean whole = call.getKind() == SqlKind.FILTER || call.getKind() == SqlKind.WITHIN_GROUP;
-      return whole || AggregateSyntax.isAggregate(call)
-          ? column("$v", value(call), call.getParserPosition())
-          : super.visit(call);
+      return whole || AggregateSyntax.isAggregate(call) ? value(call) : super.visit(call);
     }
 
     /** {@code LOCF(value [, prev] [, treat_null_as_missing])}. */
@@ -302,21 +286,13 @@ public final class GapFilling {
         throw StatementErrors.unsupported(call, CARRIED + " with these arguments", LOCF_USAGE);
       }
       SqlParserPos position = call.getParserPosition();
-      String value = valueName(argument);
+      SqlNode value = value(argument);
       // The bucket whose value is carried: the last with a value, or the last with rows.
-      String source =
-          lastBucketWith(
-              skipsNulls
-                  ? value
-                  : valueName(
-                      SqlStdOperatorTable.COUNT.createCall(
-                          position, SqlIdentifier.star(position))));
+      SqlNode source = fill.lastBucketWith(skipsNulls ? value : value(call("count", star())));
+      SqlNode last = fill.last(value);
       SqlNode result =
           filled(
-              skipsNulls
-                  ? last(value)
-                  : "CASE WHEN %s = %s THEN %s END"
-                      .formatted(source, lastBucketWith(value), last(value)),
+              skipsNulls ? last : when(equal(source, fill.lastBucketWith(value)), last, null),
               call);
       if (previous == null) {
         return result;
@@ -332,57 +308,25 @@ public final class GapFilling {
           result);
     }
 
-    private String valueName(SqlNode expression) {
-      return "\"$v" + value(expression) + '"';
-    }
-
     /** The column of an expression over the filled rows. */
-    private SqlNode filled(String expression, SqlCall call) {
-      filledValues.add(", " + expression + " AS \"$f" + (filledValues.size() + 1) + '"');
-      return column("$f", filledValues.size(), call.getParserPosition());
+    private SqlNode filled(SqlNode expression, SqlCall call) {
+      filledValues.add(expression);
+      return column("$f", filledValues.size() - 1, call.getParserPosition());
     }
 
     private @Nullable SqlNode key(SqlNode node) {
       for (int i = 0; i < keys.size(); i++) {
         if (keys.get(i).equalsDeep(node, Litmus.IGNORE)) {
-          return column("$k", i + 1, node.getParserPosition());
+          return column("$k", i, node.getParserPosition());
         }
       }
       return null;
     }
 
-    private int value(SqlNode expression) {
+    /** The column of a value of the groups. */
+    private SqlNode value(SqlNode expression) {
       values.add(expression);
-      return values.size();
+      return column("$v", values.size() - 1, expression.getParserPosition());
     }
-  }
-
-  private String window(String rows) {
-    String partition =
-        keys.isEmpty() ? "" : "PARTITION BY " + each(keys, ", \"$k%d\"").substring(2);
-    return " IGNORE NULLS OVER (" + partition + " ORDER BY \"$b\" ROWS BETWEEN " + rows + ")";
-  }
-
-  private String last(String value) {
-    return "LAST_VALUE(" + value + ")" + window("UNBOUNDED PRECEDING AND CURRENT ROW");
-  }
-
-  private String lastBucketWith(String value) {
-    return last("CASE WHEN " + value + " IS NOT NULL THEN \"$b\" END");
-  }
-
-  private String next(String value) {
-    return "FIRST_VALUE(" + value + ")" + window("CURRENT ROW AND UNBOUNDED FOLLOWING");
-  }
-
-  /** On the line between the values before and behind. */
-  private String interpolated(String value) {
-    String seconds =
-        range.isOfIntegers() ? "CAST(\"$b\" AS DECIMAL(19, 0))" : "EXTRACT(EPOCH FROM \"$b\")";
-    String known = "CASE WHEN " + value + " IS NOT NULL THEN " + seconds + " END";
-    String before = last(known);
-    return "COALESCE(%s, %s + (%s - %s) * (%s - %s) / (%s - %s))"
-        .formatted(
-            value, last(value), next(value), last(value), seconds, before, next(known), before);
   }
 }

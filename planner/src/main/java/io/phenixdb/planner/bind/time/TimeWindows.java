@@ -1,18 +1,36 @@
 package io.phenixdb.planner.bind.time;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.columns;
+import static io.phenixdb.planner.syntax.Trees.integers;
+import static io.phenixdb.planner.syntax.Trees.less;
+import static io.phenixdb.planner.syntax.Trees.minus;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.over;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.times;
+import static io.phenixdb.planner.syntax.Trees.when;
+
 import io.phenixdb.parser.tree.CopyingShuttle;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.bind.macro.TableArguments;
 import io.phenixdb.planner.bind.macro.TableNames;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserUtil;
@@ -29,6 +47,10 @@ import org.apache.calcite.sql.parser.SqlParserUtil;
  */
 public final class TimeWindows {
   private static final int MAX_WINDOWS = 1_000;
+
+  /** A Monday at midnight, from which buckets also count without an origin. */
+  private static final String ORIGIN = "2001-01-01 00:00:00";
+
   private static final Map<String, List<String>> PARAMETERS =
       Map.of(
           "TUMBLE", List.of("DATA", "TIMECOL", "SIZE", "OFFSET"),
@@ -42,7 +64,7 @@ public final class TimeWindows {
   private final SqlCall call;
   private final TableArguments arguments;
   private final List<String> columns;
-  private final String time;
+  private final SqlIdentifier time;
 
   private TimeWindows(SqlCall call, TableNames tables) {
     this.call = call;
@@ -60,42 +82,36 @@ public final class TimeWindows {
   /** The query that a call stands for. */
   public static SqlNode query(SqlCall call, TableNames tables) {
     TimeWindows windows = new TimeWindows(call, tables);
-    String text =
-        switch (call.getOperator().getName().toUpperCase(Locale.ROOT)) {
-          case "TUMBLE" -> windows.tumbling();
-          case "HOP" -> windows.hopping();
-          default -> windows.sessions();
-        };
-    return windows.arguments.query(text);
+    return switch (call.getOperator().getName().toUpperCase(Locale.ROOT)) {
+      case "TUMBLE" -> windows.tumbling();
+      case "HOP" -> windows.hopping();
+      default -> windows.sessions();
+    };
   }
 
-  /** The table's columns, of a row with an alias. */
-  private String all(String alias) {
-    return columns.stream()
-        .map(column -> alias + '.' + Identifiers.text(column))
-        .collect(Collectors.joining(", "));
+  private SqlNode bucket(String width) {
+    List<SqlNode> operands = new ArrayList<>(List.of(arguments.required(width), time));
+    if (arguments.has("OFFSET")) {
+      operands.add(plus(cast(text(ORIGIN), DataType.TIMESTAMP), arguments.required("OFFSET")));
+    }
+    return call("time_bucket", operands);
   }
 
-  private String bucket(String width) {
-    // A Monday at midnight, from which buckets count without an origin, too.
-    String origin =
-        arguments.has("OFFSET") ? ", TIMESTAMP '2001-01-01 00:00:00' + \"$OFFSET\"" : "";
-    return "TIME_BUCKET(\"$" + width + "\", d." + time + origin + ")";
+  /** The table's columns and the bounds of a window, which ends one size after a time. */
+  private SelectBuilder withWindow(String alias, SqlNode start, SqlNode last) {
+    return select(columns(alias, columns))
+        .item(start, "window_start")
+        .item(plus(last, arguments.required("SIZE")), "window_end");
   }
 
-  private String tumbling() {
-    SqlNode unused = arguments.required("SIZE");
-    return "SELECT "
-        + all("d")
-        + ", "
-        + bucket("SIZE")
-        + " AS window_start, "
-        + bucket("SIZE")
-        + " + \"$SIZE\" AS window_end FROM \"$DATA\" AS d";
+  private SqlNode tumbling() {
+    return withWindow("d", bucket("SIZE"), bucket("SIZE"))
+        .from(arguments.required("DATA"), "d")
+        .build();
   }
 
   /** The last window that a row falls into, and those before it that reach as far. */
-  private String hopping() {
+  private SqlNode hopping() {
     double slide = length(arguments.required("SLIDE"));
     double windows = Math.ceil(length(arguments.required("SIZE")) / slide);
     if (!(windows >= 1 && windows <= MAX_WINDOWS)) {
@@ -107,21 +123,18 @@ public final class TimeWindows {
               + " windows of HOP: make SLIDE longer than 0,"
               + " and SIZE not much longer than that");
     }
-    String numbers =
-        IntStream.range(0, (int) windows)
-            .mapToObj(number -> "(" + number + ")")
-            .collect(Collectors.joining(", "));
-    return "SELECT "
-        + all("h")
-        + ", h.\"$start\" AS window_start, h.\"$start\" + \"$SIZE\" AS window_end FROM (SELECT "
-        + all("d")
-        + ", "
-        + bucket("SLIDE")
-        + " - k.\"$i\" * \"$SLIDE\" AS \"$start\" FROM \"$DATA\" AS d CROSS JOIN (VALUES "
-        + numbers
-        + ") AS k (\"$i\")) AS h WHERE h."
-        + time
-        + " < h.\"$start\" + \"$SIZE\"";
+    SqlNode earlier = times(name("k", "$i"), arguments.required("SLIDE"));
+    SqlNode candidates =
+        select(columns("d", columns))
+            .item(minus(bucket("SLIDE"), earlier), "$start")
+            .from(arguments.required("DATA"), "d")
+            .from(as(integers(0, (int) windows - 1), "k", List.of("$i")))
+            .build();
+    SqlNode start = name("h", "$start");
+    return withWindow("h", start, start)
+        .from(candidates, "h")
+        .where(less(time, plus(start, arguments.required("SIZE"))))
+        .build();
   }
 
   /** Milliseconds, where a month has 30 days. */
@@ -138,40 +151,27 @@ public final class TimeWindows {
   }
 
   /** A session ends where nothing comes for the time of the gap. */
-  private String sessions() {
-    SqlNode unused = arguments.required("SIZE");
-    List<String> keys = arguments.keys();
-    String by = keys.isEmpty() ? "" : "PARTITION BY " + String.join(", ", keys) + ' ';
-    String session =
-        " OVER (PARTITION BY "
-            + keys.stream().map(key -> key + ", ").collect(Collectors.joining())
-            + "\"$session\")";
-    return "SELECT "
-        + all("s")
-        + ", MIN("
-        + time
-        + ")"
-        + session
-        + " AS window_start, MAX("
-        + time
-        + ")"
-        + session
-        + " + \"$SIZE\" AS window_end FROM (SELECT "
-        + all("n")
-        + ", SUM(\"$new\") OVER ("
-        + by
-        + "ORDER BY "
-        + time
-        + ") AS \"$session\" FROM (SELECT "
-        + all("d")
-        + ", CASE WHEN "
-        + time
-        + " < LAG("
-        + time
-        + ") OVER ("
-        + by
-        + "ORDER BY "
-        + time
-        + ") + \"$SIZE\" THEN 0 ELSE 1 END AS \"$new\" FROM \"$DATA\" AS d) AS n) AS s";
+  private SqlNode sessions() {
+    List<SqlNode> keys = names(arguments.keys());
+    SqlNode previous = over(call("lag", time), keys, List.of(time));
+    SqlNode continues = less(time, plus(previous, arguments.required("SIZE")));
+    SqlNode marked =
+        select(columns("d", columns))
+            .item(when(continues, number(0), number(1)), "$new")
+            .from(arguments.required("DATA"), "d")
+            .build();
+    SqlNode numbered =
+        select(columns("n", columns))
+            .item(over(call("sum", name("$new")), keys, List.of(time)), "$session")
+            .from(marked, "n")
+            .build();
+    List<SqlNode> session = new ArrayList<>(keys);
+    session.add(name("$session"));
+    return withWindow(
+            "s",
+            over(call("min", time), session, List.of()),
+            over(call("max", time), session, List.of()))
+        .from(numbered, "s")
+        .build();
   }
 }

@@ -43,7 +43,7 @@ import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.planner.time.AggregateTexts;
+import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -439,7 +439,7 @@ public final class AlterTablePlanner {
     SqlIdentifier full =
         table.continuous() == null
             ? new SqlIdentifier(List.of(table.name().schema(), table.name().name()), position)
-            : AggregateTexts.Part.STORED.identifier(table);
+            : AggregateQueries.Part.STORED.identifier(table);
     SqlNodeList tiers = new SqlNodeList(position);
     for (Tier other : Tier.values()) {
       // Rows of COLD may lie in a tier of one's own.

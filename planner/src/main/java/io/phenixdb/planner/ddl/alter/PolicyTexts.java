@@ -1,9 +1,9 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class PolicyTexts {
 
   private Set<QualifiedName> relations(String text) {
     NameQualifier qualifier = new NameQualifier(scope.names(), scope.catalog());
-    SqlNode unused = qualifier.qualify(PhenixParser.parseExpression(text));
+    SqlNode unused = qualifier.qualify(StoredSql.expression(text));
     return unused == null ? Set.of() : qualifier.found();
   }
 }

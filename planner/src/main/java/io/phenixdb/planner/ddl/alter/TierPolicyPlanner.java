@@ -1,18 +1,34 @@
 package io.phenixdb.planner.ddl.alter;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.divided;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.greater;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.ordered;
+import static io.phenixdb.planner.syntax.Trees.star;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.times;
+import static io.phenixdb.planner.syntax.Trees.unionAll;
+import static io.phenixdb.planner.syntax.Trees.with;
+
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.parser.ddl.alter.AddTierPolicy;
 import io.phenixdb.parser.ddl.alter.DropTierPolicy;
 import io.phenixdb.parser.tier.ExplainTierPolicy;
+import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -158,7 +174,7 @@ public final class TierPolicyPlanner {
 
   private static boolean reads(String condition, String column) {
     boolean[] found = {false};
-    PhenixParser.parseExpression(condition)
+    StoredSql.expression(condition)
         .accept(
             new SqlBasicVisitor<@Nullable Void>() {
               @Override
@@ -173,7 +189,7 @@ public final class TierPolicyPlanner {
   /** Plans EXPLAIN TIER POLICY, as a query: one row a table that has a policy of this name. */
   public PlannedStatement explain(ExplainTierPolicy statement) {
     String name = CatalogNames.last(statement.name());
-    List<String> parts =
+    List<SqlNode> parts =
         scope.catalog().tierPolicies().stream()
             .filter(policy -> policy.name().equals(name))
             .map(this::explanation)
@@ -181,33 +197,42 @@ public final class TierPolicyPlanner {
     if (parts.isEmpty()) {
       throw undefined(statement.name());
     }
-    return scope
-        .queries()
-        .query(PhenixParser.parseStatement(String.join(" UNION ALL ", parts) + " ORDER BY 1"));
+    return scope.queries().query(ordered(unionAll(parts), number(1), null));
   }
 
-  private String explanation(TierPolicy policy) {
+  private SqlNode explanation(TierPolicy policy) {
     TableDefinition table = Objects.requireNonNull(scope.catalog().table(policy.tableId()));
-    String moved = new TierRules(table, List.of(policy), "t").movedBy(policy);
-    // Rows of a tier take as much as its others, on average.
-    String bytes =
-        "SELECT CAST(SUM(moved.row_count * CAST(s.bytes AS DOUBLE) / s.row_count) AS BIGINT)"
-            + " FROM sys.tiers AS s JOIN moved ON moved.tier = s.tier WHERE s.row_count > 0"
-            + " AND s.schema_name = "
-            + ObjectText.literal(table.name().schema())
-            + " AND s.table_name = "
-            + ObjectText.literal(table.name().name());
-    return "SELECT * FROM (WITH moved AS (SELECT TIER_OF(t) AS tier, COUNT(*) AS row_count"
-        + moved
-        + " GROUP BY 1) SELECT "
-        + ObjectText.literal(table.name().toString())
-        + " AS table_name, "
-        + ObjectText.literal(policy.target().name())
-        + " AS target, (SELECT CAST(COALESCE(SUM(row_count), 0) AS BIGINT) FROM moved) AS row_count,"
-        + " COALESCE(("
-        + bytes
-        + "), 0) AS bytes, "
-        + ObjectText.literal(TierRules.words(policy))
-        + " AS reason) AS explained";
+    SqlNode moved =
+        new TierRules(table, List.of(policy), "t")
+            .movedBy(policy)
+            .item(name("t", HiddenColumns.TIER), "tier")
+            .item(call("count", star()), "row_count")
+            .groupBy(List.of(number(1)))
+            .build();
+    SqlNode rows = select(total(name("row_count"))).from(name("moved")).build();
+    SqlNode explained =
+        select(as(text(table.name().toString()), "table_name"))
+            .item(text(policy.target().name()), "target")
+            .item(rows, "row_count")
+            .item(movedBytes(table), "bytes")
+            .item(text(TierRules.words(policy)), "reason")
+            .build();
+    return select(star()).from(with("moved", List.of(), moved, explained), "explained").build();
+  }
+
+  /** A moved row is taken to have the average size of the rows in its tier. */
+  private static SqlNode movedBytes(TableDefinition table) {
+    SqlNode weighted = times(name("moved", "row_count"), cast(name("s", "bytes"), DataType.DOUBLE));
+    return select(total(divided(weighted, name("s", "row_count"))))
+        .from(name("sys", "tiers"), "s")
+        .join(name("moved"), equal(name("moved", "tier"), name("s", "tier")))
+        .where(greater(name("s", "row_count"), number(0)))
+        .where(equal(name("s", "schema_name"), text(table.name().schema())))
+        .where(equal(name("s", "table_name"), text(table.name().name())))
+        .build();
+  }
+
+  private static SqlNode total(SqlNode value) {
+    return cast(call("coalesce", call("sum", value), number(0)), DataType.BIGINT);
   }
 }

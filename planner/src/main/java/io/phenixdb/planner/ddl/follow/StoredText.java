@@ -2,11 +2,11 @@ package io.phenixdb.planner.ddl.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.routine.RowVariables;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;
@@ -71,7 +71,7 @@ public record StoredText(
 
   /** A new syntax tree of the text. */
   public SqlNode parse() {
-    return kind == Kind.QUERY ? PhenixParser.parseQuery(sql) : PhenixParser.parseExpression(sql);
+    return kind == Kind.QUERY ? StoredSql.query(sql) : StoredSql.expression(sql);
   }
 
   /** Whether the database stores what the text computes, and relies on that to stay right. */

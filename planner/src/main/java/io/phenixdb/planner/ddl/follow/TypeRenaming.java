@@ -1,16 +1,15 @@
 package io.phenixdb.planner.ddl.follow;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -55,9 +54,8 @@ public record TypeRenaming(DdlScope scope, TypeDefinition type, QualifiedName ne
 
   private String inType(String sql, String schema) {
     return DependentTexts.mentions(sql, type.name().name())
-            && renamed(PhenixParser.parseExpression("CAST(NULL AS " + sql + ")"), schema)
-                instanceof SqlCall cast
-        ? CanonicalText.of(cast.operand(1))
+            && renamed(StoredSql.type(sql), schema) instanceof SqlNode other
+        ? CanonicalText.of(other)
         : sql;
   }
 

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.graph;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
 import io.phenixdb.parser.graph.EdgeTable;
@@ -44,9 +43,7 @@ public final class AlterGraphPlanner {
       }
       throw StatementErrors.at(statement.name(), SqlState.UNDEFINED_OBJECT, text);
     }
-    CreatePropertyGraph now =
-        (CreatePropertyGraph)
-            PhenixParser.parseStatement(new GraphText(scope.catalog()::table).of(graph));
+    CreatePropertyGraph now = new GraphSyntax(graph, scope.catalog()).statement();
     return switch (statement.action()) {
       case ADD ->
           replaced(

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.ddl.routine;
 
 import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.RoutineName;
@@ -17,6 +16,7 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.routine.RoutineTypes;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -149,7 +149,7 @@ public final class FunctionPlanner {
   static void checkSyntax(Body body) {
     for (Sql sql : body.statements()) {
       try {
-        var unused = PhenixParser.parseStatement(sql.text());
+        var unused = StoredSql.statement(sql.text());
       } catch (ParseError e) {
         // What is not supported may stand in a branch that never runs.
         if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {

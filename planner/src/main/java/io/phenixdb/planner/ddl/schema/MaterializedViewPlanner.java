@@ -10,7 +10,7 @@ import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.time.AggregateTexts;
+import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -72,7 +72,7 @@ public final class MaterializedViewPlanner {
       throw undefined(scope, statement.name());
     }
     if (table.continuous() != null) {
-      return new AggregateTexts(table, scope.catalog()).refresh(statement.withData());
+      return new AggregateQueries(table, scope.catalog()).refresh(statement.withData());
     }
     return new Command.RefreshView(table, statement.withData() ? filling(table, query) : null);
   }

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.ddl.LikeTable;
 import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
@@ -13,6 +13,7 @@ import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -23,11 +24,14 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TABLE ... PARTITION OF, ATTACH PARTITION and DETACH PARTITION. Used once. */
@@ -165,18 +169,19 @@ public final class PartitionPlanner {
           SqlState.UNDEFINED_TABLE,
           "\"" + CatalogNames.text(statement.name()) + "\" is no partition of " + table.name());
     }
-    String like =
-        "CREATE TABLE %s (LIKE %s INCLUDING ALL EXCLUDING IDENTITY)"
-            .formatted(ObjectText.name(view.name()), ObjectText.name(table.name()));
+    Set<LikeTable.Part> copied = EnumSet.complementOf(EnumSet.of(LikeTable.Part.IDENTITY));
+    CreateTable like =
+        CreateTable.of(
+            SqlParserPos.ZERO,
+            Trees.name(view.name()),
+            SqlNodeList.of(new LikeTable(SqlParserPos.ZERO, Trees.name(table.name()), copied)));
     String condition = new PartitionConditions(table).of(partition);
     List<CatalogChange> changes =
         Partitions.changes(Partitions.without(table, Set.of(view.id())), scope.catalog());
     List<Command> steps =
         List.of(
             DdlScope.changed(statement.title(), List.of(new CatalogChange.DropView(view.id()))),
-            withForeignKeys(
-                new CreateTablePlanner(scope)
-                    .fromColumns((CreateTable) PhenixParser.parseStatement(like), view.name())),
+            withForeignKeys(new CreateTablePlanner(scope).fromColumns(like, view.name())),
             new Command.ChangeAndFill(
                 List.of(), List.of(copying(table.name(), view.name()) + " WHERE " + condition)),
             new Command.Truncate(

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.ddl.scope;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -80,7 +80,7 @@ public final class Dependencies {
       return false;
     }
     NameQualifier qualifier = new NameQualifier(scope.context().inside(table.name(), table.id()));
-    SqlNode unused = qualifier.qualify(PhenixParser.parseExpression(expressionSql));
+    SqlNode unused = qualifier.qualify(StoredSql.expression(expressionSql));
     return !Collections.disjoint(qualifier.functionIds(), functionIds);
   }
 
@@ -132,7 +132,7 @@ public final class Dependencies {
   /** The simple names in an expression's text. */
   public static Set<String> namesIn(String expressionSql) {
     Set<String> names = new LinkedHashSet<>();
-    PhenixParser.parseExpression(expressionSql).accept(new NameCollector(names));
+    StoredSql.expression(expressionSql).accept(new NameCollector(names));
     return names;
   }
 
@@ -140,7 +140,7 @@ public final class Dependencies {
     if (views == null) {
       Map<ViewDefinition, View> parsed = new LinkedHashMap<>();
       for (ViewDefinition view : all()) {
-        SqlNode query = PhenixParser.parseStatement(view.sql());
+        SqlNode query = StoredSql.statement(view.sql());
         NameQualifier qualifier = new NameQualifier(scope.context().inside(view.name(), view.id()));
         SqlNode unused = qualifier.qualify(query);
         Set<String> names = new LinkedHashSet<>();

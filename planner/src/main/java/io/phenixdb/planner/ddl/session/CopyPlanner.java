@@ -1,8 +1,9 @@
 package io.phenixdb.planner.ddl.session;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.names;
+
 import io.phenixdb.parser.dml.CopyStatement;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.adapter.file.OptionTexts;
 import io.phenixdb.planner.command.Command;
@@ -18,6 +19,7 @@ import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -142,13 +144,11 @@ public final class CopyPlanner {
     List<String> columns = new ArrayList<>();
     if (table != null) {
       List<Integer> ordinals = columns(table, statement);
-      ordinals.forEach(i -> columns.add(Identifiers.text(table.columns().get(i).name())));
+      ordinals.forEach(i -> columns.add(table.columns().get(i).name()));
     } else if (listed != null) {
-      listed.forEach(node -> columns.add(Identifiers.text(((SqlIdentifier) node).getSimple())));
+      listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));
     }
-    List<String> parts = name.names.stream().map(Identifiers::text).toList();
-    String list = columns.isEmpty() ? "*" : String.join(", ", columns);
-    return PhenixParser.parseStatement("SELECT " + list + " FROM " + String.join(".", parts));
+    return columns.isEmpty() ? Selects.all(name) : select(names(columns)).from(name).build();
   }
 
   private static String file(SqlNode file) {

@@ -1,23 +1,27 @@
 package io.phenixdb.planner.ddl.session;
 
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.values;
+
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of DESCRIBE as rows of a VALUES clause. */
+/** The rows of DESCRIBE as a VALUES clause. */
 final class DescribedColumns {
 
   private DescribedColumns() {}
 
   /** One row a column of a base table. */
-  static String rows(TableDefinition table) {
-    List<String> rows = new ArrayList<>();
+  static SqlNode rows(TableDefinition table) {
+    List<SqlNode> rows = new ArrayList<>();
     for (int i = 0; i < table.columns().size(); i++) {
       ColumnDefinition column = table.columns().get(i);
       if (column.isHidden()) {
@@ -33,12 +37,12 @@ final class DescribedColumns {
               key(table, i),
               column.comment()));
     }
-    return String.join(", ", rows);
+    return values(rows);
   }
 
   /** One row a column of a query. */
-  static String rows(List<ResultColumn> columns) {
-    List<String> rows = new ArrayList<>();
+  static SqlNode rows(List<ResultColumn> columns) {
+    List<SqlNode> rows = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       ResultColumn column = columns.get(i);
       rows.add(
@@ -51,7 +55,7 @@ final class DescribedColumns {
               null,
               null));
     }
-    return String.join(", ", rows);
+    return values(rows);
   }
 
   private static @Nullable String value(TableDefinition table, ColumnDefinition column) {
@@ -79,7 +83,7 @@ final class DescribedColumns {
         : null;
   }
 
-  private static String row(
+  private static SqlNode row(
       int ordinal,
       String name,
       String type,
@@ -87,21 +91,14 @@ final class DescribedColumns {
       @Nullable String value,
       @Nullable String key,
       @Nullable String comment) {
-    return "("
-        + String.join(
-            ", ",
-            Integer.toString(ordinal),
-            text(name),
-            text(type),
-            text(nullable ? "YES" : "NO"),
-            text(value),
-            text(key),
-            text(comment))
-        + ")";
-  }
-
-  /** Cast, so that no row's literal is padded to the longest one's length. */
-  private static String text(@Nullable String value) {
-    return "CAST(" + (value == null ? "NULL" : ObjectText.literal(value)) + " AS VARCHAR)";
+    return Trees.row(
+        List.of(
+            number(ordinal),
+            Trees.text(name),
+            Trees.text(type),
+            Trees.text(nullable ? "YES" : "NO"),
+            Trees.text(value),
+            Trees.text(key),
+            Trees.text(comment)));
   }
 }

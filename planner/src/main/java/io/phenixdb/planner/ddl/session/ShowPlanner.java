@@ -1,11 +1,20 @@
 package io.phenixdb.planner.ddl.session;
 
-import io.phenixdb.parser.PhenixParser;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.equal;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.ordered;
+import static io.phenixdb.planner.syntax.Trees.star;
+import static io.phenixdb.planner.syntax.Trees.text;
+
 import io.phenixdb.parser.statement.DescribeQuery;
 import io.phenixdb.parser.statement.DescribeTable;
 import io.phenixdb.parser.statement.ShowCreate;
 import io.phenixdb.parser.statement.ShowObjects;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -13,11 +22,12 @@ import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -34,10 +44,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Plans DESCRIBE, SHOW of listings and SHOW CREATE as queries over the system tables. */
 public final class ShowPlanner {
+  private static final List<String> INDEX_COLUMNS =
+      List.of("schema_name", "table_name", "index_name", "index_kind", "is_unique");
+  private static final List<String> DESCRIBED_COLUMNS =
+      List.of(
+          "ordinal",
+          "column_name",
+          "data_type",
+          "is_nullable",
+          "column_default",
+          "column_key",
+          "column_comment");
+
   private final DdlScope scope;
 
   /** Plans with the catalog and the names of a statement. */
@@ -52,42 +75,41 @@ public final class ShowPlanner {
       case ALL -> new Command.ShowOption(null);
       case TABLES ->
           listing(
-              "information_schema.tables",
-              "table_schema, table_name, table_type, table_comment",
-              "table_schema = " + schema(within),
-              "table_name",
-              statement);
+              statement,
+              standard("tables", "table_schema", "table_name", "table_type", "table_comment")
+                  .where(isSchema("table_schema", within)),
+              "table_name");
       case VIEWS ->
           listing(
-              "information_schema.views",
-              "table_schema, table_name, view_definition",
-              "table_schema = " + schema(within),
-              "table_name",
-              statement);
-      case SCHEMAS ->
-          listing("information_schema.schemata", "schema_name", "", "schema_name", statement);
+              statement,
+              standard("views", "table_schema", "table_name", "view_definition")
+                  .where(isSchema("table_schema", within)),
+              "table_name");
+      case SCHEMAS -> listing(statement, standard("schemata", "schema_name"), "schema_name");
       case SEQUENCES ->
           listing(
-              "information_schema.sequences",
-              "sequence_schema, sequence_name, start_value, increment",
-              "sequence_schema = " + schema(within),
-              "sequence_name",
-              statement);
+              statement,
+              standard("sequences", "sequence_schema", "sequence_name", "start_value", "increment")
+                  .where(isSchema("sequence_schema", within)),
+              "sequence_name");
       case PROPERTY_GRAPHS ->
           listing(
-              "information_schema.property_graphs",
-              "property_graph_schema, property_graph_name, definition",
-              "property_graph_schema = " + schema(within),
-              "property_graph_name",
-              statement);
+              statement,
+              standard(
+                      "property_graphs",
+                      "property_graph_schema",
+                      "property_graph_name",
+                      "definition")
+                  .where(isSchema("property_graph_schema", within)),
+              "property_graph_name");
       case INDEXES ->
           listing(
-              "sys.indexes",
-              "schema_name, table_name, index_name, index_kind, is_unique",
-              within == null ? "schema_name = " + schema(null) : ofTable(within),
-              "index_name",
-              statement);
-      case TIERS -> listing("sys.tiers", "*", "", "tier", statement);
+              statement,
+              select(names(INDEX_COLUMNS))
+                  .from(name("sys", "indexes"))
+                  .where(within == null ? isSchema("schema_name", null) : isTable(within)),
+              "index_name");
+      case TIERS -> listing(statement, select(star()).from(name("sys", "tiers")), "tier");
       case COLUMNS -> columns(statement, within);
     };
   }
@@ -96,82 +118,71 @@ public final class ShowPlanner {
     if (table == null) {
       throw StatementErrors.at(statement, SqlState.SYNTAX_ERROR, "write SHOW COLUMNS FROM table");
     }
-    SqlNode pattern = statement.pattern();
-    return describe(table, pattern == null ? "" : " WHERE column_name LIKE " + literal(pattern));
+    return describe(table, matches("column_name", statement));
   }
 
-  private String schema(@Nullable SqlIdentifier named) {
-    return ObjectText.literal(named == null ? scope.context().schema() : CatalogNames.last(named));
+  private static SelectBuilder standard(String table, String... columns) {
+    return select(names(List.of(columns))).from(name("information_schema", table));
   }
 
-  private String ofTable(SqlIdentifier name) {
+  private SqlNode isSchema(String column, @Nullable SqlIdentifier named) {
+    return equal(
+        name(column), text(named == null ? scope.context().schema() : CatalogNames.last(named)));
+  }
+
+  private SqlNode isTable(SqlIdentifier name) {
     QualifiedName table = scope.names().table(name).name();
-    return "schema_name = "
-        + ObjectText.literal(table.schema())
-        + " AND table_name = "
-        + ObjectText.literal(table.name());
+    return and(
+        equal(name("schema_name"), text(table.schema())),
+        equal(name("table_name"), text(table.name())));
   }
 
-  private PlannedStatement listing(
-      String table, String columns, String condition, String name, ShowObjects statement) {
+  private PlannedStatement listing(ShowObjects statement, SelectBuilder rows, String key) {
+    return query(ordered(rows.where(matches(key, statement)).build(), name(key), null));
+  }
+
+  private static @Nullable SqlNode matches(String column, ShowObjects statement) {
     SqlNode pattern = statement.pattern();
-    String like = pattern == null ? "" : name + " LIKE " + literal(pattern);
-    String where =
-        condition.isEmpty() || like.isEmpty() ? condition + like : condition + " AND " + like;
-    return query(
-        "SELECT "
-            + columns
-            + " FROM "
-            + table
-            + (where.isEmpty() ? "" : " WHERE " + where)
-            + " ORDER BY "
-            + name);
-  }
-
-  private static String literal(SqlNode pattern) {
-    return ObjectText.literal(Options.text(pattern, pattern));
+    return pattern == null
+        ? null
+        : apply(SqlStdOperatorTable.LIKE, name(column), text(Options.text(pattern, pattern)));
   }
 
   /** Plans DESCRIBE, as a query. */
   public PlannedStatement describe(DescribeTable statement) {
     SqlIdentifier column = statement.column();
     if (column == null) {
-      return describe(statement.table(), "");
+      return describe(statement.table(), null);
     }
     TableDefinition table = scope.names().findTable(statement.table());
     String name =
         table == null
             ? CatalogNames.last(column)
             : table.columns().get(CatalogNames.column(table, column)).name();
-    return describe(statement.table(), " WHERE column_name = " + ObjectText.literal(name));
+    return describe(statement.table(), equal(name("column_name"), text(name)));
   }
 
   /** The columns of a table, view or system table; 42P01 by planning a query on it. */
-  private PlannedStatement describe(SqlIdentifier name, String where) {
+  private PlannedStatement describe(SqlIdentifier name, @Nullable SqlNode where) {
     TableDefinition table = scope.names().findTable(name);
     return described(table == null ? queryRows(name) : DescribedColumns.rows(table), where);
   }
 
   /** The columns of a query. */
   public PlannedStatement describe(DescribeQuery statement) {
-    return described(DescribedColumns.rows(scope.queries().columns(statement.query())), "");
+    return described(DescribedColumns.rows(scope.queries().columns(statement.query())), null);
   }
 
-  private PlannedStatement described(String rows, String where) {
-    return query(
-        "SELECT * FROM (VALUES "
-            + rows
-            + ") AS described (ordinal, column_name, data_type, is_nullable, column_default,"
-            + " column_key, column_comment)"
-            + where
-            + " ORDER BY ordinal");
+  private PlannedStatement described(SqlNode rows, @Nullable SqlNode where) {
+    SqlNode all =
+        select(star()).from(as(rows, "described", DESCRIBED_COLUMNS)).where(where).build();
+    return query(ordered(all, name("ordinal"), null));
   }
 
-  private String queryRows(SqlIdentifier name) {
-    String from = name.names.stream().map(Identifiers::text).collect(Collectors.joining("."));
+  private SqlNode queryRows(SqlIdentifier name) {
     List<ResultColumn> columns;
     try {
-      columns = scope.queries().columns(PhenixParser.parseStatement("SELECT * FROM " + from));
+      columns = scope.queries().columns(Selects.all(name));
     } catch (RuntimeException e) {
       DatabaseException failure = PlanningErrors.translate(e);
       if (failure.state() == SqlState.UNDEFINED_TABLE) {
@@ -220,7 +231,7 @@ public final class ShowPlanner {
                   "SHOW CREATE " + statement.object().words() + " is not supported",
                   "use TABLE, VIEW, INDEX, SEQUENCE or PROPERTY GRAPH");
         };
-    return query("SELECT CAST(" + ObjectText.literal(ddl) + " AS VARCHAR) AS create_statement");
+    return query(select(as(text(ddl), "create_statement")).build());
   }
 
   /** With its tier policies, which are statements of their own. */
@@ -260,7 +271,7 @@ public final class ShowPlanner {
     return object;
   }
 
-  private PlannedStatement query(String sql) {
-    return scope.queries().query(PhenixParser.parseStatement(sql));
+  private PlannedStatement query(SqlNode query) {
+    return scope.queries().query(query);
   }
 }

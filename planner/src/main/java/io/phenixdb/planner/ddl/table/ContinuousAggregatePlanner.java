@@ -1,11 +1,11 @@
 package io.phenixdb.planner.ddl.table;
 
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.physical.RepeatableRows;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.time.AdditiveColumns;
 import io.phenixdb.planner.time.AggregateQuery;
 import io.phenixdb.storage.catalog.Catalog;
@@ -41,7 +41,7 @@ public final class ContinuousAggregatePlanner {
     requireRepeatable();
     List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
     for (int i = draft.columns.size(); i < additive.size(); i++) {
-      DataType type = type(Objects.requireNonNull(additive.get(i).part()));
+      DataType type = type(StoredSql.expression(Objects.requireNonNull(additive.get(i).part())));
       draft.columns.add(
           new ColumnDefinition(
               draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1,
@@ -93,8 +93,8 @@ public final class ContinuousAggregatePlanner {
     return draft.definition();
   }
 
-  private DataType type(String aggregate) {
-    SqlNode typed = PhenixParser.parseQuery(AdditiveColumns.typeQuery(query, aggregate));
+  private DataType type(SqlNode aggregate) {
+    SqlNode typed = AdditiveColumns.typeQuery(query, aggregate);
     return scope.queries().columns(typed).getFirst().type();
   }
 

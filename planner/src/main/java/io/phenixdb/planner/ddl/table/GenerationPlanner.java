@@ -1,7 +1,6 @@
 package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.KeyTypes;
@@ -11,6 +10,7 @@ import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -83,8 +83,7 @@ public final class GenerationPlanner {
           column,
           "its expression depends on more than the row: on the moment, the session or chance");
     }
-    int later =
-        laterCalls(PhenixParser.parseExpression(Objects.requireNonNull(column.generationSql())));
+    int later = laterCalls(StoredSql.expression(Objects.requireNonNull(column.generationSql())));
     boolean whole =
         LaterEmbedding.textOf(column) != null
             && expression instanceof Expression.Call call
@@ -124,9 +123,7 @@ public final class GenerationPlanner {
 
   /** An expression over a table's columns, in its own type. */
   public Expression expression(TableDefinition table, String sql) {
-    return scope
-        .queries()
-        .expression(PhenixParser.parseExpression(sql), table, table.name().name());
+    return scope.queries().expression(StoredSql.expression(sql), table, table.name().name());
   }
 
   private static final class NoSubquery extends SqlBasicVisitor<@Nullable Void> {

@@ -1,12 +1,13 @@
 package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.ddl.IndexColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.embedding.LaterEmbedding;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -199,11 +200,11 @@ public final class IndexedColumns {
                 || SystemVersioning.words(table, column) != null) {
               return name;
             }
-            return PhenixParser.parseExpression(
-                "CAST(" + column.generationSql() + " AS " + column.type() + ")");
+            return Trees.cast(
+                StoredSql.expression(Objects.requireNonNull(column.generationSql())),
+                column.type());
           }
         };
-    return CanonicalText.of(
-        Objects.requireNonNull(PhenixParser.parseExpression(sql).accept(inlining)));
+    return CanonicalText.of(Objects.requireNonNull(StoredSql.expression(sql).accept(inlining)));
   }
 }

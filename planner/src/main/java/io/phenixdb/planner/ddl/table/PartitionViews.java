@@ -1,8 +1,8 @@
 package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -27,7 +27,7 @@ public final class PartitionViews {
     return new ViewDefinition(
         partition.viewId(),
         name,
-        CanonicalText.of(PhenixParser.parseQuery(query)),
+        CanonicalText.of(StoredSql.query(query)),
         List.of(),
         false,
         ViewDefinition.CheckOption.LOCAL);
