@@ -18,7 +18,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     name = CompoundIdentifier()
     [
         LOOKAHEAD(2)
-        <PARTITION> <OF> partition = PartitionOfTail(s, name, ifNotExists)
+        <PARTITION> <OF> partition = PartitionOfTail(s, name, ifNotExists, temporary)
         { return partition; }
     ]
     [ LOOKAHEAD(1) elements = TableElements() ]

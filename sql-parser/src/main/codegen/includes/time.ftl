@@ -186,7 +186,7 @@ void AddViewOption(List<SqlNode> options) :
     { options.add(ContinuousRefresh.option(name, value)); }
 }
 
-/** PARTITION BY {RANGE | LIST} (column, ...) [interval]. */
+/** PARTITION BY {RANGE | LIST | HASH} (expression, ...) [interval]. */
 PartitionClause Partitioning() :
 {
     final Span s;
@@ -215,9 +215,11 @@ SqlNodeList PartitionValues() :
     { return new SqlNodeList(values, s.end(this)); }
 }
 
-/** FOR VALUES {FROM (...) TO (...) | IN (...)} or DEFAULT. */
+/** FOR VALUES {FROM (...) TO (...) | IN (...) | WITH (MODULUS m, REMAINDER r)} or DEFAULT. */
 PartitionBound PartitionBound() :
 {
+    final int modulus;
+    final int remainder;
     final Span s;
     final SqlNodeList values;
     SqlNodeList to = null;
@@ -230,38 +232,72 @@ PartitionBound PartitionBound() :
         <FROM> values = PartitionValues() <TO> to = PartitionValues()
     |
         <IN> values = PartitionValues()
+    |
+        <WITH> <LPAREN> modulus = NumberBehind("MODULUS") <COMMA> remainder = NumberBehind("REMAINDER") <RPAREN>
+        { return new PartitionBound(s.end(this), new PartitionBound.Remainder(modulus, remainder)); }
     )
     { return new PartitionBound(s.end(this), values, to); }
 }
 
+int NumberBehind(String word) :
+{
+    final SqlIdentifier found;
+    final int number;
+}
+{
+    found = SimpleIdentifier() number = UnsignedIntLiteral()
+    {
+        if (!found.getSimple().equalsIgnoreCase(word)) {
+            throw ParseError.syntax(found.getParserPosition(), word + " is expected here",
+                "write WITH (MODULUS 4, REMAINDER 0)");
+        }
+        return number;
+    }
+}
+
+/** A constraint, or column [WITH OPTIONS] with its constraints: of a table whose columns are given. */
+void AddColumnOptions(List<SqlNode> list) :
+{
+    final SqlNode constraint;
+    final SqlIdentifier name;
+    ColumnDefinition.Properties properties = ColumnDefinition.Properties.NONE;
+}
+{
+    constraint = NamedTableConstraint() { list.add(constraint); }
+|
+    name = SimpleIdentifier() [ <WITH> <OPTIONS> ]
+    ( LOOKAHEAD(1) properties = ColumnProperty(name, properties) )*
+    {
+        if (properties.defaultValue() != null || properties.identity() != null || properties.generation() != null) {
+            throw ParseError.unsupported(name.getParserPosition(),
+                "a partition has no defaults or generated values of its own", "declare them for its table");
+        }
+        if (properties.notNull()) {
+            list.add(name);
+        }
+        list.addAll(properties.constraints());
+    }
+}
+
 /** What follows CREATE TABLE name PARTITION OF. */
-Statement PartitionOfTail(Span s, SqlIdentifier name, boolean ifNotExists) :
+Statement PartitionOfTail(Span s, SqlIdentifier name, boolean ifNotExists, boolean temporary) :
 {
     final SqlIdentifier table;
+    final List<SqlNode> constraints = new ArrayList<SqlNode>();
     final PartitionBound bound;
+    PartitionClause partitioning = null;
 }
 {
     table = CompoundIdentifier()
-    [
-        <LPAREN>
-        {
-            throw ParseError.unsupported(getPos(), "a partition has no constraints or defaults of its own",
-                "declare them for its table");
-        }
-    ]
+    [ <LPAREN> AddColumnOptions(constraints) ( <COMMA> AddColumnOptions(constraints) )* <RPAREN> ]
     bound = PartitionBound()
-    [
-        <PARTITION>
-        {
-            throw ParseError.unsupported(getPos(), "a partition cannot be partitioned",
-                "partition its table by both columns");
-        }
-    ]
+    [ partitioning = Partitioning() ]
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
     {
         return new PartitionStatement(s.end(this),
             ifNotExists ? PartitionStatement.Action.CREATE_IF_ABSENT : PartitionStatement.Action.CREATE,
-            table, name, bound);
+            table, name, bound,
+            new PartitionStatement.Creation(temporary, new SqlNodeList(constraints, s.pos()), partitioning));
     }
 }
 
@@ -274,11 +310,11 @@ Statement AttachmentTail(Span s, SqlIdentifier table) :
 {
     LOOKAHEAD({ wordAhead("ATTACH") })
     SimpleIdentifier() <PARTITION> name = CompoundIdentifier() bound = PartitionBound()
-    { return new PartitionStatement(s.end(this), PartitionStatement.Action.ATTACH, table, name, bound); }
+    { return new PartitionStatement(s.end(this), PartitionStatement.Action.ATTACH, table, name, bound, PartitionStatement.Creation.NONE); }
 |
     SimpleIdentifier() <PARTITION> name = CompoundIdentifier()
     [ LOOKAHEAD({ wordAhead("CONCURRENTLY") }) SimpleIdentifier() ]
-    { return new PartitionStatement(s.end(this), PartitionStatement.Action.DETACH, table, name, null); }
+    { return new PartitionStatement(s.end(this), PartitionStatement.Action.DETACH, table, name, null, PartitionStatement.Creation.NONE); }
 }
 
 /** ADVANCE CONSUMER name ON table TO commit. */

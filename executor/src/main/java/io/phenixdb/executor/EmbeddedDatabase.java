@@ -51,6 +51,8 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.delta.HotShare;
@@ -61,6 +63,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -261,9 +264,18 @@ public final class EmbeddedDatabase implements Database {
             execution.transaction()::newObjectId,
             GeneratedKeys.NONE);
     try {
-      return planner.plan(view.sql(), context) instanceof PlannedStatement.Query query
-          ? named(query.columns(), view.columnNames())
-          : List.of();
+      List<ResultColumn> columns =
+          planner.plan(view.sql(), context) instanceof PlannedStatement.Query query
+              ? named(query.columns(), view.columnNames())
+              : List.of();
+      TableDefinition table = context.catalog().partitioned(view.id());
+      List<String> order =
+          table == null
+              ? List.of()
+              : table.visibleColumns(view.id()).stream().map(ColumnDefinition::name).toList();
+      return columns.stream()
+          .sorted(Comparator.comparingInt(column -> order.indexOf(column.label())))
+          .toList();
     } catch (DatabaseException e) {
       // A view whose tables were dropped has no columns that could be listed.
       return List.of();

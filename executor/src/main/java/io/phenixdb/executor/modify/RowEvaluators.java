@@ -42,7 +42,10 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
         var unused = check.condition().evaluate(rows, context);
       }
       boolean ofPartition = check.rule() == Rule.PARTITION;
-      if (!ofView && !ofPartition && check.rule() != Rule.CONSTRAINT) {
+      if (!ofView
+          && !ofPartition
+          && check.rule() != Rule.NOT_NULL
+          && check.rule() != Rule.CONSTRAINT) {
         continue;
       }
       LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
@@ -61,6 +64,14 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
                   .formatted(table.name(), check.name()));
         }
 
+        if (check.rule() == Rule.NOT_NULL && !result.isNull(i) && result.get(i) == 0) {
+          throw new DatabaseException(
+              SqlState.NOT_NULL_VIOLATION,
+              "column "
+                  + check.name()
+                  + " does not allow NULL in that partition of "
+                  + table.name());
+        }
         if (!result.isNull(i) && result.get(i) == 0) {
           throw new DatabaseException(
                   SqlState.CHECK_VIOLATION,

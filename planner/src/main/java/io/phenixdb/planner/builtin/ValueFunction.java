@@ -21,6 +21,8 @@ public enum ValueFunction implements ScalarFunction {
 
   /** A value as the PostgreSQL port writes it. */
   POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
+  /** Arguments: a modulus, then the key of a row; the remainder that chooses its hash partition. */
+  PARTITION_REMAINDER(takes(ANY, ANY).repeating().gives(INTEGER).seesNulls().hidden()),
   /** Argument: a number of bytes. */
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
   /**

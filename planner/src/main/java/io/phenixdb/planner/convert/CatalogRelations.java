@@ -187,7 +187,8 @@ final class CatalogRelations implements Relations {
           new Named(
               scan(table, view.name(), user.guardOfPartition(view), hints),
               view.name().schema(),
-              table);
+              table,
+              table.visibleColumns(view.id()).stream().map(ColumnDefinition::name).toList());
       case ViewDefinition view -> new Named(view(view, user.guard()), view.name().schema(), null);
       case SequenceDefinition sequence ->
           new Named(view(position(sequence), user.guard()), sequence.name().schema(), null);

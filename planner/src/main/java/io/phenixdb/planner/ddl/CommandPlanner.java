@@ -275,7 +275,8 @@ public final class CommandPlanner {
     Map<Long, TableDefinition> tables = new LinkedHashMap<>();
     List<Command.SomeRows> partitions = new ArrayList<>();
     for (SqlNode node : statement.tables()) {
-      Command.SomeRows partition = Partitions.rows((SqlIdentifier) node, scope);
+      Command.SomeRows partition =
+          Partitions.rows((SqlIdentifier) node, statement.cascade(), scope);
       if (partition != null) {
         partitions.add(partition);
       } else {

@@ -3,6 +3,8 @@ package io.phenixdb.planner.dml;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.ConflictClause;
+import io.phenixdb.planner.access.AccessCheck;
+import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
@@ -11,11 +13,16 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +37,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans ON CONFLICT: which key it is about, and the new row over the existing and the proposed one.
@@ -48,6 +56,11 @@ final class ConflictPlanner {
 
   ModifyPlan.OnConflict plan(ConflictClause clause) {
     int key = key(clause);
+    if (target.partition() instanceof ViewDefinition partition) {
+      AccessCheck access = new AccessCheck(scope.context());
+      access.require(Privilege.SELECT, partition);
+      access.require(clause.isDoNothing() ? Privilege.INSERT : Privilege.UPDATE, partition);
+    }
     if (clause.isDoNothing()) {
       return new ModifyPlan.OnConflict(key, null, List.of(), null, null);
     }
@@ -88,25 +101,40 @@ final class ConflictPlanner {
     }
 
     GeneratedColumns generated = target.generated(scope);
-    RowConditions policies = target.policies(scope);
+
     return new ModifyPlan.OnConflict(
         key,
         generated.computed(row, generated.affectedBy(ordinals)),
         ordinals,
         where == null ? null : planned.getLast(),
-        policies == null
-            ? null
-            : target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));
+        reachable());
+  }
+
+  /**
+   * What an existing row must satisfy to be updated: the row policies, and the bound of a
+   * partition.
+   */
+  private @Nullable Expression reachable() {
+    List<Expression> all = new ArrayList<>();
+    if (target.policies(scope) instanceof RowConditions policies) {
+      all.add(target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));
+    }
+    if (target.partition() instanceof ViewDefinition partition) {
+      all.add(new PartitionChecks(target.definition(), scope).within(partition).condition());
+    }
+    return all.stream()
+        .reduce((a, b) -> new Expression.Call(LogicOperator.AND, List.of(a, b), DataType.BOOLEAN))
+        .orElse(null);
   }
 
   private SqlNode bothRows() {
     SqlParserPos position = SqlParserPos.ZERO;
     return new SqlJoin(
         position,
-        StatementScope.source(target.definition(), target.alias()),
+        StatementScope.source(target.name(), target.alias()),
         SqlLiteral.createBoolean(false, position),
         JoinType.CROSS.symbol(position),
-        StatementScope.source(target.definition(), EXCLUDED),
+        StatementScope.source(target.name(), EXCLUDED),
         JoinConditionType.NONE.symbol(position),
         null);
   }
@@ -142,6 +170,12 @@ final class ConflictPlanner {
     Set<Integer> partial = new HashSet<>(wanted);
     if (condition != null) {
       partial.add(kept(condition, ColumnDefinition.INDEX_CONDITION));
+    } else if (target.partition() instanceof ViewDefinition partition) {
+      partial.add(
+          kept(
+              StoredSql.expression(
+                  new PartitionConditions(target.definition()).within(partition.id())),
+              ColumnDefinition.INDEX_CONDITION));
     }
     for (int i = 0; i < keys.size(); i++) {
       Set<Integer> columns = Set.copyOf(keys.get(i).columns());

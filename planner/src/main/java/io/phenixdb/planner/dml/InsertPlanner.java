@@ -52,10 +52,10 @@ final class InsertPlanner {
     this.scope = scope;
     this.statement = statement;
     this.target = target;
-    if (target.isAuthorized() && statement.conflict() != null) {
+    if (target.view() != null && statement.conflict() != null) {
       throw StatementErrors.unsupported(
           statement.conflict(),
-          "ON CONFLICT is not supported for a view or a partition",
+          "ON CONFLICT is not supported for a view",
           "insert into the table " + target.definition().name());
     }
     this.columns = targetColumns();

@@ -13,13 +13,11 @@ import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
-import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -29,7 +27,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -102,7 +99,8 @@ record TargetTable(
     return view != null || partition != null;
   }
 
-  private QualifiedName name() {
+  /** The name of the table, or of the partition that the statement names. */
+  QualifiedName name() {
     return partition == null ? definition.name() : partition.name();
   }
 
@@ -130,11 +128,9 @@ record TargetTable(
               ordinals.add(ordinal(new SqlIdentifier(column, place.getParserPosition()))));
       return ordinals;
     }
-    for (int i = 0; i < columnCount(); i++) {
-      if (!definition.columns().get(i).isHidden()) {
-        ordinals.add(i);
-      }
-    }
+    definition
+        .visibleColumns(partition == null ? definition.id() : partition.id())
+        .forEach(column -> ordinals.add(definition.ordinalOf(column.id())));
     return ordinals;
   }
 
@@ -279,24 +275,8 @@ record TargetTable(
                 ModifyPlan.Check.Rule.CONSTRAINT));
       }
     }
-    if (definition.partitioning() != null
-        && new PartitionConditions(definition).ofTable() instanceof String inAny) {
-      checks.add(
-          new ModifyPlan.Check(
-              "any partition",
-              condition(StoredSql.expression(inAny), scope),
-              ModifyPlan.Check.Rule.PARTITION));
-    }
-    if (partition != null) {
-      Partition bound =
-          Objects.requireNonNull(
-              Objects.requireNonNull(definition.partitioning()).ofView(partition.id()));
-      String within = new PartitionConditions(definition).of(bound);
-      checks.add(
-          new ModifyPlan.Check(
-              "partition " + partition.name().name(),
-              condition(StoredSql.expression(within), scope),
-              ModifyPlan.Check.Rule.PARTITION));
+    if (definition.partitioning() != null) {
+      checks.addAll(new PartitionChecks(definition, scope).of(partition, stored));
     }
     if (view != null && !view.checks().isEmpty()) {
       List<SqlNode> conditions = new ArrayList<>();

@@ -6,7 +6,9 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.session.DdlText;
+import io.phenixdb.planner.ddl.session.PartitionText;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -177,11 +179,20 @@ public final class DumpScript {
     TableStatements statements = new TableStatements(table, catalog);
     statements.period().forEach(this::add);
     statements.comments().forEach(this::add);
-    if (table.partitioning() instanceof Partitioning all) {
-      catalog.views().values().stream()
-          .filter(view -> all.ofView(view.id()) != null)
-          .forEach(view -> add(text.of(view)));
-    }
+    partitions(table)
+        .forEach(
+            partition -> partition.creation().forEach(statement -> add(table.name(), statement)));
+  }
+
+  /** The partitions of a table: those of each level by name, each before its own. */
+  private List<PartitionText> partitions(TableDefinition table) {
+    return table.partitioning() instanceof Partitioning all
+        ? catalog.views().values().stream()
+            .filter(view -> all.ofView(view.id()) != null)
+            .sorted(Comparator.comparingInt(view -> all.path(view.id()).size()))
+            .map(view -> new PartitionText(new PartitionedRelation(table, view), catalog))
+            .toList()
+        : List.of();
   }
 
   private void indexesAndViews() {
@@ -241,12 +252,7 @@ public final class DumpScript {
   }
 
   private static String added(CheckDefinition check) {
-    return "ADD CONSTRAINT "
-        + Identifiers.text(check.name())
-        + " CHECK ("
-        + check.sql()
-        + ")"
-        + (check.notValid() ? " NOT VALID" : "");
+    return "ADD " + DdlText.check(check);
   }
 
   private void constraints(TableDefinition table) {
@@ -266,6 +272,9 @@ public final class DumpScript {
     }
     checks(table.checks(), true)
         .forEach(check -> add(table.name(), statements.alter(added(check))));
+    partitions(table)
+        .forEach(partition ->
+            partition.constraints().forEach(statement -> add(table.name(), statement)));
     table.foreignKeys().stream()
         .sorted(Comparator.comparing(ForeignKeyDefinition::name))
         .forEach(key -> add(statements.alter("ADD " + text.foreignKey(table, key))));

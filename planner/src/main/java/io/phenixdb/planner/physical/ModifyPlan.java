@@ -71,6 +71,10 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     public enum Rule {
       /** A CHECK constraint, which must not be false (23514). */
       CONSTRAINT,
+      /**
+       * That the column of the check's name has a value in a partition: must not be false (23502).
+       */
+      NOT_NULL,
       /** A value of any type that raises an error where it violates a domain. */
       DOMAIN,
       /** Row policies for rows that are inserted: must be true (42501). */

@@ -1,12 +1,17 @@
 package io.phenixdb.planner.time;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,38 +31,97 @@ public final class PartitionConditions {
   /** In a list. */
   public static final String NULL = "NULL";
 
+  private final TableDefinition table;
   private final Partitioning partitioning;
-  private final List<String> key;
+  private final List<String> key = new ArrayList<>();
 
   /** The conditions for a table that has a {@link Partitioning}. */
   public PartitionConditions(TableDefinition table) {
-    this.partitioning = Objects.requireNonNull(table.partitioning());
-    this.key =
-        partitioning.columnIds().stream()
-            .map(id -> Identifiers.text(table.columns().get(table.ordinalOf(id)).name()))
-            .toList();
+    this(table, Objects.requireNonNull(table.partitioning()));
   }
 
-  /** The names of the key's columns. */
+  /** The conditions for one level of a table's partitions, among the rows that reach it. */
+  public PartitionConditions(TableDefinition table, Partitioning partitioning) {
+    this.table = table;
+    this.partitioning = partitioning;
+    Iterator<String> expressions = partitioning.expressions().iterator();
+    for (int id : partitioning.columnIds()) {
+      key.add(
+          id == Partitioning.EXPRESSION
+              ? "(" + expressions.next() + ")"
+              : Identifiers.text(table.columns().get(table.ordinalOf(id)).name()));
+    }
+  }
+
+  /** The key's columns and expressions. */
   public List<String> key() {
-    return key;
+    return List.copyOf(key);
   }
 
-  /** What each row of the table must satisfy; null when it takes all. */
+  /** What each row must satisfy to have a partition on every level; null when all rows do. */
   public @Nullable String ofTable() {
-    boolean takesAll =
-        partitioning.widthSql() != null
-            || partitioning.partitions().stream().anyMatch(each -> each.values().isEmpty());
-    return takesAll ? null : inAny();
+    List<String> all = new ArrayList<>();
+    if (partitioning.widthSql() == null
+        && partitioning.partitions().stream().noneMatch(Partition::isDefault)) {
+      all.add("(" + inAny() + ")");
+    }
+    for (Partition partition : partitioning.partitions()) {
+      String below = partition.partitioning() == null ? null : below(partition).ofTable();
+      if (below != null) {
+        all.add("((" + of(partition) + ") IS NOT TRUE OR " + below + ")");
+      }
+    }
+    return all.isEmpty() ? null : String.join(" AND ", all);
   }
 
-  /** What is true for the rows of a partition alone. */
+  private PartitionConditions below(Partition partition) {
+    return new PartitionConditions(table, Objects.requireNonNull(partition.partitioning()));
+  }
+
+  /** What is true for the rows of the partition of a view alone, at any depth. */
+  public String within(long viewId) {
+    Partition first = partitioning.path(viewId).getFirst();
+    return first.viewId() == viewId
+        ? of(first)
+        : "(" + of(first) + ") AND (" + below(first).within(viewId) + ")";
+  }
+
+  /** The OID of the lowest partition that a row is in, or that of the object with an id. */
+  public String objectId(long otherwise) {
+    StringBuilder cases = new StringBuilder();
+    for (Partition partition : partitioning.partitions()) {
+      cases
+          .append(" WHEN ")
+          .append(of(partition))
+          .append(" THEN ")
+          .append(
+              partition.partitioning() == null
+                  ? Long.toString(ObjectIds.of(partition.viewId()))
+                  : below(partition).objectId(partition.viewId()));
+    }
+    String own = Long.toString(ObjectIds.of(otherwise));
+    return cases.isEmpty() ? own : "CASE" + cases + " ELSE " + own + " END";
+  }
+
+  /** Whether an index is that of a partition: a partial one whose condition is the bound. */
+  public boolean isOf(IndexDefinition index, long viewId) {
+    String condition = index.condition(table);
+    return condition != null
+        && condition.equals(CanonicalText.of(StoredSql.expression(within(viewId))));
+  }
+
+  /** What is true for the rows of a partition of this level alone. */
   public String of(Partition partition) {
     if (partition.values().isEmpty()) {
       return "(" + inAny() + ") IS NOT TRUE";
     }
     if (partitioning.byList()) {
       return among(key.getFirst(), partition.values());
+    }
+    if (partitioning.byHash()) {
+      return "partition_remainder(%s, %s) = %s"
+          .formatted(
+              partition.values().getFirst(), String.join(", ", key), partition.values().getLast());
     }
     String first = key.getFirst();
     List<String> all = new ArrayList<>();
@@ -87,6 +151,11 @@ public final class PartitionConditions {
           ? "TRUE"
           : "FALSE";
     }
+    if (partitioning.byHash()) {
+      return partitioning.partitions().stream().anyMatch(other -> sharesRemainder(partition, other))
+          ? "TRUE"
+          : "FALSE";
+    }
     return any(
         joined().stream()
             .map(other ->
@@ -97,6 +166,15 @@ public final class PartitionConditions {
                         + less(other.values(), partition.to())));
   }
 
+  /** Of two moduli, one is a factor of the other. */
+  private static boolean sharesRemainder(Partition one, Partition other) {
+    int modulus =
+        Math.min(
+            Integer.parseInt(one.values().getFirst()), Integer.parseInt(other.values().getFirst()));
+    return Integer.parseInt(one.values().getLast()) % modulus
+        == Integer.parseInt(other.values().getLast()) % modulus;
+  }
+
   private String inAny() {
     return any(joined().stream().map(this::of));
   }
@@ -105,6 +183,9 @@ public final class PartitionConditions {
   private List<Partition> joined() {
     List<Partition> bounded =
         partitioning.partitions().stream().filter(each -> !each.values().isEmpty()).toList();
+    if (partitioning.byHash()) {
+      return bounded;
+    }
     if (partitioning.byList()) {
       List<String> values = bounded.stream().flatMap(each -> each.values().stream()).toList();
       return values.isEmpty() ? List.of() : List.of(new Partition(0, values, List.of()));
@@ -164,7 +245,11 @@ public final class PartitionConditions {
   }
 
   /** A bound as CREATE TABLE has it. */
-  public static String text(Partition partition) {
+  public String text(Partition partition) {
+    if (partitioning.byHash()) {
+      return "FOR VALUES WITH (MODULUS %s, REMAINDER %s)"
+          .formatted(partition.values().getFirst(), partition.values().getLast());
+    }
     String values = String.join(", ", partition.values());
     if (partition.values().isEmpty()) {
       return "DEFAULT";
@@ -172,5 +257,14 @@ public final class PartitionConditions {
     return partition.to().isEmpty()
         ? "FOR VALUES IN (" + values + ")"
         : "FOR VALUES FROM (" + values + ") TO (" + String.join(", ", partition.to()) + ")";
+  }
+
+  /** The PARTITION BY clause with a blank before it. */
+  public String clause() {
+    return " PARTITION BY %s (%s)%s"
+        .formatted(
+            partitioning.byList() ? "LIST" : partitioning.byHash() ? "HASH" : "RANGE",
+            String.join(", ", key),
+            partitioning.widthSql() == null ? "" : " " + partitioning.widthSql());
   }
 }

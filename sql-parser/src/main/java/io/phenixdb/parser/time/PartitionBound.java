@@ -11,10 +11,17 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code FOR VALUES FROM (...) TO (...)}, {@code FOR VALUES IN (...)} or {@code DEFAULT}. */
+/**
+ * {@code FOR VALUES FROM (...) TO (...)}, {@code FOR VALUES IN (...)}, {@code FOR VALUES WITH
+ * (MODULUS m, REMAINDER r)} or {@code DEFAULT}.
+ */
 public final class PartitionBound extends SyntaxNode {
   private final @Nullable SqlNodeList values;
   private final @Nullable SqlNodeList to;
+  private final @Nullable Remainder remainder;
+
+  /** The bound of a hash partition. */
+  public record Remainder(int modulus, int value) {}
 
   /** Creates the node. */
   public PartitionBound(
@@ -22,9 +29,28 @@ public final class PartitionBound extends SyntaxNode {
     super(position);
     this.values = values;
     this.to = to;
+    this.remainder = null;
   }
 
-  /** Returns what follows FROM or IN; null for DEFAULT. */
+  /** Creates the bound of a hash partition. */
+  public PartitionBound(SqlParserPos position, Remainder remainder) {
+    super(position);
+    this.values = null;
+    this.to = null;
+    this.remainder = remainder;
+  }
+
+  /** Returns what follows WITH; null for other bounds. */
+  public @Nullable Remainder remainder() {
+    return remainder;
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return remainder == null ? List.of() : List.of(remainder);
+  }
+
+  /** Returns what follows FROM or IN; null for other bounds. */
   public @Nullable SqlNodeList values() {
     return values;
   }
@@ -46,12 +72,20 @@ public final class PartitionBound extends SyntaxNode {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PartitionBound(position, children.findList(0), children.findList(1));
+    return remainder != null
+        ? new PartitionBound(position, remainder)
+        : new PartitionBound(position, children.findList(0), children.findList(1));
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    Texts.wordsIf(values == null, writer, "DEFAULT");
+    Texts.wordsIf(
+        values == null,
+        writer,
+        remainder == null
+            ? "DEFAULT"
+            : "FOR VALUES WITH (MODULUS %d, REMAINDER %d)"
+                .formatted(remainder.modulus(), remainder.value()));
     Texts.listClause(writer, to == null ? "FOR VALUES IN" : "FOR VALUES FROM", values);
     Texts.listClause(writer, "TO", to);
   }

@@ -6,7 +6,6 @@ import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -14,16 +13,23 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code PARTITION BY {RANGE | LIST} (column, ...) [interval]}. */
+/** {@code PARTITION BY {RANGE | LIST | HASH} (expression, ...) [interval]}. */
 public final class PartitionClause extends SyntaxNode {
-  private final boolean byList;
+  /** What bounds are. */
+  public enum Method {
+    RANGE,
+    LIST,
+    HASH
+  }
+
+  private final Method method;
   private final SqlNodeList columns;
   private final @Nullable SqlNode width;
 
   private PartitionClause(
-      SqlParserPos position, boolean byList, SqlNodeList columns, @Nullable SqlNode width) {
+      SqlParserPos position, Method method, SqlNodeList columns, @Nullable SqlNode width) {
     super(position);
-    this.byList = byList;
+    this.method = method;
     this.columns = columns;
     this.width = width;
   }
@@ -31,34 +37,27 @@ public final class PartitionClause extends SyntaxNode {
   /**
    * Creates the node.
    *
-   * @throws ParseError 0A000 for another method, and for a key that is no column
+   * @throws ParseError 42601 for an unknown method
    */
   public static PartitionClause of(
       SqlParserPos position, SqlIdentifier method, SqlNodeList key, @Nullable SqlNode width) {
-    String word = method.getSimple().toUpperCase(Locale.ROOT);
-    if (!word.equals("RANGE") && !word.equals("LIST")) {
-      throw ParseError.unsupported(
-          method.getParserPosition(),
-          "PARTITION BY " + word + " is not supported",
-          "partition by RANGE or LIST, or not at all: all cores read any table");
-    }
-    for (SqlNode column : key) {
-      if (!(column instanceof SqlIdentifier name && name.isSimple())) {
-        throw ParseError.unsupported(
-            column.getParserPosition(),
-            "partitions by an expression are not supported",
-            "partition by a generated column that holds it");
+    for (Method known : Method.values()) {
+      if (known.name().equalsIgnoreCase(method.getSimple())) {
+        return new PartitionClause(position, known, key, width);
       }
     }
-    return new PartitionClause(position, word.equals("LIST"), key, width);
+    throw ParseError.syntax(
+        method.getParserPosition(),
+        "there is no partitioning by " + method.getSimple(),
+        "write RANGE, LIST or HASH");
   }
 
-  /** Returns whether partitions list their values, or else have ranges. */
-  public boolean byList() {
-    return byList;
+  /** Returns what bounds are. */
+  public Method method() {
+    return method;
   }
 
-  /** Returns the simple names of the key's columns. */
+  /** Returns the key's columns and expressions. */
   public SqlNodeList columns() {
     return columns;
   }
@@ -80,17 +79,17 @@ public final class PartitionClause extends SyntaxNode {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PartitionClause(position, byList, children.list(0), children.findNode(1));
+    return new PartitionClause(position, method, children.list(0), children.findNode(1));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(byList);
+    return List.of(method);
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    Texts.listClause(writer, byList ? "PARTITION BY LIST" : "PARTITION BY RANGE", columns);
+    Texts.listClause(writer, "PARTITION BY " + method, columns);
     Texts.clause(writer, "", width);
   }
 }

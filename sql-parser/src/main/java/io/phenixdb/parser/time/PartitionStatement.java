@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,19 @@ public final class PartitionStatement extends Statement {
   private final SqlIdentifier table;
   private final SqlIdentifier name;
   private final @Nullable PartitionBound bound;
+  private final Creation creation;
+
+  /**
+   * The further clauses of CREATE TABLE.
+   *
+   * @param constraints {@link TableConstraint}s, and the names of the columns that are NOT NULL
+   * @param partitioning what the partition's own partitions go by, or null
+   */
+  public record Creation(
+      boolean temporary, SqlNodeList constraints, @Nullable PartitionClause partitioning) {
+    /** None of them. */
+    public static final Creation NONE = new Creation(false, SqlNodeList.EMPTY, null);
+  }
 
   /** Creates a statement; DETACH alone has no bound. */
   public PartitionStatement(
@@ -36,8 +50,10 @@ public final class PartitionStatement extends Statement {
       Action action,
       SqlIdentifier table,
       SqlIdentifier name,
-      @Nullable PartitionBound bound) {
+      @Nullable PartitionBound bound,
+      Creation creation) {
     super(position);
+    this.creation = creation;
     this.action = action;
     this.table = table;
     this.name = name;
@@ -64,6 +80,11 @@ public final class PartitionStatement extends Statement {
     return bound;
   }
 
+  /** Returns the further clauses of CREATE TABLE. */
+  public Creation creation() {
+    return creation;
+  }
+
   private boolean creates() {
     return action == Action.CREATE || action == Action.CREATE_IF_ABSENT;
   }
@@ -75,7 +96,7 @@ public final class PartitionStatement extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, name, bound);
+    return Arrays.asList(table, name, bound, creation.constraints(), creation.partitioning());
   }
 
   @Override
@@ -85,21 +106,33 @@ public final class PartitionStatement extends Statement {
         action,
         children.name(0),
         children.name(1),
-        children.find(2, PartitionBound.class));
+        children.find(2, PartitionBound.class),
+        new Creation(
+            creation.temporary(), children.list(3), children.find(4, PartitionClause.class)));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(action);
+    return List.of(action, creation.temporary());
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    writer.keyword(title());
+    writer.keyword(creation.temporary() ? "CREATE TEMPORARY TABLE" : title());
     Texts.wordsIf(action == Action.CREATE_IF_ABSENT, writer, "IF NOT EXISTS");
     Texts.write(writer, creates() ? name : table);
     Texts.clause(
         writer, creates() ? "PARTITION OF" : action + " PARTITION", creates() ? table : name);
+    if (!creation.constraints().isEmpty()) {
+      SqlWriter.Frame frame = writer.startList("(", ")");
+      for (SqlNode constraint : creation.constraints()) {
+        writer.sep(",");
+        Texts.write(writer, constraint);
+        Texts.wordsIf(constraint instanceof SqlIdentifier, writer, "NOT NULL");
+      }
+      writer.endList(frame);
+    }
     Texts.clause(writer, "", bound);
+    Texts.clause(writer, "", creation.partitioning());
   }
 }

@@ -12,6 +12,11 @@ public record CheckDefinition(String name, String sql, boolean notValid) {
     this(name, sql, false);
   }
 
+  /** The same with another text of its condition. */
+  public CheckDefinition withSql(String other) {
+    return new CheckDefinition(name, other, notValid);
+  }
+
   /** The same for all rows, or for new ones alone. */
   public CheckDefinition withNotValid(boolean wanted) {
     return new CheckDefinition(name, sql, wanted);

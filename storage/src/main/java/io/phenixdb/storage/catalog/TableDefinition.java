@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +129,22 @@ public record TableDefinition(
       }
     }
     return -1;
+  }
+
+  /** The columns that users see. */
+  public List<ColumnDefinition> visibleColumns() {
+    return columns.stream().filter(column -> !column.isHidden()).toList();
+  }
+
+  /** The columns that users see in the partition of a view, in its order. */
+  public List<ColumnDefinition> visibleColumns(long viewId) {
+    Partitioning.Partition partition = partitioning == null ? null : partitioning.ofView(viewId);
+    List<Integer> order = partition == null ? List.of() : partition.columnOrder();
+    return visibleColumns().stream()
+        .sorted(
+            Comparator.comparingInt(
+                column -> order.contains(column.id()) ? order.indexOf(column.id()) : order.size()))
+        .toList();
   }
 
   /** The ids of all columns, in order of their ordinals; a new array. */

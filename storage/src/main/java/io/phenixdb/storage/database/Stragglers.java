@@ -31,7 +31,7 @@ final class Stragglers {
     TieringDefinition tiering = table.tiering();
     Partitioning partitioning = table.partitioning();
     int ordinal = tiering == null ? -1 : tiering.column();
-    if (ordinal < 0 && partitioning != null && !partitioning.byList()) {
+    if (ordinal < 0 && partitioning != null && partitioning.byRange()) {
       ordinal = table.ordinalOf(partitioning.columnIds().getFirst());
     }
     for (StaleTable.Follower follower : catalog.followersOf(table.id())) {

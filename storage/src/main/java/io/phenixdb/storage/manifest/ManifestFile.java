@@ -113,6 +113,8 @@ public final class ManifestFile {
         || hasInterpretedRoutine(catalog)
         || hasConstraintMode(catalog)
         || hasNestedDomain(catalog)
+        || catalog.tables().stream()
+            .anyMatch(table -> table.partitioning() != null && !table.partitioning().isPlain())
         || hasIndexOverArray(catalog)) {
       return FORMAT_VERSION;
     }

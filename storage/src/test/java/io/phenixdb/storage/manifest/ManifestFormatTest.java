@@ -207,7 +207,9 @@ class ManifestFormatTest {
             List.of(1),
             false,
             null,
-            List.of(new Partitioning.Partition(8, List.of("MINVALUE"), List.of("MAXVALUE"))));
+            List.of(new Partitioning.Partition(8, List.of("MINVALUE"), List.of("MAXVALUE"))),
+            false,
+            List.of());
     for (TableDefinition table :
         List.of(table(null, null, continuous, null), table(null, null, null, partitioning))) {
       assertEquals(

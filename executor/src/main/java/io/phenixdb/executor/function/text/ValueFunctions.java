@@ -4,6 +4,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
+import io.phenixdb.executor.function.comparison.PartitionHash;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.PostgresValues;
@@ -35,6 +36,7 @@ public final class ValueFunctions {
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case DOMAIN_VALUE -> DomainValues::of;
+      case PARTITION_REMAINDER -> PartitionHash::remainder;
       case CHECKED_PARTS, PART ->
           throw new IllegalArgumentException(function + " has an evaluator of its own");
     };

@@ -12,11 +12,18 @@ import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.NameSuggestions;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -41,6 +48,8 @@ public final class ColumnReferences {
           "SYSTEM_USER",
           "USER");
 
+  private static final String TABLE_OID = "tableoid";
+
   /** A database, a schema and a table. */
   private static final int MAX_QUALIFIER_PARTS = 3;
 
@@ -48,7 +57,15 @@ public final class ColumnReferences {
   private final Expressions make;
   private final Rows rows;
 
-  ColumnReferences(Functions functions) {
+  private final BiFunction<SqlNode, Scope, RexNode> expressions;
+
+  /**
+   * Names for a statement.
+   *
+   * @param expressions binds an expression
+   */
+  ColumnReferences(Functions functions, BiFunction<SqlNode, Scope, RexNode> expressions) {
+    this.expressions = expressions;
     this.functions = functions;
     this.make = functions.make();
     this.rows = new Rows(functions.coercion());
@@ -95,10 +112,35 @@ public final class ColumnReferences {
     throw undefined(name, "\"" + text + "\"", scope.visibleColumns());
   }
 
-  private static @Nullable Column unqualified(SqlIdentifier name, Scope start) {
+  /** The OID of the table or partition that a row is in; null for an item that is no table. */
+  private @Nullable Column tableOid(Source source) {
+    if (!(source.table() instanceof TableDefinition table)) {
+      return null;
+    }
+    RexNode oid =
+        table.partitioning() == null
+            ? make.integer(ObjectIds.of(table.id()))
+            : expressions.apply(
+                StoredSql.expression(new PartitionConditions(table).objectId(table.id())),
+                Scope.root()
+                    .with((name, _) -> name.isSimple() ? source.stored(name.getSimple()) : null));
+    RexNode value = functions.coercion().convert(oid, DataType.BIGINT);
+    return new Column(TABLE_OID, source.optional() ? make.when(isPresent(source), value) : value);
+  }
+
+  private @Nullable Column unqualified(SqlIdentifier name, Scope start) {
     for (Scope scope = start; scope != null; scope = scope.parent()) {
       Column column =
           name.isSimple() ? Namespace.find(scope.names().columns(), name.getSimple(), name) : null;
+      if (column == null && name.isSimple() && name.getSimple().equals(TABLE_OID)) {
+        column =
+            Namespace.find(
+                scope.names().sources().stream()
+                    .flatMap(source -> Stream.ofNullable(tableOid(source)))
+                    .toList(),
+                TABLE_OID,
+                name);
+      }
       RexNode other =
           column != null && scope.clause() == Clause.AGGREGATE
               ? null
@@ -116,6 +158,9 @@ public final class ColumnReferences {
       Source source = scope.source(parts.subList(0, length), name);
       if (source != null) {
         Column column = Namespace.find(source.columns(), parts.get(length), name);
+        if (column == null && parts.get(length).equals(TABLE_OID)) {
+          column = tableOid(source);
+        }
         if (column == null) {
           throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
         }

@@ -70,7 +70,7 @@ public final class ExpressionBinder {
     this.relations = relations;
     this.queries = queries;
     this.literals = new LiteralBinder(coercion);
-    this.columns = new ColumnReferences(functions);
+    this.columns = new ColumnReferences(functions, this::bind);
     this.casts = new CastBinder(this);
     this.subqueries = new Subqueries(this);
     this.predicates = new Predicates(this, subqueries);

@@ -22,6 +22,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -112,16 +113,18 @@ final class FromBinder {
     }
     Relations.Named named = binder.relations().read(name, hints);
     Relation rows = algebra.relation(named.rows().rel());
+    List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
+    List<String> order = named.order();
+    if (!order.isEmpty()) {
+      columns.sort(
+          Comparator.comparingInt(column ->
+              order.contains(column.name()) ? order.indexOf(column.name()) : order.size()));
+    }
     return new Bound(
         rows,
         Namespace.of(
             new Source(
-                name.names.getLast(),
-                named.schema(),
-                columns(queries, named.rows(), rows),
-                named.table(),
-                false,
-                false)));
+                name.names.getLast(), named.schema(), columns, named.table(), false, false)));
   }
 
   private Bound query(BoundQuery query, String alias) {

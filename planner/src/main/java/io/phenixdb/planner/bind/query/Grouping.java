@@ -211,7 +211,13 @@ final class Grouping {
         return sets.stream()
             .allMatch(set ->
                 key.columns().stream()
-                    .allMatch(ordinal -> set.contains(source.columns().get(ordinal).value())));
+                    .allMatch(ordinal ->
+                        set.contains(
+                            source.stored(
+                                Objects.requireNonNull(source.table())
+                                    .columns()
+                                    .get(ordinal)
+                                    .name()))));
       }
     }
     return false;

@@ -19,8 +19,15 @@ public interface Relations {
    *
    * @param schema the schema that may qualify its columns
    * @param table the base table whose rows these are, or null
+   * @param order the names of the columns that are shown first
    */
-  record Named(BoundQuery rows, String schema, @Nullable TableDefinition table) {}
+  record Named(
+      BoundQuery rows, String schema, @Nullable TableDefinition table, List<String> order) {
+    /** Rows whose columns are shown in the order of their fields. */
+    public Named(BoundQuery rows, String schema, @Nullable TableDefinition table) {
+      this(rows, schema, table, List.of());
+    }
+  }
 
   /** Where names are looked up at the moment, and for whom. */
   PlanningContext context();

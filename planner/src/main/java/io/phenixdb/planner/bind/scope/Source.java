@@ -3,6 +3,7 @@ package io.phenixdb.planner.bind.scope;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,17 @@ public record Source(
   /** The same item with other columns. */
   public Source with(List<Column> others) {
     return new Source(alias, schema, others, table, scalar, optional);
+  }
+
+  /**
+   * The value of a column of its {@link #table}, whatever an alias calls it; null if there is none.
+   */
+  public @Nullable RexNode stored(String name) {
+    return columns.stream()
+        .filter(column -> column.origin() != null && column.origin().column().equals(name))
+        .map(Column::value)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The column with an id, or null. */

@@ -37,6 +37,7 @@ import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.GenerationPlanner;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.ddl.table.ValidTimePlanner;
@@ -220,12 +221,11 @@ public final class AlterTablePlanner {
     if (statement.actions().size() == 1 && RenamePlanner.renames(statement.actions().getFirst())) {
       return new RenamePlanner(scope).view(statement, view, statement.actions().getFirst());
     }
-    TableDefinition parent = scope.catalog().partitioned(view.id());
-    if (parent != null) {
-      throw StatementErrors.unsupported(
-          statement.table(),
-          "a partition has the definition of its table, and can only be renamed",
-          "alter " + parent.name());
+    if (PartitionedRelation.partition(statement.table(), scope)
+        instanceof PartitionedRelation partition) {
+      return statement.actions().size() > 1
+          ? oneByOne(statement)
+          : new AlterPartitionPlanner(scope, partition, statement).plan();
     }
     throw StatementErrors.at(
         statement.table(),

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -76,6 +77,7 @@ public final class Alteration {
       if (change instanceof CatalogChange.AlterTable own && own.table().id() == draft.id) {
         Collections.copy(draft.columns, own.table().columns());
         Collections.copy(draft.checks, own.table().checks());
+        draft.partitioning = own.table().partitioning();
       } else {
         after.add(change);
         followed = followed.after(List.of(change));
@@ -140,6 +142,9 @@ public final class Alteration {
   /** The statement's command. */
   public Command command(String tag) {
     requirePartitionKey();
+    if (draft.partitioning != null && !converted.isEmpty()) {
+      draft.partitioning = draft.partitioning.moved(table, draft.definition());
+    }
     List<CatalogChange> changes = new ArrayList<>(before);
     if (!converted.isEmpty()) {
       changes.addAll(converted.before(draft));
@@ -169,10 +174,11 @@ public final class Alteration {
   /** The bounds of partitions are values of the types that the key has. */
   private void requirePartitionKey() {
     Partitioning partitioning = table.partitioning();
-    for (int id : partitioning == null ? List.<Integer>of() : partitioning.columnIds()) {
-      ColumnDefinition key = table.columns().get(table.ordinalOf(id));
-      if (draft.columns.stream()
-          .noneMatch(now -> now.id() == id && now.type().kind() == key.type().kind())) {
+    for (ColumnDefinition key : table.columns()) {
+      if (partitioning != null
+          && draft.columns.stream()
+              .noneMatch(now -> now.id() == key.id() && now.type().kind() == key.type().kind())
+          && PartitionKeys.reads(partitioning, key)) {
         throw StatementErrors.at(
             null,
             SqlState.INVALID_TABLE_DEFINITION,

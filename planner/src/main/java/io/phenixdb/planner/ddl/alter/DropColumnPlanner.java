@@ -200,6 +200,15 @@ public final class DropColumnPlanner {
     draft.uniqueKeys.removeIf(key -> shift.hits(key.columns()));
     draft.uniqueKeys.replaceAll(shift::moved);
     draft.checks.removeIf(check -> Dependencies.namesIn(check.sql()).contains(column.name()));
+    if (draft.partitioning != null) {
+      draft.partitioning =
+          draft.partitioning.map(partition ->
+              partition.withConstraints(
+                  partition.checks().stream()
+                      .filter(check -> !Dependencies.namesIn(check.sql()).contains(column.name()))
+                      .toList(),
+                  partition.notNull().stream().filter(id -> id != column.id()).toList()));
+    }
     draft.foreignKeys.removeIf(key ->
         shift.hits(key.columns())
             || (key.referencedTableId() == draft.id && shift.hits(key.referencedColumns())));

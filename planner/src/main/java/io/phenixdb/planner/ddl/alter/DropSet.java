@@ -4,8 +4,10 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -76,6 +78,24 @@ public final class DropSet {
   /** Takes a view away. */
   public void add(ViewDefinition view) {
     views.add(view);
+    if (scope.catalog().partitioned(view.id()) instanceof TableDefinition table
+        && new PartitionedRelation(table, view).partitioning() instanceof Partitioning own) {
+      scope.catalog().views().values().stream()
+          .filter(other -> own.ofView(other.id()) != null)
+          .forEach(views::add);
+    }
+  }
+
+  /** Takes the indexes of a partition, and of those below it, away. */
+  public void addIndexes(PartitionedRelation partition) {
+    PartitionConditions conditions = new PartitionConditions(partition.table());
+    Partitioning own = partition.partitioning();
+    for (IndexDefinition index : scope.catalog().indexesOf(partition.table().id())) {
+      if (conditions.isOf(index, partition.id())
+          || (own != null && own.all().anyMatch(each -> conditions.isOf(index, each.viewId())))) {
+        add(index);
+      }
+    }
   }
 
   /** Takes a graph away; its tables stay. */

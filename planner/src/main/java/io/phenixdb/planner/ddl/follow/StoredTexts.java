@@ -71,7 +71,7 @@ public final class StoredTexts {
     Set<Long> partitions = new HashSet<>();
     for (TableDefinition table : catalog.tables().values()) {
       if (table.partitioning() instanceof Partitioning all) {
-        all.partitions().forEach(partition -> partitions.add(partition.viewId()));
+        all.all().forEach(partition -> partitions.add(partition.viewId()));
       }
     }
     // The view of a partition follows from its bound.
@@ -138,12 +138,7 @@ public final class StoredTexts {
   private void table(TableDefinition table) {
     TableDraft draft = new TableDraft(table);
     draft.columns.replaceAll(column -> column(table, column));
-    draft.checks.replaceAll(check ->
-        new CheckDefinition(
-            check.name(),
-            requireNonNull(
-                text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null)),
-            check.notValid()));
+    draft.checks.replaceAll(check -> check(table, check));
     if (table.query() instanceof String query) {
       draft.query =
           rewriting.apply(
@@ -157,17 +152,35 @@ public final class StoredTexts {
                   null));
     }
     if (table.partitioning() instanceof Partitioning all) {
-      draft.partitioning =
-          all.with(
-              all.partitions().stream()
-                  .map(each ->
-                      new Partitioning.Partition(
-                          each.viewId(),
-                          bound(table, all, each.values()),
-                          bound(table, all, each.to())))
-                  .toList());
+      draft.partitioning = all.mapLevels(level -> partitions(table, level));
     }
     put(table, draft.definition(), CatalogChange.AlterTable::new);
+  }
+
+  private CheckDefinition check(TableDefinition table, CheckDefinition check) {
+    return check.withSql(
+        requireNonNull(
+            text("check " + check.name(), StoredText.Kind.ROW, check.sql(), table, null)));
+  }
+
+  private Partitioning partitions(TableDefinition table, Partitioning level) {
+    return level
+        .withKey(
+            level.columnIds(),
+            level.expressions().stream()
+                .map(sql ->
+                    requireNonNull(
+                        text("the partition key", StoredText.Kind.GENERATED, sql, table, null)))
+                .toList())
+        .with(
+            level.partitions().stream()
+                .map(each ->
+                    each.withBound(
+                            bound(table, level, each.values()), bound(table, level, each.to()))
+                        .withConstraints(
+                            each.checks().stream().map(check -> check(table, check)).toList(),
+                            each.notNull()))
+                .toList());
   }
 
   private ColumnDefinition column(TableDefinition table, ColumnDefinition column) {
@@ -203,14 +216,16 @@ public final class StoredTexts {
     List<String> bound = new ArrayList<>();
     for (String value : values) {
       int columnId = partitioning.columnIds().get(bound.size() % partitioning.columnIds().size());
-      DataType type = table.columns().get(table.ordinalOf(columnId)).type();
+      DataType type =
+          columnId == Partitioning.EXPRESSION
+              ? null
+              : table.columns().get(table.ordinalOf(columnId)).type();
+      StoredText.Kind kind = type == null ? StoredText.Kind.ROW : StoredText.Kind.VALUE;
       boolean word =
-          List.of(PartitionConditions.MIN, PartitionConditions.MAX, PartitionConditions.NULL)
-              .contains(value);
-      bound.add(
-          word
-              ? value
-              : requireNonNull(text("a partition", StoredText.Kind.VALUE, value, table, type)));
+          partitioning.byHash()
+              || List.of(PartitionConditions.MIN, PartitionConditions.MAX, PartitionConditions.NULL)
+                  .contains(value);
+      bound.add(word ? value : requireNonNull(text("a partition", kind, value, table, type)));
     }
     return bound;
   }

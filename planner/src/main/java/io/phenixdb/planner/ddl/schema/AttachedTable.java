@@ -1,27 +1,85 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of the definition of a table that is attached as a partition. A partition has no
- * history, rules or constraints of its own. Immutable.
+ * What becomes of the definition of a table that is attached as a partition. It keeps its order of
+ * columns, its checks and its partitions. Immutable.
  *
  * @param table the one that is attached
- * @param parent the partitioned table
+ * @param parent the partitioned table or partition
  */
-record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition parent) {
+record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation parent) {
 
-  /** Refuses a table whose data or behaviour would be lost (55000). */
-  void requireNothingLost(SqlNode place) {
+  /** The partition that it becomes, with a bound. */
+  Partition as(Partition bound) {
+    Partition own =
+        bound
+            .with(table.partitioning())
+            .withConstraints(
+                table.checks().stream()
+                    .filter(check ->
+                        parent.checks().stream()
+                            .noneMatch(other -> other.sql().equals(check.sql())))
+                    .toList(),
+                table.visibleColumns().stream()
+                    .filter(column ->
+                        !column.nullable()
+                            && parent.isNullable(
+                                parent
+                                    .table()
+                                    .columns()
+                                    .get(parent.table().columnOrdinal(column.name()))))
+                    .map(ColumnDefinition::id)
+                    .toList());
+    Partitioning alone = new Partitioning(List.of(), true, null, List.of(own), false, List.of());
+    return alone.map(this::ordered).moved(table, parent.table()).partitions().getFirst();
+  }
+
+  private Partition ordered(Partition partition) {
+    List<ColumnDefinition> columns = table.visibleColumns(partition.viewId());
+    boolean same = names(columns).equals(names(parent.table().visibleColumns()));
+    return partition.withColumnOrder(
+        same ? List.of() : columns.stream().map(ColumnDefinition::id).toList());
+  }
+
+  private static List<String> names(List<ColumnDefinition> columns) {
+    return columns.stream().map(ColumnDefinition::name).toList();
+  }
+
+  private static Map<String, DataType> shape(TableDefinition of) {
+    return of.visibleColumns().stream()
+        .collect(Collectors.toMap(ColumnDefinition::name, ColumnDefinition::type));
+  }
+
+  /**
+   * Refuses a table with other columns (42804), and one whose data or behaviour would be lost
+   * (55000).
+   */
+  void requireFit(SqlNode place) {
+    if (table.id() == parent.table().id()) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_TABLE, "a table cannot be a partition of itself");
+    }
+    if (!shape(table).equals(shape(parent.table()))) {
+      throw StatementErrors.at(
+          place, SqlState.DATATYPE_MISMATCH, "a partition has the columns of " + parent.name());
+    }
     Catalog catalog = scope.catalog();
     refuse(place, table.versioning() != null, "its history", "DROP SYSTEM VERSIONING");
     refuse(place, !catalog.triggersOf(table.id()).isEmpty(), "its triggers", "DROP TRIGGER");
@@ -51,7 +109,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition pare
 
   /** A sentence about the constraints that the parent does not enforce; null without any. */
   @Nullable String notice() {
-    Map<String, String> kept = constraints(parent);
+    Map<String, String> kept = constraints(parent.table());
     List<String> lost =
         constraints(table).entrySet().stream()
             .filter(constraint -> !kept.containsValue(constraint.getValue()))
@@ -59,7 +117,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition pare
             .toList();
     return lost.isEmpty()
         ? null
-        : "a partition has the constraints of "
+        : "a partition has the keys of "
             + parent.name()
             + " alone; dropped: "
             + String.join(", ", lost);
@@ -72,7 +130,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, TableDefinition pare
     of.foreignKeys()
         .forEach(key ->
             all.put(key.name(), titles(of, key.columns()) + " TO " + key.referencedTableId()));
-    of.checks().forEach(check -> all.put(check.name(), check.sql()));
+
     return all;
   }
 

@@ -4,6 +4,7 @@ import io.phenixdb.parser.ddl.DropStatement;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.Catalog;
@@ -78,8 +79,10 @@ public final class DropPlanner {
   private void table(DropSet drops, DropStatement statement, SqlIdentifier name) {
     if (scope.names().findTable(name) != null) {
       drops.add(scope.names().filledByUsers(name));
-    } else if (Partitions.tableOf(name, scope) != null) {
-      drops.add(Objects.requireNonNull(scope.names().find(name, scope.catalog()::view)));
+    } else if (PartitionedRelation.partition(name, scope)
+        instanceof PartitionedRelation partition) {
+      drops.add(Objects.requireNonNull(partition.view()));
+      drops.addIndexes(partition);
     } else {
       absent(statement, name, SqlState.UNDEFINED_TABLE);
     }

@@ -12,6 +12,7 @@ import io.phenixdb.planner.ddl.follow.StoredTexts;
 import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -108,7 +109,7 @@ public final class DropTypePlanner {
       return DdlScope.changed(statement.title(), drops.changes(statement));
     }
     return AlterTablePlanner.stage(
-            DdlScope.identifier(table.name()),
+            Trees.name(table.name()),
             new DropColumn(ZERO, new SqlIdentifier(column.name(), ZERO), true, true))
         .apply(now);
   }
@@ -122,7 +123,7 @@ public final class DropTypePlanner {
     return new CompositePlanner(now)
         .alter(
             new AlterAttributes(
-                ZERO, DdlScope.identifier(composite.name()), new SqlNodeList(drops, ZERO), true));
+                ZERO, Trees.name(composite.name()), new SqlNodeList(drops, ZERO), true));
   }
 
   /** Drops a type that only stored texts may still name. Those of views go with CASCADE. */

@@ -4,11 +4,12 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.time.PartitionBound;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.PartitionKeys;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionBounds {
   private final PartitionBound bound;
-  private final TableDefinition table;
+  private final PartitionedRelation parent;
+  private final Partitioning partitioning;
   private final long viewId;
   private final List<DataType> types = new ArrayList<>();
 
@@ -34,38 +36,61 @@ final class PartitionBounds {
   private final List<String> written = new ArrayList<>();
 
   /** A bound for a table; 42P16 for one that is not of its kind. */
-  PartitionBounds(PartitionBound bound, TableDefinition table, long viewId) {
+  PartitionBounds(PartitionBound bound, PartitionedRelation parent, DdlScope scope) {
     this.bound = bound;
-    this.table = table;
-    this.viewId = viewId;
+    this.parent = parent;
+    this.partitioning = Objects.requireNonNull(parent.partitioning());
+    this.viewId = scope.newId();
     DdlScope.requireNoParameters(bound, "the bound of a partition");
-    Partitioning partitioning = Partitions.partitioning(table);
+    requireFit();
     SqlNodeList values = bound.values();
     SqlNodeList to = bound.to();
-    int columns = partitioning.columnIds().size();
-    boolean fits =
-        to == null
-            ? partitioning.byList()
-            : !partitioning.byList() && to.size() == columns && size(values) == columns;
-    if (values != null && !fits) {
-      throw StatementErrors.at(
-          bound,
-          SqlState.INVALID_TABLE_DEFINITION,
-          "this is no bound for a partition of " + table.name(),
-          partitioning.byList()
-              ? "write FOR VALUES IN (...)"
-              : "write FOR VALUES FROM (...) TO (...) with a value for each column of its key");
-    }
+    List<DataType> key = PartitionKeys.types(partitioning, parent.table(), scope);
     for (int i = 0; i < size(values) + size(to); i++) {
       SqlNode value =
           i < size(values)
               ? Objects.requireNonNull(values).get(i)
               : Objects.requireNonNull(to).get(i - size(values));
-      int column = table.ordinalOf(partitioning.columnIds().get(i % columns));
-      types.add(table.columns().get(column).type());
+      types.add(key.get(i % key.size()));
       String text = CanonicalText.of(value);
       String word = text.toUpperCase(Locale.ROOT);
       written.add(isWord(word) ? word : cast(text, types.getLast()));
+    }
+  }
+
+  private void requireFit() {
+    int columns = partitioning.columnIds().size();
+    PartitionBound.Remainder remainder = bound.remainder();
+    boolean fits =
+        remainder != null
+            ? partitioning.byHash() && remainder.value() < remainder.modulus()
+            : bound.values() == null
+                ? !partitioning.byHash()
+                : bound.to() == null
+                    ? partitioning.byList()
+                    : partitioning.byRange()
+                        && size(bound.to()) == columns
+                        && size(bound.values()) == columns;
+    if (!fits) {
+      throw StatementErrors.at(
+          bound,
+          SqlState.INVALID_TABLE_DEFINITION,
+          "this is no bound for a partition of " + parent.name(),
+          partitioning.byList()
+              ? "write FOR VALUES IN (...)"
+              : partitioning.byHash()
+                  ? "write FOR VALUES WITH (MODULUS m, REMAINDER r) with r below m"
+                  : "write FOR VALUES FROM (...) TO (...) with a value for each column of its key");
+    }
+    if (remainder != null
+        && partitioning.partitions().stream()
+            .mapToInt(other -> Integer.parseInt(other.values().getFirst()))
+            .anyMatch(
+                other -> other % remainder.modulus() != 0 && remainder.modulus() % other != 0)) {
+      throw StatementErrors.at(
+          bound,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "each modulus must be a factor of the larger ones");
     }
   }
 
@@ -89,6 +114,12 @@ final class PartitionBounds {
   }
 
   private Partition partition(List<String> all) {
+    if (bound.remainder() instanceof PartitionBound.Remainder remainder) {
+      return new Partition(
+          viewId,
+          List.of(Integer.toString(remainder.modulus()), Integer.toString(remainder.value())),
+          List.of());
+    }
     int first = size(bound.values());
     return new Partition(viewId, all.subList(0, first), all.subList(first, all.size()));
   }
@@ -99,7 +130,7 @@ final class PartitionBounds {
    * @param stray a query for rows that are in the way, or null
    */
   String valuesSql(@Nullable String stray) {
-    PartitionConditions conditions = new PartitionConditions(table);
+    PartitionConditions conditions = new PartitionConditions(parent.table(), partitioning);
     StringJoiner items = new StringJoiner(", ", "SELECT ", "");
     items.add(
         "CASE WHEN %s THEN 'empty' WHEN %s THEN 'overlaps' WHEN %s THEN 'stray' END"
@@ -124,7 +155,7 @@ final class PartitionBounds {
           wrong.equals("stray") ? SqlState.CHECK_VIOLATION : SqlState.INVALID_OBJECT_DEFINITION,
           switch (wrong) {
             case "empty" -> "the range is empty: FROM must come before TO";
-            case "overlaps" -> "the bound overlaps that of another partition of " + table.name();
+            case "overlaps" -> "the bound overlaps that of another partition of " + parent.name();
             default -> stray;
           });
     }

@@ -1,57 +1,62 @@
 package io.phenixdb.planner.ddl.schema;
 
-import io.phenixdb.parser.ddl.CreateTable;
-import io.phenixdb.parser.ddl.LikeTable;
+import io.phenixdb.parser.ddl.TableConstraint;
+import io.phenixdb.parser.ddl.alter.AddConstraint;
+import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
+import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
-import io.phenixdb.planner.ddl.table.CreateTablePlanner;
+import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TABLE ... PARTITION OF, ATTACH PARTITION and DETACH PARTITION. Used once. */
 public final class PartitionPlanner {
   private final DdlScope scope;
   private final PartitionStatement statement;
+  private final PartitionedRelation parent;
   private final TableDefinition table;
+  private final Partitioning level;
 
   /** Plans a statement; 42809 when its table has no PARTITION BY. */
   public PartitionPlanner(DdlScope scope, PartitionStatement statement) {
     this.scope = scope;
     this.statement = statement;
-    this.table = scope.names().table(statement.table());
-    if (table.partitioning() == null) {
+    this.parent = PartitionedRelation.of(statement.table(), scope);
+    this.table = parent.table();
+    Partitioning partitioning = parent.partitioning();
+    if (partitioning == null) {
       throw StatementErrors.at(
           statement.table(),
           SqlState.WRONG_OBJECT_TYPE,
-          "table " + table.name() + " is not partitioned",
+          "table " + parent.name() + " is not partitioned",
           "create it with PARTITION BY RANGE (column)");
     }
+    this.level = partitioning;
   }
 
   /** The statement's command. */
@@ -64,34 +69,89 @@ public final class PartitionPlanner {
   }
 
   private Command create() {
-    QualifiedName name = scope.names().created(statement.name());
+    QualifiedName name =
+        statement.creation().temporary()
+            ? scope.names().createdTemporary(statement.name())
+            : scope.names().created(statement.name());
     if (statement.action() == PartitionStatement.Action.CREATE_IF_ABSENT
         && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
     scope.requireFree(statement.name(), name);
+    requireSameLifetime(name);
+    Command created = created(name);
+    List<Function<DdlScope, Command>> stages = new ArrayList<>();
+    stages.add(_ -> created);
+    for (SqlNode constraint : statement.creation().constraints()) {
+      stages.add(
+          AlterTablePlanner.stage(
+              Trees.name(name),
+              constraint instanceof SqlIdentifier column
+                  ? new SetColumnNotNull(column.getParserPosition(), column, true)
+                  : new AddConstraint(
+                      constraint.getParserPosition(), (TableConstraint) constraint)));
+    }
+    return scope.inStages(statement.title(), stages);
+  }
+
+  private Command created(QualifiedName name) {
     PartitionBounds bounds = bounds();
+    PartitionClause clause = statement.creation().partitioning();
+    Partitioning own = clause == null ? null : PartitionKeys.plan(clause, table, scope);
+    requireRoom(own);
+    List<Integer> order = parent.view() == null ? List.of() : parent.path().getLast().columnOrder();
+    String taken = inDefault(bounds.written());
     return new Command.InSteps(
         statement.title(),
-        bounds.valuesSql(inDefault(bounds.written())),
+        bounds.valuesSql(taken),
         row -> {
           Partition partition =
-              bounds.computed(row, "the default partition has rows within the bound");
+              bounds
+                  .computed(row, "the default partition has rows within the bound")
+                  .with(own)
+                  .withColumnOrder(order);
           List<CatalogChange> changes = Partitions.changes(with(partition), scope.catalog());
-          changes.add(created(partition, name));
+          changes.add(view(partition, name));
           return List.of(DdlScope.changed(statement.title(), changes));
         });
   }
 
+  private void requireSameLifetime(QualifiedName name) {
+    String temporary = scope.context().temporarySchema();
+    if (name.schema().equals(temporary) != table.name().schema().equals(temporary)) {
+      throw StatementErrors.at(
+          statement.name(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "a table and its partitions are all temporary or all permanent");
+    }
+  }
+
+  /** A table with an interval may have rows within the bound that a new level has no place for. */
+  private void requireRoom(@Nullable Partitioning own) {
+    if (own != null && level.widthSql() != null) {
+      throw StatementErrors.unsupported(
+          statement, "the partitions of a table with an interval cannot be partitioned", null);
+    }
+  }
+
   private PartitionBounds bounds() {
-    return new PartitionBounds(Objects.requireNonNull(statement.bound()), table, scope.newId());
+    return new PartitionBounds(Objects.requireNonNull(statement.bound()), parent, scope);
+  }
+
+  /** What is true for the rows of a new partition alone. */
+  private String condition(Partition partition) {
+    return "("
+        + parent.condition()
+        + ") AND ("
+        + new PartitionConditions(table, level).of(partition)
+        + ")";
   }
 
   /** A query for the rows of the default partition that a new one would take; null without one. */
   private @Nullable String inDefault(Partition partition) {
-    boolean hasDefault =
-        Partitions.partitioning(table).partitions().stream().anyMatch(p -> p.values().isEmpty());
-    return hasDefault ? rows(table.name(), new PartitionConditions(table).of(partition)) : null;
+    return level.partitions().stream().anyMatch(Partition::isDefault)
+        ? rows(table.name(), condition(partition))
+        : null;
   }
 
   private static String rows(QualifiedName of, String condition) {
@@ -99,60 +159,56 @@ public final class PartitionPlanner {
   }
 
   private TableDefinition with(Partition partition) {
-    List<Partition> all = new ArrayList<>(Partitions.partitioning(table).partitions());
-    all.add(partition);
-    return Partitions.with(table, all);
+    return parent.with(
+        level.with(Stream.concat(level.partitions().stream(), Stream.of(partition)).toList()));
   }
 
-  private CatalogChange created(Partition partition, QualifiedName name) {
+  private CatalogChange view(Partition partition, QualifiedName name) {
     return new CatalogChange.CreateView(PartitionViews.of(with(partition), partition, name), false);
   }
 
   /** The rows move into the table, and a view takes the place of the one that they were in. */
   private Command attach() {
     TableDefinition other = scope.names().filledByUsers(statement.name());
-    if (!shape(other).equals(shape(table)) || other.partitioning() != null) {
-      throw StatementErrors.at(
-          statement.name(),
-          SqlState.DATATYPE_MISMATCH,
-          "a partition has the columns of " + table.name() + ", and no partitions of its own");
-    }
-    AttachedTable attached = new AttachedTable(scope, other, table);
-    attached.requireNothingLost(statement.name());
+    requireSameLifetime(other.name());
+    AttachedTable attached = new AttachedTable(scope, other, parent);
+    attached.requireFit(statement.name());
+    requireRoom(other.partitioning());
     PartitionBounds bounds = bounds();
-    String condition = new PartitionConditions(table).of(bounds.written());
-    String outside = rows(other.name(), "(" + condition + ") IS NOT TRUE");
+    String outside = rows(other.name(), "(" + condition(bounds.written()) + ") IS NOT TRUE");
     String taken = inDefault(bounds.written());
     DropSet drops = new DropSet(scope, false);
     drops.add(other);
-    List<CatalogChange> dropped = drops.changes(statement);
+    // The views of its own partitions stay, and are pointed to the table.
+    List<CatalogChange> dropped =
+        drops.changes(statement).stream()
+            .filter(change -> !(change instanceof CatalogChange.DropView))
+            .toList();
     return new Command.InSteps(
         statement.title(),
         bounds.valuesSql(taken == null ? outside : outside + " UNION ALL " + taken),
         row -> {
           Partition partition =
-              bounds.computed(
-                  row, "its rows are not all within the bound, or the default partition has such");
+              attached.as(
+                  bounds.computed(
+                      row,
+                      "its rows are not all within the bound, or the default partition has such"));
+          List<CatalogChange> views =
+              new ArrayList<>(PartitionViews.changes(with(partition), scope.catalog()));
+          views.add(view(partition, other.name()));
           return List.of(
               new Command.ChangeAndFill(
-                  Partitions.changes(with(partition), scope.catalog()),
+                  List.of(new CatalogChange.AlterTable(with(partition))),
                   List.of(copying(other.name(), table.name())),
                   dropped),
-              new Command.ChangeCatalog(
-                  statement.title(), List.of(created(partition, other.name())), attached.notice()));
+              new Command.ChangeCatalog(statement.title(), views, attached.notice()));
         });
-  }
-
-  private static Map<String, DataType> shape(TableDefinition table) {
-    return table.columns().stream()
-        .filter(column -> !column.isHidden())
-        .collect(Collectors.toMap(ColumnDefinition::name, ColumnDefinition::type));
   }
 
   private String copying(QualifiedName from, QualifiedName to) {
     String columns =
-        table.columns().stream()
-            .filter(column -> !column.isHidden() && !column.isGenerated())
+        table.visibleColumns().stream()
+            .filter(column -> !column.isGenerated())
             .map(column -> Identifiers.text(column.name()))
             .collect(Collectors.joining(", "));
     return "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s"
@@ -161,49 +217,33 @@ public final class PartitionPlanner {
 
   /** The rows move into a table that takes the place of the view. */
   private Command detach() {
-    ViewDefinition view = scope.names().find(statement.name(), scope.catalog()::view);
-    Partition partition = view == null ? null : Partitions.partitioning(table).ofView(view.id());
-    if (view == null || partition == null) {
+    PartitionedRelation partition = PartitionedRelation.partition(statement.name(), scope);
+    if (partition == null
+        || level.partitions().stream().noneMatch(each -> each.viewId() == partition.id())) {
       throw StatementErrors.at(
           statement.name(),
           SqlState.UNDEFINED_TABLE,
-          "\"" + CatalogNames.text(statement.name()) + "\" is no partition of " + table.name());
+          "\"" + CatalogNames.text(statement.name()) + "\" is no partition of " + parent.name());
     }
-    Set<LikeTable.Part> copied = EnumSet.complementOf(EnumSet.of(LikeTable.Part.IDENTITY));
-    CreateTable like =
-        CreateTable.of(
-            SqlParserPos.ZERO,
-            Trees.name(view.name()),
-            SqlNodeList.of(new LikeTable(SqlParserPos.ZERO, Trees.name(table.name()), copied)));
-    String condition = new PartitionConditions(table).of(partition);
-    List<CatalogChange> changes =
-        Partitions.changes(Partitions.without(table, Set.of(view.id())), scope.catalog());
+    DetachedTable detached = new DetachedTable(scope, partition);
+    DropSet indexes = new DropSet(scope, false);
+    indexes.addIndexes(partition);
     List<Command> steps =
         List.of(
-            DdlScope.changed(statement.title(), List.of(new CatalogChange.DropView(view.id()))),
-            withForeignKeys(new CreateTablePlanner(scope).fromColumns(like, view.name())),
+            DdlScope.changed(statement.title(), detached.creation()),
             new Command.ChangeAndFill(
-                List.of(), List.of(copying(table.name(), view.name()) + " WHERE " + condition)),
+                List.of(),
+                List.of(
+                    copying(table.name(), partition.name()) + " WHERE " + partition.condition())),
             new Command.Truncate(
-                List.of(), List.of(), List.of(Partitions.rows(statement, table, view.id(), scope))),
-            DdlScope.changed(statement.title(), changes));
-    return new Command.InSteps(statement.title(), null, values -> steps);
-  }
-
-  /** A detached table keeps the foreign keys to other tables, as in PostgreSQL. */
-  private Command withForeignKeys(Command create) {
-    List<CatalogChange> changes = new ArrayList<>();
-    for (CatalogChange change : ((Command.ChangeCatalog) create).changes()) {
-      if (change instanceof CatalogChange.CreateTable created) {
-        TableDraft draft = new TableDraft(created.table());
-        table.foreignKeys().stream()
-            .filter(key -> key.referencedTableId() != table.id())
-            .forEach(draft.foreignKeys::add);
-        changes.add(new CatalogChange.CreateTable(draft.definition()));
-      } else {
-        changes.add(change);
-      }
-    }
-    return DdlScope.changed(statement.title(), changes);
+                List.of(),
+                List.of(),
+                List.of(Partitions.rows(statement, table, partition.id(), scope))),
+            DdlScope.changed(statement.title(), indexes.changes(statement)));
+    return scope.inStages(
+        statement.title(),
+        List.of(
+            _ -> new Command.InSteps(statement.title(), null, _ -> steps),
+            now -> DdlScope.changed(statement.title(), detached.completion(now.catalog()))));
   }
 }

@@ -5,7 +5,7 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.time.PartitionConditions;
@@ -50,11 +50,20 @@ public final class Partitions {
     }
   }
 
-  /** The rows of the partition of a name; null for other names. */
-  public static Command.@Nullable SomeRows rows(SqlIdentifier name, DdlScope scope) {
-    TableDefinition table = tableOf(name, scope);
-    ViewDefinition view = scope.names().find(name, scope.catalog()::view);
-    return table == null || view == null ? null : rows(name, table, view.id(), scope);
+  /**
+   * The rows of the partition of a name; null for other names.
+   *
+   * @param cascade whether the tables that refer to them are emptied too
+   */
+  public static Command.@Nullable SomeRows rows(
+      SqlIdentifier name, boolean cascade, DdlScope scope) {
+    PartitionedRelation partition = PartitionedRelation.partition(name, scope);
+    if (partition == null) {
+      return null;
+    }
+    return cascade
+        ? rows(partition.table(), partition.id())
+        : rows(name, partition.table(), partition.id(), scope);
   }
 
   /**
@@ -75,42 +84,35 @@ public final class Partitions {
             "DELETE its rows, which does what the key says; or drop the key first");
       }
     }
-    Partition partition = Objects.requireNonNull(partitioning(table).ofView(viewId));
+    return rows(table, viewId);
+  }
+
+  private static Command.SomeRows rows(TableDefinition table, long viewId) {
     return new Command.SomeRows(
         table,
         "SELECT \"$row_id\" FROM %s WHERE %s"
             .formatted(
-                ObjectText.name(table.name()), new PartitionConditions(table).of(partition)));
+                ObjectText.name(table.name()), new PartitionConditions(table).within(viewId)));
   }
 
   static Partitioning partitioning(TableDefinition table) {
     return Objects.requireNonNull(table.partitioning());
   }
 
-  /** A table with other partitions. */
-  static TableDefinition with(TableDefinition table, List<Partition> partitions) {
-    TableDraft draft = new TableDraft(table);
-    draft.partitioning = partitioning(table).with(partitions);
-    return draft.definition();
-  }
-
   /** A table without the partitions of some views. */
   static TableDefinition without(TableDefinition table, Set<Long> viewIds) {
-    return with(
-        table,
-        partitioning(table).partitions().stream()
-            .filter(partition -> !viewIds.contains(partition.viewId()))
-            .toList());
+    return PartitionedRelation.withAll(table, partitioning(table).without(viewIds));
   }
 
-  /** A table's new definition, and that of the partition which has what no other has. */
+  /** A table's new definition, and those of the default partitions, which follow from it. */
   static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
     for (ViewDefinition view : catalog.views().values()) {
-      if (partitioning(table).ofView(view.id()) instanceof Partition rest
-          && rest.values().isEmpty()) {
+      List<Partition> path = partitioning(table).path(view.id());
+      if (path.stream().anyMatch(Partition::isDefault)) {
         changes.add(
-            new CatalogChange.CreateView(PartitionViews.of(table, rest, view.name()), true));
+            new CatalogChange.CreateView(
+                PartitionViews.of(table, path.getLast(), view.name()), true));
       }
     }
     return changes;
@@ -134,7 +136,10 @@ public final class Partitions {
     for (long viewId : viewIds) {
       TableDefinition table = scope.catalog().partitioned(viewId);
       if (table != null && tables.get(table.id()) instanceof TableDefinition staying) {
-        rows.add(rows(place, table, viewId, scope));
+        List<Partition> path = partitioning(table).path(viewId);
+        if (path.size() == 1 || !viewIds.contains(path.get(path.size() - 2).viewId())) {
+          rows.add(rows(place, table, viewId, scope));
+        }
         losing.add(staying);
       }
     }

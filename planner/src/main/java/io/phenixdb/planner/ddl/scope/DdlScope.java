@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
@@ -90,11 +88,6 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
         throw PlanningErrors.translate(e);
       }
     };
-  }
-
-  /** A name with its schema, for a statement that the planner builds. */
-  public static SqlIdentifier identifier(QualifiedName name) {
-    return new SqlIdentifier(List.of(name.schema(), name.name()), SqlParserPos.ZERO);
   }
 
   /** Whether an index of any kind has a name. */

@@ -97,8 +97,9 @@ public final class Dependencies {
     Set<ViewDefinition> result = new LinkedHashSet<>();
     views()
         .forEach((view, text) -> {
-          boolean all = text.names().contains("") && !same.contains(view.name());
-          if (!Collections.disjoint(text.relations(), same)
+          boolean all = text.names().contains("");
+          if (!same.contains(view.name())
+              && !Collections.disjoint(text.relations(), same)
               && (all || text.names().contains(column))) {
             result.add(view);
           }

@@ -10,9 +10,9 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.ShownResults;
-import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.file.FileOption;
 import io.phenixdb.planner.file.FileOptions;
@@ -20,7 +20,6 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -105,11 +104,12 @@ public final class CopyPlanner {
     }
     SqlNode file = statement.file();
     SqlIdentifier name = (SqlIdentifier) statement.source();
-    TableDefinition whole = Partitions.tableOf(name, scope);
-    TableDefinition table = whole != null ? whole : scope.names().filledByUsers(name);
+    PartitionedRelation partition = PartitionedRelation.partition(name, scope);
+    TableDefinition table =
+        partition != null ? partition.table() : scope.names().filledByUsers(name);
     return new Command.CopyFrom(
         table,
-        columns(table, statement),
+        columns(partition == null ? new PartitionedRelation(table, null) : partition, statement),
         statement.columns() != null,
         file == null ? null : file(file),
         statement.data(),
@@ -121,20 +121,16 @@ public final class CopyPlanner {
    * The columns of a file: those listed, or all but generated columns and GENERATED ALWAYS
    * identities, which take no values from outside.
    */
-  private static List<Integer> columns(TableDefinition table, CopyStatement statement) {
+  private static List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
+    TableDefinition table = relation.table();
     SqlNodeList listed = statement.columns();
     if (listed != null) {
       return CatalogNames.columns(table, listed);
     }
-    List<Integer> columns = new ArrayList<>();
-    List<ColumnDefinition> all = table.columns();
-    for (int i = 0; i < all.size(); i++) {
-      ColumnDefinition column = all.get(i);
-      if (column.identity() != IdentityKind.ALWAYS && !column.isGenerated() && !column.isHidden()) {
-        columns.add(i);
-      }
-    }
-    return columns;
+    return relation.columns().stream()
+        .filter(column -> column.identity() != IdentityKind.ALWAYS && !column.isGenerated())
+        .map(column -> table.ordinalOf(column.id()))
+        .toList();
   }
 
   private SqlNode tableQuery(CopyStatement statement) {
@@ -143,7 +139,7 @@ public final class CopyPlanner {
     SqlNodeList listed = statement.columns();
     List<String> columns = new ArrayList<>();
     if (table != null) {
-      List<Integer> ordinals = columns(table, statement);
+      List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement);
       ordinals.forEach(i -> columns.add(table.columns().get(i).name()));
     } else if (listed != null) {
       listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));

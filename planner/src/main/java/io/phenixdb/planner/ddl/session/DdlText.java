@@ -3,6 +3,7 @@ package io.phenixdb.planner.ddl.session;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.tiering.TierAge;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Catalog;
@@ -14,7 +15,6 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
-import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -122,13 +122,7 @@ public final class DdlText {
   }
 
   private static String partitioning(TableDefinition table) {
-    Partitioning partitioning = table.partitioning();
-    if (partitioning == null) {
-      return "";
-    }
-    return (partitioning.byList() ? " PARTITION BY LIST (" : " PARTITION BY RANGE (")
-        + String.join(", ", new PartitionConditions(table).key())
-        + (partitioning.widthSql() == null ? ")" : ") " + partitioning.widthSql());
+    return table.partitioning() == null ? "" : new PartitionConditions(table).clause();
   }
 
   /** The REFRESH clause with a blank before it; empty for none. */
@@ -199,6 +193,16 @@ public final class DdlText {
         + ", "
         + Identifiers.text(time.name())
         + " WITHOUT OVERLAPS)";
+  }
+
+  /** A check as a constraint. */
+  public static String check(CheckDefinition check) {
+    return "CONSTRAINT "
+        + Identifiers.text(check.name())
+        + " CHECK ("
+        + check.sql()
+        + ")"
+        + (check.notValid() ? " NOT VALID" : "");
   }
 
   /** A foreign key as a constraint. */
@@ -275,14 +279,8 @@ public final class DdlText {
 
   /** {@code CREATE VIEW}. */
   public String of(ViewDefinition view) {
-    if (catalog.partitioned(view.id()) instanceof TableDefinition table
-        && Objects.requireNonNull(table.partitioning()).ofView(view.id())
-            instanceof Partitioning.Partition partition) {
-      return "CREATE TABLE %s PARTITION OF %s %s"
-          .formatted(
-              ObjectText.name(view.name()),
-              ObjectText.name(table.name()),
-              PartitionConditions.text(partition));
+    if (catalog.partitioned(view.id()) instanceof TableDefinition table) {
+      return new PartitionText(new PartitionedRelation(table, view), catalog).withConstraints();
     }
     String columns =
         view.columnNames().isEmpty()

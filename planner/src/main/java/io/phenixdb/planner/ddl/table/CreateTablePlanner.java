@@ -16,13 +16,10 @@ import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.OnCommit;
-import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +55,15 @@ public final class CreateTablePlanner {
   public Command fromColumns(CreateTable statement, QualifiedName name) {
     TableDraft draft = new TableDraft(scope.newId(), name);
     List<CatalogChange> changes = schema(statement);
-    LikePlanner models = new LikePlanner(scope, draft);
-    Map<LikeTable, Integer> firstColumns = new LinkedHashMap<>();
+    List<LikePlanner> models = new ArrayList<>();
     for (SqlNode element : statement.clauses().elements()) {
       switch (element) {
         case ColumnDefinition column ->
             columns.append(draft, column, draft.columns.size(), changes);
-        case LikeTable like -> firstColumns.put(like, models.addColumns(like, changes));
+        case LikeTable like -> {
+          models.add(new LikePlanner(scope, draft, like));
+          models.getLast().addColumns(changes);
+        }
         default -> {} // constraints, once the columns are there
       }
     }
@@ -76,7 +75,7 @@ public final class CreateTablePlanner {
     }
     constraints.addConditions(draft, ofTable(statement), null);
     List<CatalogChange> after = new ArrayList<>();
-    firstColumns.forEach((like, first) -> models.addConstraints(like, first, after));
+    models.forEach(model -> model.addConstraints(after));
     addPartitioning(draft, statement);
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
@@ -118,27 +117,16 @@ public final class CreateTablePlanner {
     }
   }
 
-  private static void addPartitioning(TableDraft draft, CreateTable statement) {
+  private void addPartitioning(TableDraft draft, CreateTable statement) {
     PartitionClause clause = statement.clauses().partitioning();
     if (clause == null) {
       return;
     }
-    List<Integer> key = CatalogNames.columns(draft.definition(), clause.columns());
-    if (statement.temporary() || statement.query() != null) {
+    if (onCommit(statement) == OnCommit.DROP || statement.query() != null) {
       throw StatementErrors.unsupported(
-          clause, "temporary tables and those of a query cannot have partitions", null);
+          clause, "a table of a query or with ON COMMIT DROP cannot have partitions", null);
     }
-    if (clause.byList() && (key.size() > 1 || clause.width() != null)) {
-      throw StatementErrors.at(
-          clause, SqlState.INVALID_OBJECT_DEFINITION, "PARTITION BY LIST takes one column alone");
-    }
-    SqlNode width = clause.width();
-    draft.partitioning =
-        new Partitioning(
-            key.stream().map(ordinal -> draft.columns.get(ordinal).id()).toList(),
-            clause.byList(),
-            width == null ? null : CanonicalText.of(width),
-            List.of());
+    draft.partitioning = PartitionKeys.plan(clause, draft.definition(), scope);
   }
 
   private static void addTiering(TableDraft draft, CreateTable statement) {

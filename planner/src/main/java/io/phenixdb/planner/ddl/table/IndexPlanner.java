@@ -9,9 +9,12 @@ import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -23,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE INDEX over columns and expressions, of all rows or of some. */
@@ -54,6 +58,10 @@ public final class IndexPlanner {
 
   /** Plans CREATE INDEX. */
   public Command plan(CreateIndex statement) {
+    if (PartitionedRelation.partition(statement.clauses().table(), scope)
+        instanceof PartitionedRelation partition) {
+      return plan(partial(statement, partition));
+    }
     CreateIndex.Clauses clauses = statement.clauses();
     TableDefinition table = scope.names().table(clauses.table());
     String method = clauses.method() == null ? "" : CatalogNames.last(clauses.method());
@@ -102,6 +110,41 @@ public final class IndexPlanner {
     return columns.added().isEmpty()
         ? DdlScope.changed(statement.title(), changes)
         : new Command.ChangeAndFill(changes, List.of(filling(table, columns.added())));
+  }
+
+  /** The index of a partition is a partial one of its table. */
+  private CreateIndex partial(CreateIndex statement, PartitionedRelation partition) {
+    CreateIndex.Clauses clauses = statement.clauses();
+    if (clauses.where() != null
+        || partition.path().stream().anyMatch(Partitioning.Partition::isDefault)) {
+      throw StatementErrors.unsupported(
+          statement,
+          "a default partition has no indexes, and no partition has partial ones",
+          "create the index on " + partition.table().name());
+    }
+    List<String> words =
+        statement.columns().stream()
+            .map(column ->
+                column.expression() instanceof SqlIdentifier name
+                    ? CatalogNames.last(name)
+                    : "expr")
+            .toList();
+    String free =
+        Naming.free(
+            Naming.joined(partition.name().name(), words, "idx"),
+            name -> scope.isIndex(new QualifiedName(partition.table().name().schema(), name)));
+    return new CreateIndex(
+        statement.getParserPosition(),
+        new CreateIndex.Clauses(
+            clauses.name() == null ? new SqlIdentifier(free, SqlParserPos.ZERO) : clauses.name(),
+            Trees.name(partition.table().name()),
+            clauses.unique(),
+            clauses.ifNotExists(),
+            clauses.method(),
+            clauses.columns(),
+            clauses.include(),
+            clauses.options(),
+            StoredSql.expression(partition.condition())));
   }
 
   /** Whether an index of the method gin is over one JSON value or array. */

@@ -17,8 +17,10 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,33 +32,69 @@ import org.jspecify.annotations.Nullable;
 final class LikePlanner {
   private final DdlScope scope;
   private final TableDraft draft;
-  private final Set<String> indexNames = new HashSet<>();
+  private final LikeTable like;
+  private final PartitionedRelation source;
+  private final TableDefinition model;
 
-  LikePlanner(DdlScope scope, TableDraft draft) {
+  /** Ordinals in the draft by those in the model. */
+  private final Map<Integer, Integer> ordinals = new HashMap<>();
+
+  /** Plans one LIKE, which may name a partition. */
+  LikePlanner(DdlScope scope, TableDraft draft, LikeTable like) {
     this.scope = scope;
     this.draft = draft;
+    this.like = like;
+    this.source = PartitionedRelation.of(like.table(), scope);
+    this.model = source.table();
+    new AccessCheck(scope.context()).require(Privilege.SELECT, model);
   }
 
   /**
    * Appends the columns.
    *
    * @param changes receives the creation of sequences
-   * @return the ordinal in the draft of the model's first column
    */
-  int addColumns(LikeTable like, List<CatalogChange> changes) {
-    TableDefinition model = model(like);
-    int first = draft.columns.size();
-    for (ColumnDefinition column : model.columns()) {
+  void addColumns(List<CatalogChange> changes) {
+    Set<ColumnDefinition> columns = new LinkedHashSet<>(source.columns());
+    if (like.includes(Part.INDEXES)) {
+      model.keys().stream()
+          .filter(this::isConstraint)
+          .forEach(
+              key -> key.columns().forEach(ordinal -> columns.add(model.columns().get(ordinal))));
+      indexes()
+          .forEach(index ->
+              columns(index).forEach(ordinal -> columns.add(model.columns().get(ordinal))));
+    }
+    for (ColumnDefinition column : columns) {
       if (!column.isHidden()) {
         ColumnPlanner.requireNewName(draft, like, column.name());
       }
-      draft.columns.add(copy(like, plain(model, column), changes));
+      ordinals.put(model.ordinalOf(column.id()), draft.columns.size());
+      draft.columns.add(
+          copy(plain(ColumnChanges.nullable(column, source.isNullable(column))), changes));
     }
-    return first;
+  }
+
+  private boolean isConstraint(KeyDefinition key) {
+    return scope.catalog().index(new QualifiedName(model.name().schema(), key.name())) == null;
+  }
+
+  /** The indexes over all rows of the source, or over those that meet a condition of the user's. */
+  private List<IndexDefinition> indexes() {
+    return scope.catalog().indexesOf(model.id()).stream()
+        .filter(index -> source.inherits(index) || !source.isOfAnyPartition(index))
+        .toList();
+  }
+
+  /** The columns of an index, without the bound of a partition. */
+  private List<Integer> columns(IndexDefinition index) {
+    return source.inherits(index)
+        ? index.columns().subList(0, index.columns().size() - 1)
+        : index.columns();
   }
 
   /** The new table keeps no history because its model does: times of rows are like any others. */
-  private ColumnDefinition plain(TableDefinition model, ColumnDefinition column) {
+  private ColumnDefinition plain(ColumnDefinition column) {
     if (SystemVersioning.words(model, column) == null) {
       return column;
     }
@@ -65,14 +103,7 @@ final class LikePlanner {
         : ColumnChanges.nullable(ColumnChanges.generated(column, null), true);
   }
 
-  private TableDefinition model(LikeTable like) {
-    TableDefinition model = scope.names().table(like.table());
-    new AccessCheck(scope.context()).require(Privilege.SELECT, model);
-    return model;
-  }
-
-  private ColumnDefinition copy(
-      LikeTable like, ColumnDefinition column, List<CatalogChange> changes) {
+  private ColumnDefinition copy(ColumnDefinition column, List<CatalogChange> changes) {
     SequenceDefinition sequence = like.includes(Part.IDENTITY) ? sequence(column) : null;
     if (sequence != null) {
       changes.add(new CatalogChange.CreateSequence(sequence));
@@ -113,13 +144,11 @@ final class LikePlanner {
   /**
    * Adds the constraints and indexes that the text includes.
    *
-   * @param first the ordinal of the model's first column
    * @param after receives what must be created after the table
    */
-  void addConstraints(LikeTable like, int first, List<CatalogChange> after) {
-    TableDefinition model = model(like);
+  void addConstraints(List<CatalogChange> after) {
     if (like.includes(Part.CONSTRAINTS)) {
-      for (CheckDefinition check : model.checks()) {
+      for (CheckDefinition check : source.checks()) {
         String name = Naming.free(check.name(), draft::isConstraint);
         draft.checks.add(new CheckDefinition(name, check.sql()));
       }
@@ -131,24 +160,21 @@ final class LikePlanner {
     if (primaryKey != null && draft.primaryKey == null) {
       String name =
           Naming.free(Naming.joined(draft.name.name(), List.of(), "pkey"), draft::isConstraint);
-      draft.primaryKey = new KeyDefinition(name, moved(primaryKey.columns(), first));
+      draft.primaryKey = new KeyDefinition(name, moved(primaryKey.columns()));
     }
     for (KeyDefinition key : model.uniqueKeys()) {
-      if (scope.catalog().index(new QualifiedName(model.name().schema(), key.name())) == null) {
-        List<Integer> columns = moved(key.columns(), first);
+      if (isConstraint(key)) {
+        List<Integer> columns = moved(key.columns());
         String name =
             Naming.free(
                 Naming.joined(draft.name.name(), draft.names(columns), "key"), draft::isConstraint);
         draft.uniqueKeys.add(new KeyDefinition(name, columns));
       }
     }
-    for (IndexDefinition index : scope.catalog().indexesOf(model.id())) {
-      addIndex(index, model, first, after);
-    }
+    indexes().forEach(index -> addIndex(index, after));
   }
 
-  private void addIndex(
-      IndexDefinition index, TableDefinition model, int first, List<CatalogChange> after) {
+  private void addIndex(IndexDefinition index, List<CatalogChange> after) {
     List<String> words = new ArrayList<>();
     index
         .keyColumns(model)
@@ -157,10 +183,12 @@ final class LikePlanner {
         Naming.free(
             Naming.joined(draft.name.name(), words, "idx"),
             free ->
-                indexNames.contains(free)
+                after.stream()
+                        .anyMatch(change ->
+                            change instanceof CatalogChange.CreateIndex other
+                                && other.index().name().name().equals(free))
                     || scope.isIndex(new QualifiedName(draft.name.schema(), free)));
-    indexNames.add(name);
-    List<Integer> columns = moved(index.columns(), first);
+    List<Integer> columns = moved(columns(index));
     if (index.unique()) {
       draft.uniqueKeys.add(new KeyDefinition(name, columns));
     }
@@ -174,7 +202,7 @@ final class LikePlanner {
                 index.unique())));
   }
 
-  private static List<Integer> moved(List<Integer> ordinals, int first) {
-    return ordinals.stream().map(ordinal -> Objects.requireNonNull(ordinal) + first).toList();
+  private List<Integer> moved(List<Integer> inModel) {
+    return inModel.stream().map(ordinal -> Objects.requireNonNull(ordinals.get(ordinal))).toList();
   }
 }

@@ -23,7 +23,9 @@ public final class PartitionViews {
       TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
     String query =
         "SELECT * FROM %s WHERE %s"
-            .formatted(ObjectText.name(table.name()), new PartitionConditions(table).of(partition));
+            .formatted(
+                ObjectText.name(table.name()),
+                new PartitionConditions(table).within(partition.viewId()));
     return new ViewDefinition(
         partition.viewId(),
         name,
