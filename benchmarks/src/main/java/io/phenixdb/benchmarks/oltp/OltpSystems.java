@@ -2,7 +2,9 @@ package io.phenixdb.benchmarks.oltp;
 
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
+import io.phenixdb.benchmarks.measure.Ratios;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
@@ -10,6 +12,8 @@ import io.phenixdb.benchmarks.suite.Workbench;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a benchmark on one system after the other, each with its data in files. Servers have a
@@ -27,8 +31,12 @@ final class OltpSystems {
     List<Measurement> on(SqlEngine engine) throws Exception;
   }
 
-  /** The measurements of all systems that are wanted, by name. */
-  static List<Measurement> measure(Workbench bench, Run run) throws Exception {
+  /**
+   * The measurements of all systems that are wanted, by name.
+   *
+   * @param goal gives the goal of the server's figure divided by PostgreSQL's, or null
+   */
+  static List<Measurement> measure(Workbench bench, Run run, Function<Measurement, @Nullable Goal> goal) throws Exception {
     List<Measurement> measurements = new ArrayList<>();
     if (bench.wants(SERVER)) {
       List<String> flags =
@@ -54,7 +62,8 @@ final class OltpSystems {
         measurements.addAll(run.on(waitingForLocks(engine)));
       }
     }
-    measurements.sort(Comparator.comparing(Measurement::name));
+    measurements.addAll(Ratios.of(measurements, SERVER, POSTGRES, goal));
+measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.oltp;
 
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Measurement;
+import io.phenixdb.benchmarks.measure.Ratios;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ public final class SysbenchBenchmark implements Benchmark {
 
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
-    return OltpSystems.measure(bench, engine -> measure(engine, bench));
+    return OltpSystems.measure(bench, engine -> measure(engine, bench), Ratios::noWorse);
   }
 
   private static List<Measurement> measure(SqlEngine engine, Workbench bench) throws Exception {

@@ -12,8 +12,10 @@ import io.phenixdb.benchmarks.graph.TwoHopBenchmark;
 import io.phenixdb.benchmarks.graph.WalkCountBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
+import io.phenixdb.benchmarks.oltp.InsertValuesBenchmark;
 import io.phenixdb.benchmarks.oltp.SysbenchBenchmark;
 import io.phenixdb.benchmarks.oltp.TpccBenchmark;
+import io.phenixdb.benchmarks.oltp.UnseenJoinBenchmark;
 import io.phenixdb.benchmarks.remote.ClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ManyConnectionsBenchmark;
 import io.phenixdb.benchmarks.remote.PgbenchBenchmark;
@@ -94,11 +96,12 @@ public final class BenchmarkSuites {
                 new ServerBenchmark(), new ManyConnectionsBenchmark(), new ServerStartBenchmark())),
         new BenchmarkSuite(
             "oltp",
-            "TPC-C and sysbench's loads, beside PostgreSQL, H2 and SQLite; key ranges and sustained updates",
+            "TPC-C, sysbench's loads and unseen statements, beside PostgreSQL, H2 and SQLite; key"
+ + " ranges and sustained updates",
             List.of(
                 new TpccBenchmark(),
                 new SysbenchBenchmark(),
-                new KeyRangeBenchmark(),
+                new UnseenJoinBenchmark(), new InsertValuesBenchmark(), new KeyRangeBenchmark(),
                 new SustainedUpdateBenchmark())),
         new BenchmarkSuite(
             "postgres",

@@ -4,6 +4,7 @@ import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
+import io.phenixdb.benchmarks.measure.Ratios;
 import io.phenixdb.benchmarks.measure.Sampling;
 import io.phenixdb.benchmarks.measure.Throughput;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
@@ -66,7 +67,8 @@ public final class YcsbBenchmark implements Benchmark {
         }
       }
     }
-    measurements.sort(Comparator.comparing(Measurement::name));
+    measurements.addAll(Ratios.of(measurements, SqlEngines.PHENIX, POSTGRES, Ratios::noLowerRate));
+measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
 
