@@ -359,12 +359,19 @@
       <replacevalue><![CDATA[|   LOOKAHEAD(1, { getToken(2).kind == LPAREN }) <EXISTS> { return SqlStdOperatorTable.EXISTS; }]]></replacevalue>
     </change-template>
 
-    <change-template why="ROW before a parenthesis is a row, no function.">
+    <change-template why="Columns skip the search through all kinds of expressions. ROW before a parenthesis is a row, no function.">
       <replacetoken><![CDATA[    LOOKAHEAD(2)
     e = AtomicRowExpression()
     {
         checkNonQueryExpression(exprContext);]]></replacetoken>
-      <replacevalue><![CDATA[    LOOKAHEAD(2, { getToken(1).kind != ROW || getToken(2).kind != LPAREN })
+      <replacevalue><![CDATA[    LOOKAHEAD({ columnAhead() })
+    e = ExpressionName()
+    {
+        checkNonQueryExpression(exprContext);
+        return e;
+    }
+|
+    LOOKAHEAD(2, { getToken(1).kind != ROW || getToken(2).kind != LPAREN })
     e = AtomicRowExpression()
     {
         checkNonQueryExpression(exprContext);]]></replacevalue>
@@ -739,6 +746,14 @@
     <change-template why="A subquery may lock its rows for the modification around it.">
       <replacetoken><![CDATA[e = OrderedQueryOrExpr(firstExprContext) { list.add(e); }]]></replacetoken>
       <replacevalue><![CDATA[e = OrderedQueryOrExpr(firstExprContext) e = InnerLockingClause(e) { list.add(e); }]]></replacevalue>
+    </change-template>
+
+    <change-template why="Dumps hold millions of rows of literals, which need not pass the grammar of expressions.">
+      <replacetoken><![CDATA[        // TODO jvs 8-Feb-2004: extra parentheses are accepted here as a hack]]></replacetoken>
+      <replacevalue><![CDATA[        LOOKAHEAD({ getToken(1).kind == LPAREN && literalItemAhead(2) })
+        valueList = RowBeginningWithLiteral() { s = Span.of(); }
+    |
+        // Extra parentheses are accepted here as a hack]]></replacevalue>
     </change-template>
 
     <change-template why="GROUP BY ALL: by every item of the select list that is no aggregate.">
@@ -1143,5 +1158,8 @@
     token = oldToken;
     jj_kind = kind;]]></replacevalue>
     </replace>
+    <!-- That replaces JavaCC's own record of lookaheads, which every parse would pay for. -->
+    <replaceregexp file="${parser.file}" encoding="UTF-8" match="new JJCalls\[\d+\]" replace="new JJCalls[0]"/>
+    <replaceregexp file="${parser.file}" encoding="UTF-8" flags="g" match="finally \{ jj_save\(\d+, xla\); \}|jj_rescan_token\(\);" replace=""/>
   </target>
 </project>

@@ -41,6 +41,39 @@ SqlNode InsertStatement() :
     }
 }
 
+SqlNodeList RowBeginningWithLiteral() :
+{
+    final List<SqlNode> items = new ArrayList<SqlNode>();
+    final Span s;
+    SqlNode item;
+}
+{
+    <LPAREN> { s = span(); }
+    item = LiteralItem() { items.add(item); }
+    (
+        <COMMA>
+        (
+            LOOKAHEAD({ literalItemAhead(1) }) item = LiteralItem()
+        |
+            item = Expression(ExprContext.ACCEPT_NONCURSOR)
+        |
+            item = Default()
+        )
+        { items.add(item); }
+    )*
+    <RPAREN>
+    { return new SqlNodeList(items, s.end(this)); }
+}
+
+SqlNode LiteralItem() :
+{
+    final SqlNode literal;
+}
+{
+    ( literal = NumericLiteral() | literal = StringLiteral() | literal = SpecialLiteral() )
+    { return literal; }
+}
+
 InsertStatement.Overriding Overriding() :
 {
 }

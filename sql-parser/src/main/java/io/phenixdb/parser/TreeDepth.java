@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,9 @@ final class TreeDepth {
             "join fewer tables or operators in one chain");
       }
       for (SqlNode child : children(entry.node())) {
-        if (child != null) {
+        if (child instanceof SqlLiteral && entry.depth() < MAX_DEPTH) {
+          deepest = Math.max(deepest, entry.depth() + 1); // VALUES may have millions of them.
+        } else if (child != null) {
           pending.push(new Entry(child, entry.depth() + 1));
         }
       }

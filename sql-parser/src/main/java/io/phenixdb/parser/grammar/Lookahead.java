@@ -38,6 +38,58 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return nonReserved;
   }
 
+  /**
+   * Returns whether a column comes next that can be nothing else: an identifier or a qualified name
+   * before an operator or the end of an expression. Keywords in a qualified name become identifiers,
+   * which the parser then need not look up.
+   */
+  boolean columnAhead() {
+    int last = 1;
+    while (isName(kind(last)) && kind(last + 1) == DOT) {
+      last += 2;
+    }
+    boolean named = last == 1 ? isIdentifier(kind(1)) : isName(kind(last));
+    if (!named || !followsColumn(kind(last + 1))) {
+      return false;
+    }
+    for (int part = 1; part <= last; part += 2) {
+      if (NON_RESERVED[kind(part)]) {
+        getToken(part).kind = IDENTIFIER;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isIdentifier(int kind) {
+    return kind == IDENTIFIER || kind == QUOTED_IDENTIFIER;
+  }
+
+  private static boolean isName(int kind) {
+    return isIdentifier(kind) || NON_RESERVED[kind];
+  }
+
+  private static boolean followsColumn(int kind) {
+    return switch (kind) {
+      case EOF, COMMA, RPAREN, EQ, NE, NE2, LT, LE, GT, GE, PLUS, MINUS, STAR, SLASH -> true;
+      case AND, OR, IS, IN, AS, FROM, WHERE, JOIN, INNER, LEFT, GROUP, ORDER, ASC, DESC -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns whether a plain literal stands some tokens ahead, as a whole item of a list. */
+  boolean literalItemAhead(int index) {
+    boolean negative = getToken(index).kind == MINUS;
+    Token literal = getToken(negative ? index + 1 : index);
+    boolean plain =
+        switch (literal.kind) {
+          case UNSIGNED_INTEGER_LITERAL, DECIMAL_NUMERIC_LITERAL, APPROX_NUMERIC_LITERAL -> true;
+          case QUOTED_STRING, NULL, TRUE, FALSE -> !negative;
+          default -> false;
+        };
+    int next = plain ? kind(negative ? index + 2 : index + 1) : EOF;
+    return next == COMMA || next == RPAREN;
+  }
+
   /** Returns whether a join goes on here with one more table. */
   boolean joinAhead() {
     return switch (kind(1)) {
