@@ -11,7 +11,6 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.report.TierUsage;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +48,7 @@ public final class SampledStatistics implements TableStatistics {
 
   @Override
   public double rows(long tableId) {
-    double rows = 0;
-    for (TierUsage usage : engine.tierUsage(tableId)) {
-      rows += usage.rows();
-    }
-    return rows;
+    return engine.rowCount(tableId);
   }
 
   @Override

@@ -504,6 +504,8 @@ final class StorageDatabase implements StorageEngine {
     return store == null ? List.of() : store.tierUsage();
   }
 
+@Override public long rowCount(long tableId) { TableStore store = state.table(tableId); return store == null ? 0 : store.rowCount(); }
+
   @Override
   public @Nullable RemoteUsage remoteUsage(long tableId, TierPlace place) {
     return reports.remoteUsage(tableId, place);

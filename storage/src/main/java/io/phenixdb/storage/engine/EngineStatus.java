@@ -20,6 +20,9 @@ public interface EngineStatus {
   /** Use of each tier by a table. */
   List<TierUsage> tierUsage(long tableId);
 
+  /** The committed rows of a table in all tiers; 0 for an unknown table. */
+  long rowCount(long tableId);
+
   /** Live segments of all tables, for {@code sys.segments}. */
   List<SegmentInfo> segments();
 

@@ -41,7 +41,11 @@ public final class Segment {
   private final long crc32c;
   private final ObjectStore store;
   private final SegmentFooter footer;
-  private final BlockReader reader;
+  
+/** The id of the column at each position. */
+private final int[] columnIds;
+
+private final BlockReader reader;
   private final long[] starts;
   private final @Nullable SortedSearch[] searches;
   private final SegmentTombstones ends;
@@ -96,6 +100,7 @@ public final class Segment {
     this.crc32c = address.crc32c();
     this.store = store;
     this.footer = readableFooter();
+this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
     this.reader = new BlockReader(store, name, footer, this::repair);
     this.starts = starts(footer.blocks());
     this.searches = searches();
@@ -296,8 +301,7 @@ public final class Segment {
   }
 
   private int position(int columnId) {
-    for (int i = 2; i < footer.columns().size(); i++) {
-      if (footer.columns().get(i).id() == columnId) {
+    for (int i = 2; i < columnIds.length; i++) { if (columnIds[i] == columnId) {
         return i;
       }
     }
@@ -385,8 +389,7 @@ public final class Segment {
   }
 
   /** Whether columns of a block are in memory, as far as the segment has them. */
-  public boolean isResident(int block, int[] columnIds) {
-    for (int columnId : columnIds) {
+  public boolean isResident(int block, int[] wantedIds) { for (int columnId : wantedIds) {
       int position = columnId < 0 ? -1 : position(columnId);
       if (position >= 0 && !cached.holds(slot(block, position))) {
         return false;
@@ -425,7 +428,7 @@ public final class Segment {
   }
 
   private int slot(int block, int position) {
-    return block * footer.columns().size() + position;
+    return block * columnIds.length + position;
   }
 
   private ColumnVector columnAt(int block, int position) {

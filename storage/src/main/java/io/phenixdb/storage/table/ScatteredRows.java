@@ -1,9 +1,6 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -66,29 +63,13 @@ final class ScatteredRows {
               ? selection.values(column, blocks[group], positions[group], positions[group].length)
               : whole[group];
     }
-    if (count > 0
-        && Arrays.stream(whole)
-            .allMatch(each -> each instanceof LongColumn && !each.mayHaveNulls())) {
-      return longs(selection.types()[column], sources);
+    int[] rows = offsets;
+    if (Arrays.asList(whole).contains(null)) {
+      rows = new int[count];
+      for (int row = 0; row < count; row++) {
+        rows[row] = whole[groups[row]] == null ? ranks[row] : offsets[row];
+      }
     }
-    ColumnBuilder builder = new ColumnBuilder(selection.types()[column], count);
-    for (int row = 0; row < count; row++) {
-      int group = groups[row];
-      builder.appendFrom(sources[group], whole[group] == null ? ranks[row] : offsets[row]);
-    }
-    return builder.build();
-  }
-
-  /** Copies from whole blocks in a loop without branches, so that its cache misses overlap. */
-  private LongColumn longs(DataType type, ColumnVector[] whole) {
-    long[][] arrays = new long[whole.length][];
-    for (int group = 0; group < arrays.length; group++) {
-      arrays[group] = ((LongColumn) whole[group]).values();
-    }
-    long[] values = new long[count];
-    for (int row = 0; row < count; row++) {
-      values[row] = arrays[groups[row]][offsets[row]];
-    }
-    return new LongColumn(type, values, null, count);
+    return new ColumnGather(sources, groups, rows, count).column(selection.types()[column]);
   }
 }

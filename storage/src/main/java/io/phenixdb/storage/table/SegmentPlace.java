@@ -37,10 +37,12 @@ final class SegmentPlace {
   static final class SegmentBlock implements RowBlock, ScanUnit {
     private final Segment segment;
     private final int block;
+private final long maxBegin;
 
     SegmentBlock(Segment segment, int block) {
       this.segment = segment;
       this.block = block;
+this.maxBegin = segment.maxBegin(block);
     }
 
     Segment segment() {
@@ -176,13 +178,13 @@ final class SegmentPlace {
 
     @Override
     public long begin(int row) {
-      return segment.minBegin(block) == segment.maxBegin(block)
+      return segment.minBegin(block) == maxBegin
           ? segment.minBegin(block)
           : segment.begins(block)[row];
     }
 
     boolean visible(int row, long snapshot) {
-      return (snapshot >= segment.maxBegin(block) || begin(row) <= snapshot) && snapshot < end(row);
+      return (snapshot >= maxBegin || begin(row) <= snapshot) && snapshot < end(row);
     }
 
     boolean mark(int row, long timestamp, long oldest) {
@@ -194,7 +196,7 @@ final class SegmentPlace {
       if (snapshot < segment.minBegin(block)) {
         return 0;
       }
-      return snapshot >= segment.maxBegin(block) && segment.ends().isUntouched(block) ? rows() : -1;
+      return snapshot >= maxBegin && segment.ends().isUntouched(block) ? rows() : -1;
     }
 
     @Override
