@@ -33,7 +33,6 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.UnionAllOperator;
-import io.phenixdb.executor.operator.ValuesOperator;
 import io.phenixdb.executor.program.ApplyOperator;
 import io.phenixdb.executor.program.TableFunctionOperator;
 import io.phenixdb.executor.scan.KeyLookupOperator;
@@ -175,7 +174,7 @@ public final class PlanCompiler implements PlanRunner {
           records.format().equals(PhysicalPlan.Records.BINARY)
               ? operator(records.input())
               : new RecordsOperator(records, operator(records.input()));
-      case PhysicalPlan.Values values -> values(values);
+      case PhysicalPlan.Values values -> ValuesCompiler.compile(values, expressions);
       case PhysicalPlan.TableFunction function ->
           new TableFunctionOperator(
               operator(function.input()),
@@ -402,13 +401,7 @@ public final class PlanCompiler implements PlanRunner {
     return out;
   }
 
-  private Operator values(PhysicalPlan.Values values) {
-    List<List<Evaluator>> rows = new ArrayList<>();
-    for (List<Expression> row : values.rows()) {
-      rows.add(typed(row, values.columns(), expressions));
-    }
-    return new ValuesOperator(rows, types(values));
-  }
+  
 
   /** Evaluators of expressions, untyped NULLs given the type of their column. */
   static List<Evaluator> typed(

@@ -1,35 +1,44 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of expressions that read no input, evaluated as they are asked for. */
-public record ValuesOperator(List<List<Evaluator>> rows, List<DataType> types) implements Operator {
+public record ValuesOperator(List<Rows> batches) implements Operator {
   public ValuesOperator {
-    rows = List.copyOf(rows);
-    types = List.copyOf(types);
+    batches = List.copyOf(batches);
+  }
+
+  /**
+   * The rows of one batch.
+   *
+   * @param columns evaluated over a batch of {@code count} rows without columns
+   */
+  public record Rows(int count, List<Evaluator> columns) {
+    public Rows {
+      columns = List.copyOf(columns);
+    }
+
+    private Batch evaluate(EvaluationContext context) {
+      Batch input = count == 1 ? Evaluator.ONE_ROW : Batch.of(count);
+      ColumnVector[] values = new ColumnVector[columns.size()];
+      for (int i = 0; i < values.length; i++) {
+        values[i] = columns.get(i).evaluate(input, context);
+      }
+      return Batch.of(count, values);
+    }
   }
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    if (types.isEmpty()) {
-      return Cursors.of(Batch.of(rows.size()));
-    }
-    return rows.size() == 1 ? Cursors.of(single(context)) : new ValuesCursor(context);
-  }
-
-  private Batch single(ExecutionContext context) {
-    ColumnVector[] columns = new ColumnVector[types.size()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = rows.getFirst().get(i).evaluate(Evaluator.ONE_ROW, context);
-    }
-    return Batch.of(1, columns);
+    return batches.size() == 1 && batches.getFirst().count() == 1
+        ? Cursors.of(batches.getFirst().evaluate(context))
+        : new ValuesCursor(context);
   }
 
   private final class ValuesCursor implements BatchCursor {
@@ -42,26 +51,16 @@ public record ValuesOperator(List<List<Evaluator>> rows, List<DataType> types) i
 
     @Override
     public @Nullable Batch next() {
-      int count = Math.min(Batch.TARGET_ROWS, rows.size() - next);
-      if (count == 0) {
+      if (next == batches.size()) {
         return null;
       }
       context.checkCancelled();
-      ColumnVector[] columns = new ColumnVector[types.size()];
-      for (int i = 0; i < columns.length; i++) {
-        ColumnBuilder builder = new ColumnBuilder(types.get(i));
-        for (int row = next; row < next + count; row++) {
-          builder.appendFrom(rows.get(row).get(i).evaluate(Evaluator.ONE_ROW, context), 0);
-        }
-        columns[i] = builder.build();
-      }
-      next += count;
-      return Batch.of(count, columns);
+      return batches.get(next++).evaluate(context);
     }
 
     @Override
     public void close() {
-      next = rows.size();
+      next = batches.size();
     }
   }
 }
