@@ -12,11 +12,15 @@ import io.phenixdb.planner.graph.GraphTableRewriter;
 import io.phenixdb.planner.query.QueryPlanning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /** Wires the graph packages, changes and files into planning. */
 final class PropertyGraphSupport implements GraphSupport {
+  private static final List<RelOptRule> TABLE_FUNCTION_RULES =
+      Stream.concat(Stream.of(new ChangesRule(), new FileRule()), FileColumnsRule.all().stream()).toList();
+
   private final FileTables files;
 
   PropertyGraphSupport(FileTables files) {
@@ -33,9 +37,7 @@ final class PropertyGraphSupport implements GraphSupport {
   @Override
   public List<RelOptRule> rules(PlanningContext context) {
     List<RelOptRule> rules = new ArrayList<>(PgmRules.rules(context));
-    rules.add(new ChangesRule());
-    rules.add(new FileRule());
-    rules.addAll(FileColumnsRule.all());
+    rules.addAll(TABLE_FUNCTION_RULES);
     return rules;
   }
 }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimize;
 
-import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.adapter.pgm.GraphTrimmer;
 import io.phenixdb.planner.adapter.pgm.PgmRules;
@@ -9,23 +8,27 @@ import io.phenixdb.planner.adapter.rpi.SearchedColumnsRule;
 import io.phenixdb.planner.adapter.rpi.VectorRangeRule;
 import io.phenixdb.planner.adapter.rpi.VectorSearchRel;
 import io.phenixdb.planner.adapter.rpi.VectorTopKRule;
-import io.phenixdb.planner.adapter.segment.SegmentScanRule;
+import io.phenixdb.planner.adapter.segment.SegmentScans;
 import io.phenixdb.planner.adapter.text.MatchedColumns;
 import io.phenixdb.planner.adapter.text.TextMatchRule;
 import io.phenixdb.planner.adapter.text.TextTopKRule;
 import io.phenixdb.planner.joinorder.JoinReordering;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
-import org.apache.calcite.plan.hep.HepMatchOrder;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgramBuilder;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
@@ -63,6 +66,12 @@ public final class QueryOptimizer {
                           .oneInput(search -> search.operand(VectorSearchRel.class).anyInputs())))
           .toRule();
 
+  /** Computes the operands of a join condition below the join, where they are not plain columns. */
+  private static final RelOptRule JOIN_PUSH_EXPRESSIONS =
+      JoinPushExpressionsRule.Config.DEFAULT
+          .withOperandSupplier(join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
+          .toRule();
+
   private final PlanningContext context;
   private final List<RelOptRule> graphRules;
 
@@ -81,45 +90,33 @@ public final class QueryOptimizer {
     RelNode plan = KeptOrder.of(query);
     RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
     if (!context.rewrites()) {
-      return run(
-          run(decorrelated(plan, builder), graphRules.toArray(RelOptRule[]::new)),
-          new SegmentScanRule());
+      return SegmentScans.gather(Rules.apply(decorrelated(plan, builder), graphRules));
     }
     RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
     if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
       rel = new RelFieldTrimmer(null, builder).trim(rel);
     }
-    rel = run(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
-    rel = run(rel, new FirstPlacesRule());
-    rel = run(rel, new VectorTopKRule(context), new VectorRangeRule(context));
-    rel = run(rel, new TextTopKRule(context), new TextMatchRule(context));
-    rel = run(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
-    rel = run(rel, graphRules.toArray(RelOptRule[]::new));
-    rel = run(rel, PgmRules.finishingRules().toArray(RelOptRule[]::new));
+    rel = TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
+    rel = Rules.apply(rel, new FirstPlacesRule());
+    rel = Rules.apply(rel, new VectorTopKRule(context), new VectorRangeRule(context));
+    rel = Rules.apply(rel, new TextTopKRule(context), new TextMatchRule(context));
+    rel = Rules.apply(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
+    rel = Rules.apply(rel, graphRules);
+    rel = Rules.apply(rel, PgmRules.finishingRules());
     rel = new GraphTrimmer(builder).trimGraphs(rel);
     rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
-    return run(rel, new SegmentScanRule());
+    return SegmentScans.gather(rel);
   }
 
   /** Subqueries as joins: what every query needs. */
   private RelNode decorrelated(RelNode plan, RelBuilder builder) {
-    RelNode rel =
-        run(
-            OnlyRows.checked(
-                run(
-                        new NestedQueries(query -> prepared(query, builder)).rewritten(plan),
-                        new SemiJoinRule())
-                    .accept(new PassedValues()),
-                builder),
-            CoreRules.FILTER_SUB_QUERY_TO_CORRELATE,
-            CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE,
-            CoreRules.JOIN_SUB_QUERY_TO_CORRELATE);
+    RelNode rel = hasSubquery(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
     // Of two filters that read one outer row the decorrelator would forget that it is one.
-    rel = run(rel, CoreRules.JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
+    rel = Rules.apply(rel, JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
     // A search for each outer row is made for those alone that a condition leaves.
-    rel = run(rel, CoreRules.FILTER_CORRELATE);
-    rel = run(rel, new NearestNeighborJoinRule(context));
+    rel = Rules.apply(rel, CoreRules.FILTER_CORRELATE);
+    rel = Rules.apply(rel, new NearestNeighborJoinRule(context));
     if (!hasCorrelate(rel)) {
       return rel;
     }
@@ -130,16 +127,49 @@ public final class QueryOptimizer {
     return PlacedScan.replaced(OrderedAggregates.reveal(AggregateColumns.reveal(rel)));
   }
 
+  private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
+    RelNode rel = new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(plan);
+    rel = Rules.apply(rel, new SemiJoinRule()).accept(new PassedValues());
+    return Rules.apply(
+        OnlyRows.checked(rel, builder),
+        CoreRules.FILTER_SUB_QUERY_TO_CORRELATE,
+        CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE,
+        CoreRules.JOIN_SUB_QUERY_TO_CORRELATE);
+  }
+
   private RelNode prepared(RelNode query, RelBuilder builder) {
     return query
         .accept(new MatchedColumns(context.catalog()))
-        .accept(new GuardedSubqueries())
         .accept(new SimplifiedConditions())
+        .accept(new ConstantGroups(builder));
+  }
+
+  private RelNode preparedWithSubqueries(RelNode query, RelBuilder builder) {
+    return prepared(query.accept(new GuardedSubqueries()), builder)
         .accept(new JoinSubqueries())
-        .accept(new ConstantGroups(builder))
         .accept(new LateralAggregates())
         .accept(new OperandSubqueries())
         .accept(new RowMembership());
+  }
+
+  /** Whether a plan has a lateral join, or a subquery in an expression. */
+  private static boolean hasSubquery(RelNode rel) {
+    boolean[] found = {rel instanceof Correlate};
+    var unused =
+        rel.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                found[0] = true;
+                return subquery;
+              }
+            });
+    return found[0] || rel.getInputs().stream().anyMatch(QueryOptimizer::hasSubquery);
+  }
+
+  private static boolean computes(Join join) {
+    return !RelOptUtil.conjunctions(join.getCondition()).stream()
+        .allMatch(conjunct -> conjunct instanceof RexCall call && call.getOperands().stream().allMatch(RexInputRef.class::isInstance));
   }
 
   private static boolean hasCorrelate(RelNode rel) {
@@ -148,9 +178,7 @@ public final class QueryOptimizer {
   }
 
   private static RelNode pushDown(RelNode plan) {
-    return run(
-        plan,
-        CoreRules.FILTER_INTO_JOIN,
+    return TreeRewriter.apply(plan, CoreRules.FILTER_INTO_JOIN,
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
         CoreRules.FILTER_AGGREGATE_TRANSPOSE,
@@ -162,21 +190,5 @@ public final class QueryOptimizer {
         CoreRules.UNION_MERGE);
   }
 
-  private static RelNode run(RelNode plan, RelOptRule... rules) {
-    if (rules.length == 0) {
-      return plan;
-    }
-    HepProgramBuilder program = new HepProgramBuilder().addMatchOrder(HepMatchOrder.TOP_DOWN);
-    List<RelOptRule> collection = new ArrayList<>(List.of(rules));
-    program.addRuleCollection(collection);
-    HepPlanner planner =
-        new HepPlanner(program.build()) {
-          @Override
-          public void checkCancel() {
-            CancelPoint.check();
-          }
-        };
-    planner.setRoot(plan);
-    return planner.findBestExp();
-  }
+  
 }

@@ -14,6 +14,9 @@ public final class PgmRules {
    * stand at the scans, and before tables get their access paths.
    */
   public static List<RelOptRule> rules(PlanningContext context) {
+    if (context.catalog().graphs().isEmpty()) {
+      return List.of();
+    }
     return List.of(
         new PatternCountRule(context),
         new PatternMatchRule(context),

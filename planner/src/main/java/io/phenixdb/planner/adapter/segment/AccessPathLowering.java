@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
@@ -70,6 +71,10 @@ final class AccessPathLowering {
   PhysicalPlan lower() {
     if (path.filter() == null || isStale()) {
       return read(List.of());
+    }
+    PhysicalPlan byKey = keyLookup(equalities());
+    if (byKey != null) {
+      return byKey;
     }
     IndexChoice choice = indexChoice();
     List<List<IndexAccess>> alternatives = choice.alternatives();
@@ -187,8 +192,14 @@ final class AccessPathLowering {
     return new PhysicalPlan.FilterAccess(ranges(), lookup(index -> true));
   }
 
-  /** Looks up whole keys of a unique key or an accepted index; null when none fits. */
-  private @Nullable PhysicalPlan lookup(Predicate<LookupIndex> accepted) {
+  /** By column, the constants that the filter demands and the conjuncts that demand them. */
+  private record Equalities(Map<Integer, RexNode> constants, Map<Integer, List<RexNode>> conjuncts) {
+    boolean fix(List<Integer> columns) {
+      return constants.keySet().containsAll(columns);
+    }
+  }
+
+  private Equalities equalities() {
     Map<Integer, RexNode> equal = new HashMap<>();
     Map<Integer, List<RexNode>> equalConjuncts = new HashMap<>(implied);
     for (int condition : implied.keySet()) {
@@ -209,19 +220,32 @@ final class AccessPathLowering {
         }
       }
     }
+    return new Equalities(equal, equalConjuncts);
+  }
+
+  /** Looks up one value of a unique key; null when none fits. */
+  private @Nullable PhysicalPlan keyLookup(Equalities equal) {
     List<KeyDefinition> keys = path.table().keys();
     for (int key = 0; key < keys.size(); key++) {
       List<Integer> columns = keys.get(key).columns();
-      if (equal.keySet().containsAll(columns)) {
-        return lookup(
-            key, null, columns, equal, equalConjuncts, "by unique key " + keys.get(key).name());
+      if (equal.fix(columns)) {
+        return lookup(key, null, columns, equal, "by unique key " + keys.get(key).name());
       }
+    }
+    return null;
+  }
+
+  /** Looks up whole keys of a unique key or an accepted index; null when none fits. */
+  private @Nullable PhysicalPlan lookup(Predicate<LookupIndex> accepted) {
+    Equalities equal = equalities();
+    PhysicalPlan byKey = keyLookup(equal);
+    if (byKey != null) {
+      return byKey;
     }
     List<LookupIndex> indexes = indexes().stream().filter(accepted).toList();
     for (LookupIndex index : indexes) {
-      if (equal.keySet().containsAll(index.columns())) {
-        return lookup(
-            -1, index, index.columns(), equal, equalConjuncts, "by " + index.description());
+      if (equal.fix(index.columns())) {
+        return lookup(-1, index, index.columns(), equal, "by " + index.description());
       }
     }
     return new KeyListLowering(path, this, lowering).lower(rel, indexes);
@@ -302,17 +326,15 @@ final class AccessPathLowering {
   private PhysicalPlan lookup(
       int key,
       @Nullable LookupIndex index,
-      List<Integer> keyColumns,
-      Map<Integer, RexNode> equal,
-      Map<Integer, List<RexNode>> equalConjuncts,
+      List<Integer> keyColumns, Equalities equal,
       String remark) {
     List<Expression> values = new ArrayList<>();
     List<RexNode> used = new ArrayList<>();
     for (int column : keyColumns) {
-      RexNode constant = java.util.Objects.requireNonNull(equal.get(column));
+      RexNode constant = Objects.requireNonNull(equal.constants().get(column));
       Expression value = lowering.expression(constant);
       values.add(isPadded(column, constant) ? padded(value, column) : value);
-      used.addAll(java.util.Objects.requireNonNull(equalConjuncts.get(column)));
+      used.addAll(Objects.requireNonNull(equal.conjuncts().get(column)));
     }
     List<RexNode> rest = new ArrayList<>(path.conjuncts());
     rest.removeAll(used);
