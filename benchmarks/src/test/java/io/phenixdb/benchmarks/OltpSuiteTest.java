@@ -19,6 +19,10 @@ class OltpSuiteTest {
     SuiteRun run = SuiteRun.of("oltp", folder, "--systems", "PhenixDB server,SQLite");
     run.assertPositive();
     assertEquals(Set.of("PhenixDB", "PhenixDB server", "SQLite"), run.engines());
-    assertTrue(run.names().containsAll(Set.of("TPC-C transactions", "read write", "unseen join, warm", "INSERT ... VALUES")));
+    assertTrue(
+        run.names()
+            .containsAll(
+                Set.of(
+                    "TPC-C transactions", "read write", "unseen join, warm", "INSERT ... VALUES")));
   }
 }

@@ -22,6 +22,6 @@ class YcsbSuiteTest {
         run.engines().containsAll(Set.of("PhenixDB", "H2 server (unsynced)")),
         run.engines()::toString);
     int ratios = run.engines().contains("PostgreSQL") ? 12 : 0;
-assertEquals(12 * run.engines().size() + ratios, run.measurements().size());
+    assertEquals(12 * run.engines().size() + ratios, run.measurements().size());
   }
 }

@@ -19,7 +19,8 @@ import org.apache.calcite.sql.SqlNode;
 /** Wires the graph packages, changes and files into planning. */
 final class PropertyGraphSupport implements GraphSupport {
   private static final List<RelOptRule> TABLE_FUNCTION_RULES =
-      Stream.concat(Stream.of(new ChangesRule(), new FileRule()), FileColumnsRule.all().stream()).toList();
+      Stream.concat(Stream.of(new ChangesRule(), new FileRule()), FileColumnsRule.all().stream())
+          .toList();
 
   private final FileTables files;
 

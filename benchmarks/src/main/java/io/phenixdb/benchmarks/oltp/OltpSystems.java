@@ -36,7 +36,8 @@ final class OltpSystems {
    *
    * @param goal gives the goal of the server's figure divided by PostgreSQL's, or null
    */
-  static List<Measurement> measure(Workbench bench, Run run, Function<Measurement, @Nullable Goal> goal) throws Exception {
+  static List<Measurement> measure(
+      Workbench bench, Run run, Function<Measurement, @Nullable Goal> goal) throws Exception {
     List<Measurement> measurements = new ArrayList<>();
     if (bench.wants(SERVER)) {
       List<String> flags =
@@ -63,7 +64,7 @@ final class OltpSystems {
       }
     }
     measurements.addAll(Ratios.of(measurements, SERVER, POSTGRES, goal));
-measurements.sort(Comparator.comparing(Measurement::name));
+    measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
 

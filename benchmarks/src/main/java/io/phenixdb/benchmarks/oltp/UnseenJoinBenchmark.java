@@ -78,7 +78,11 @@ public final class UnseenJoinBenchmark implements Benchmark {
         () -> {
           for (int id = 0; id < orders / ORDERS_A_CUSTOMER; id++) {
             terminal.load(
-                "INSERT INTO customer VALUES (?, ?, ?, ?)", id, "name " + id, "city " + id % 50, id);
+                "INSERT INTO customer VALUES (?, ?, ?, ?)",
+                id,
+                "name " + id,
+                "city " + id % 50,
+                id);
           }
           for (int id = 0; id < orders; id++) {
             terminal.load(

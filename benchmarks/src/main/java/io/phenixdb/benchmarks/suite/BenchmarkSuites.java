@@ -97,11 +97,13 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "oltp",
             "TPC-C, sysbench's loads and unseen statements, beside PostgreSQL, H2 and SQLite; key"
- + " ranges and sustained updates",
+                + " ranges and sustained updates",
             List.of(
                 new TpccBenchmark(),
                 new SysbenchBenchmark(),
-                new UnseenJoinBenchmark(), new InsertValuesBenchmark(), new KeyRangeBenchmark(),
+                new UnseenJoinBenchmark(),
+                new InsertValuesBenchmark(),
+                new KeyRangeBenchmark(),
                 new SustainedUpdateBenchmark())),
         new BenchmarkSuite(
             "postgres",

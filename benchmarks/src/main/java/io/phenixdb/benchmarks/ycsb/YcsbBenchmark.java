@@ -68,7 +68,7 @@ public final class YcsbBenchmark implements Benchmark {
       }
     }
     measurements.addAll(Ratios.of(measurements, SqlEngines.PHENIX, POSTGRES, Ratios::noLowerRate));
-measurements.sort(Comparator.comparing(Measurement::name));
+    measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
 

@@ -401,8 +401,6 @@ public final class PlanCompiler implements PlanRunner {
     return out;
   }
 
-  
-
   /** Evaluators of expressions, untyped NULLs given the type of their column. */
   static List<Evaluator> typed(
       List<Expression> row, List<PlanColumn> columns, ExpressionCompiler expressions) {

@@ -3,6 +3,7 @@ package io.phenixdb.jdbc.remote;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.tls.TlsContexts;
 import io.phenixdb.jdbc.wire.FrameProtocol;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -58,6 +61,9 @@ final class HttpTransport implements AutoCloseable {
 
   private static final int MAX_IDLE = 2;
 
+  /** Memory for a longer response is allocated as its bytes arrive. */
+  private static final int MAX_PRESIZED_BYTES = 8 << 20;
+
   /** Longest wait for what a server said before it hung up. */
   private static final int REFUSAL_MILLIS = 1_000;
 
@@ -69,6 +75,7 @@ final class HttpTransport implements AutoCloseable {
 
   private final URI root;
   private final HttpHost host;
+  private final Map<String, String> paths = new ConcurrentHashMap<>();
   private final @Nullable SSLSocketFactory tls;
   private final LongSupplier nanoTime;
   private final int connectMillis;
@@ -166,14 +173,11 @@ final class HttpTransport implements AutoCloseable {
       ClassicHttpResponse response = connection.receiveResponseHeader();
       connection.receiveResponseEntity(response);
       answered = true;
-      byte[] body = EntityUtils.toByteArray(response.getEntity());
+      byte[] body = content(response.getEntity());
       reusable = sent && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, null);
       Header retry = response.getFirstHeader("Retry-After");
       return checked(
-          response.getCode(),
-          retry == null ? null : retry.getValue(),
-          body == null ? new byte[0] : body,
-          message.length);
+          response.getCode(), retry == null ? null : retry.getValue(), body, message.length);
     } catch (IOException | HttpException e) {
       throw failure(e, connection, sent, limitMillis);
     } finally {
@@ -184,7 +188,8 @@ final class HttpTransport implements AutoCloseable {
   private BasicClassicHttpRequest request(
       String path, byte[] message, DefaultBHttpClientConnection connection) {
     BasicClassicHttpRequest request =
-        new BasicClassicHttpRequest("POST", host, root.resolve(path).getRawPath());
+        new BasicClassicHttpRequest(
+            "POST", host, paths.computeIfAbsent(path, below -> root.resolve(below).getRawPath()));
     request.setEntity(new ByteArrayEntity(message, ContentType.APPLICATION_OCTET_STREAM));
     request.setHeader("Host", host.toHostString());
     request.setHeader("Content-Type", "application/octet-stream");
@@ -195,6 +200,19 @@ final class HttpTransport implements AutoCloseable {
       request.setHeader(FrameProtocol.CLIENT_PORT, address.getPort());
     }
     return request;
+  }
+
+  private static byte[] content(HttpEntity entity) throws IOException {
+    long length = entity.getContentLength();
+    if (length < 0 || length > MAX_PRESIZED_BYTES) {
+      byte[] content = EntityUtils.toByteArray(entity);
+      return content == null ? new byte[0] : content;
+    }
+    byte[] content = new byte[(int) length];
+    try (DataInputStream input = new DataInputStream(entity.getContent())) {
+      input.readFully(content);
+    }
+    return content;
   }
 
   private static boolean hasAnswer(DefaultBHttpClientConnection connection) {

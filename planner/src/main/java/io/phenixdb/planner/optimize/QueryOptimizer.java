@@ -69,7 +69,8 @@ public final class QueryOptimizer {
   /** Computes the operands of a join condition below the join, where they are not plain columns. */
   private static final RelOptRule JOIN_PUSH_EXPRESSIONS =
       JoinPushExpressionsRule.Config.DEFAULT
-          .withOperandSupplier(join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
+          .withOperandSupplier(
+              join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
           .toRule();
 
   private final PlanningContext context;
@@ -128,7 +129,8 @@ public final class QueryOptimizer {
   }
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
-    RelNode rel = new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(plan);
+    RelNode rel =
+        new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(plan);
     rel = Rules.apply(rel, new SemiJoinRule()).accept(new PassedValues());
     return Rules.apply(
         OnlyRows.checked(rel, builder),
@@ -169,7 +171,9 @@ public final class QueryOptimizer {
 
   private static boolean computes(Join join) {
     return !RelOptUtil.conjunctions(join.getCondition()).stream()
-        .allMatch(conjunct -> conjunct instanceof RexCall call && call.getOperands().stream().allMatch(RexInputRef.class::isInstance));
+        .allMatch(conjunct ->
+            conjunct instanceof RexCall call
+                && call.getOperands().stream().allMatch(RexInputRef.class::isInstance));
   }
 
   private static boolean hasCorrelate(RelNode rel) {
@@ -178,7 +182,9 @@ public final class QueryOptimizer {
   }
 
   private static RelNode pushDown(RelNode plan) {
-    return TreeRewriter.apply(plan, CoreRules.FILTER_INTO_JOIN,
+    return TreeRewriter.apply(
+        plan,
+        CoreRules.FILTER_INTO_JOIN,
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
         CoreRules.FILTER_AGGREGATE_TRANSPOSE,
@@ -189,6 +195,4 @@ public final class QueryOptimizer {
         CoreRules.AGGREGATE_REMOVE,
         CoreRules.UNION_MERGE);
   }
-
-  
 }

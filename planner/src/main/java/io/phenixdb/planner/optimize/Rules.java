@@ -40,7 +40,9 @@ final class Rules {
   }
 
   private static boolean anyFires(RelNode rel, List<RelOptRule> rules) {
-    if (RuleCall.firstResult(rules, rel) != null) { return true; }
+    if (RuleCall.firstResult(rules, rel) != null) {
+      return true;
+    }
     for (RelNode input : rel.getInputs()) {
       if (anyFires(input, rules)) {
         return true;
@@ -48,6 +50,4 @@ final class Rules {
     }
     return false;
   }
-
-  
 }

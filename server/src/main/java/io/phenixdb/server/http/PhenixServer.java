@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
  * server. Thread-safe.
  */
 public final class PhenixServer implements AutoCloseable {
-  /** Threads that accept, that serve what is reserved, and that refuse. */
-  private static final int OTHER_THREADS = AdmissionHandler.RESERVED + 32;
+  /** Threads that accept, that serve what is reserved, that refuse, and that wait for input. */
+  private static final int OTHER_THREADS = AdmissionHandler.RESERVED + 32 + InputWait.MAX_THREADS;
 
   /** A client that sends or reads more slowly is cut off; so it cannot keep a thread for long. */
   private static final int MIN_BYTES_PER_SECOND = 1024;

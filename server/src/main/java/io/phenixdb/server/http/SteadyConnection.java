@@ -6,6 +6,7 @@ import io.phenixdb.server.web.BrowserWatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import javax.servlet.http.HttpServletRequest;
 import org.eclipse.jetty.http.HttpCompliance;
@@ -27,15 +28,67 @@ import org.jspecify.annotations.Nullable;
  */
 final class SteadyConnection extends HttpConnection {
   private final ClientPresence clients;
+  private final Semaphore waitingPlaces;
   private volatile @Nullable ClientPace pace;
   private volatile @Nullable String client;
   private volatile boolean endedHere;
   private boolean answering;
 
+  private volatile @Nullable Reading reading;
+
+  /** One run of Jetty's loop that reads and handles requests. Confined to its thread. */
+  private static final class Reading {
+    private final Thread thread = Thread.currentThread();
+    private boolean ended;
+
+    /** Whether the loop ran out of input between two requests. */
+    private boolean idle;
+
+    boolean isRunning() {
+      return thread.equals(Thread.currentThread()) && !ended;
+    }
+  }
+
   private SteadyConnection(
-      HttpConfiguration http, Connector connector, EndPoint endPoint, ClientPresence clients) {
+      HttpConfiguration http, Connector connector, EndPoint endPoint, Factory factory) {
     super(http, connector, endPoint, HttpCompliance.RFC7230, false);
-    this.clients = clients;
+    this.clients = factory.clients;
+    this.waitingPlaces = factory.waitingPlaces;
+  }
+
+  /** Serves a driver's requests for as long as they follow each other closely. */
+  @Override
+  public void onFillable() {
+    try (InputWait input = new InputWait(getEndPoint(), waitingPlaces)) {
+      do {
+        if (!serveUntilIdle()) {
+          return;
+        }
+      } while (input.await());
+    }
+    super.fillInterested();
+  }
+
+  /** Returns true when the caller has to see to the next request. */
+  private boolean serveUntilIdle() {
+    Reading run = new Reading();
+    reading = run;
+    try {
+      super.onFillable();
+    } finally {
+      run.ended = true;
+    }
+    return run.idle;
+  }
+
+  @Override
+  public void fillInterested() {
+    Reading current = reading;
+    if (current != null && current.isRunning() && client != null && getParser().isStart()) {
+      current.idle = true;
+    } else {
+      super.fillInterested();
+    }
   }
 
   /** Sets the pace at which the response of the current request has to be read. */
@@ -134,6 +187,7 @@ final class SteadyConnection extends HttpConnection {
   /** Makes such connections. */
   static final class Factory extends HttpConnectionFactory {
     private final ClientPresence clients;
+    private final Semaphore waitingPlaces = new Semaphore(InputWait.MAX_THREADS);
 
     Factory(HttpConfiguration http, ClientPresence clients) {
       super(http);
@@ -143,7 +197,7 @@ final class SteadyConnection extends HttpConnection {
     @Override
     public Connection newConnection(Connector connector, EndPoint endPoint) {
       return configure(
-          new SteadyConnection(getHttpConfiguration(), connector, endPoint, clients),
+          new SteadyConnection(getHttpConfiguration(), connector, endPoint, this),
           connector,
           endPoint);
     }

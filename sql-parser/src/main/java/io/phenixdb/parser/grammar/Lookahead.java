@@ -40,8 +40,8 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
 
   /**
    * Returns whether a column comes next that can be nothing else: an identifier or a qualified name
-   * before an operator or the end of an expression. Keywords in a qualified name become identifiers,
-   * which the parser then need not look up.
+   * before an operator or the end of an expression. Keywords in a qualified name become
+   * identifiers, which the parser then need not look up.
    */
   boolean columnAhead() {
     int last = 1;

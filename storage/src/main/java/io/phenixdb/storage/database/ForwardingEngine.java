@@ -228,7 +228,10 @@ abstract class ForwardingEngine implements StorageEngine {
     return call(engine -> engine.tierUsage(tableId));
   }
 
-@Override public long rowCount(long tableId) { return call(engine -> engine.rowCount(tableId)); }
+  @Override
+  public long rowCount(long tableId) {
+    return call(engine -> engine.rowCount(tableId));
+  }
 
   @Override
   public List<SegmentInfo> segments() {

@@ -504,7 +504,11 @@ final class StorageDatabase implements StorageEngine {
     return store == null ? List.of() : store.tierUsage();
   }
 
-@Override public long rowCount(long tableId) { TableStore store = state.table(tableId); return store == null ? 0 : store.rowCount(); }
+  @Override
+  public long rowCount(long tableId) {
+    TableStore store = state.table(tableId);
+    return store == null ? 0 : store.rowCount();
+  }
 
   @Override
   public @Nullable RemoteUsage remoteUsage(long tableId, TierPlace place) {

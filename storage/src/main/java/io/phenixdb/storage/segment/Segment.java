@@ -41,11 +41,11 @@ public final class Segment {
   private final long crc32c;
   private final ObjectStore store;
   private final SegmentFooter footer;
-  
-/** The id of the column at each position. */
-private final int[] columnIds;
 
-private final BlockReader reader;
+  /** The id of the column at each position. */
+  private final int[] columnIds;
+
+  private final BlockReader reader;
   private final long[] starts;
   private final @Nullable SortedSearch[] searches;
   private final SegmentTombstones ends;
@@ -100,7 +100,7 @@ private final BlockReader reader;
     this.crc32c = address.crc32c();
     this.store = store;
     this.footer = readableFooter();
-this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
+    this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
     this.reader = new BlockReader(store, name, footer, this::repair);
     this.starts = starts(footer.blocks());
     this.searches = searches();
@@ -301,7 +301,8 @@ this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArr
   }
 
   private int position(int columnId) {
-    for (int i = 2; i < columnIds.length; i++) { if (columnIds[i] == columnId) {
+    for (int i = 2; i < columnIds.length; i++) {
+      if (columnIds[i] == columnId) {
         return i;
       }
     }
@@ -389,7 +390,8 @@ this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArr
   }
 
   /** Whether columns of a block are in memory, as far as the segment has them. */
-  public boolean isResident(int block, int[] wantedIds) { for (int columnId : wantedIds) {
+  public boolean isResident(int block, int[] wantedIds) {
+    for (int columnId : wantedIds) {
       int position = columnId < 0 ? -1 : position(columnId);
       if (position >= 0 && !cached.holds(slot(block, position))) {
         return false;

@@ -37,12 +37,12 @@ final class SegmentPlace {
   static final class SegmentBlock implements RowBlock, ScanUnit {
     private final Segment segment;
     private final int block;
-private final long maxBegin;
+    private final long maxBegin;
 
     SegmentBlock(Segment segment, int block) {
       this.segment = segment;
       this.block = block;
-this.maxBegin = segment.maxBegin(block);
+      this.maxBegin = segment.maxBegin(block);
     }
 
     Segment segment() {

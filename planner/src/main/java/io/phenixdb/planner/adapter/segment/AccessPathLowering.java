@@ -193,7 +193,8 @@ final class AccessPathLowering {
   }
 
   /** By column, the constants that the filter demands and the conjuncts that demand them. */
-  private record Equalities(Map<Integer, RexNode> constants, Map<Integer, List<RexNode>> conjuncts) {
+  private record Equalities(
+      Map<Integer, RexNode> constants, Map<Integer, List<RexNode>> conjuncts) {
     boolean fix(List<Integer> columns) {
       return constants.keySet().containsAll(columns);
     }
@@ -326,7 +327,8 @@ final class AccessPathLowering {
   private PhysicalPlan lookup(
       int key,
       @Nullable LookupIndex index,
-      List<Integer> keyColumns, Equalities equal,
+      List<Integer> keyColumns,
+      Equalities equal,
       String remark) {
     List<Expression> values = new ArrayList<>();
     List<RexNode> used = new ArrayList<>();

@@ -28,6 +28,6 @@ public final class SegmentScans {
       return new SegmentScan(rel.getCluster(), path);
     }
     List<RelNode> inputs = rel.getInputs().stream().map(SegmentScans::gather).toList();
-return inputs.isEmpty() ? rel : Inputs.replaced(rel, inputs);
+    return inputs.isEmpty() ? rel : Inputs.replaced(rel, inputs);
   }
 }
