@@ -82,17 +82,17 @@ public record Declaration(
   }
 
   /** The same under these names instead of its own. */
-  Declaration named(String... others) {
+  public Declaration named(String... others) {
     return with(List.of(others), List.of(others));
   }
 
   /** The same with other names in what users write. */
-  Declaration written(String... others) {
+  public Declaration written(String... others) {
     return with(names, List.of(others));
   }
 
   /** The same for the planner alone, which writes it in place of something else. */
-  Declaration hidden() {
+  public Declaration hidden() {
     return with(names, List.of());
   }
 
@@ -107,17 +107,17 @@ public record Declaration(
   }
 
   /** The same with a result that is never NULL. */
-  Declaration neverNull() {
+  public Declaration neverNull() {
     return new Declaration(names, written, variants, Nulls.NONE, strict, stability, signatures);
   }
 
   /** The same computed for arguments that are NULL too. */
-  Declaration seesNulls() {
+  public Declaration seesNulls() {
     return new Declaration(names, written, variants, nulls, false, stability, signatures);
   }
 
   /** The same with results that do not stay equal. */
-  Declaration varying(Stability other) {
+  public Declaration varying(Stability other) {
     return new Declaration(names, written, variants, nulls, strict, other, signatures);
   }
 
@@ -127,7 +127,7 @@ public record Declaration(
   }
 
   /** The same as that of a function with this name. */
-  Declaration of(String name) {
+  public Declaration of(String name) {
     return with(ofName(names, name), ofName(written, name));
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.builtin;
 
+import java.util.stream.Stream;
+import java.util.ServiceLoader;
 import java.util.Arrays;
 import java.util.List;
 
@@ -11,14 +13,9 @@ public sealed interface ExtendedFunction extends ScalarFunction
     permits NumericFunction,
         IntervalFunction,
         RowValueFunction,
-        OpenVectorFunction,
-        BitStringFunction,
-        HstoreFunction,
-        NetworkFunction,
-        RangeFunction,
         ZonedTimeFunction,
-        ContribFunction,
-        StandardFunction {
+        StandardFunction,
+ LibraryFunction {
   /** Its declarations, where one computation serves several signatures. */
   default List<Declaration> overloads() {
     return List.of(declaration());
@@ -26,9 +23,13 @@ public sealed interface ExtendedFunction extends ScalarFunction
 
   /** All of them, by type. */
   static List<ScalarFunction> all() {
-    return Arrays.stream(ExtendedFunction.class.getPermittedSubclasses())
-        .flatMap(subject -> Arrays.stream(subject.getEnumConstants()))
-        .map(ScalarFunction.class::cast)
-        .toList();
+    Stream<?> declaredHere =
+        Arrays.stream(ExtendedFunction.class.getPermittedSubclasses())
+            .filter(Class::isEnum)
+            .flatMap(subject -> Arrays.stream(subject.getEnumConstants()));
+    Stream<LibraryFunction> ofLibraries =
+        ServiceLoader.load(FunctionLibrary.class, FunctionLibrary.class.getClassLoader()).stream()
+            .flatMap(library -> library.get().functions().stream());
+    return Stream.concat(declaredHere, ofLibraries).map(ScalarFunction.class::cast).toList();
   }
 }

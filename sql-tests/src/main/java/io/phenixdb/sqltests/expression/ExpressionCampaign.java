@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.expression;
 
+import java.util.ArrayList;
 import io.phenixdb.sqltests.expression.ExpressionRunner.Outcome;
 import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
@@ -30,6 +31,9 @@ public final class ExpressionCampaign {
     ACCEPTED
   }
 
+  /** So many expressions share a time zone, and if possible a query. */
+  private static final int BATCH_SIZE = 24;
+
   private final ExpressionGenerator generator;
   private final Set<String> meaningless = new HashSet<>();
   private final Map<Difference, Map<String, String>> examples = new EnumMap<>(Difference.class);
@@ -47,8 +51,10 @@ public final class ExpressionCampaign {
   /** Compares so many valid expressions over columns with the same over constants. */
   public void compareConstantsWithColumns(Connection database, int count) throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);
-    for (int done = 0; done < count; ) {
-      RandomExpression expression = next();
+    String zone = generator.nextZone();
+    for (int done = 0, drawn = 1; done < count; drawn++) {
+      zone = drawn % BATCH_SIZE == 0 ? generator.nextZone() : zone;
+      RandomExpression expression = next(zone);
       Outcome ofColumns = runner.run(expression, Form.COLUMN);
       if (ofColumns.isRefusal() && !ofColumns.state().equals("0A000")) {
         meaningless.add(expression.shape());
@@ -77,23 +83,43 @@ public final class ExpressionCampaign {
     ExpressionRunner runner = new ExpressionRunner(database);
     ExpressionRunner reference = new ExpressionRunner(postgres);
     Form[] forms = Form.values();
-    for (int done = 0; done < count; ) {
-      RandomExpression expression = next();
-      Form form = forms[done % forms.length];
-      Outcome expected = reference.run(expression, form);
-      if (!expected.isRefusal()) {
+    Set<String> refused = new HashSet<>(); // These would make their batch fail.
+    for (int done = 0, batch = 0; done < count; batch++) {
+      Form form = forms[batch % forms.length];
+      String zone = generator.nextZone();
+      List<RandomExpression> valid = new ArrayList<>();
+      List<Outcome> values = new ArrayList<>();
+      while (valid.size() < BATCH_SIZE && done < count) {
+        RandomExpression expression = next(zone);
+        Outcome expected = reference.run(expression, form);
+        if (expected.isRefusal()) {
+          if (form == Form.COLUMN) {
+            meaningless.add(expression.shape());
+          }
+          continue;
+        }
         done++;
-        compare(expression, form, runner.run(expression, form), expected);
-      } else if (form == Form.COLUMN) {
-        meaningless.add(expression.shape());
+        if (expected.failed() || refused.contains(expression.shape())) {
+          compare(expression, form, runner.run(expression, form), expected);
+        } else {
+          valid.add(expression);
+          values.add(expected);
+        }
+      }
+      List<Outcome> actual = runner.run(valid, form);
+      for (int i = 0; i < valid.size(); i++) {
+        compare(valid.get(i), form, actual.get(i), values.get(i));
+        if (actual.get(i).isRefusal()) {
+          refused.add(valid.get(i).shape());
+        }
       }
     }
   }
 
-  private RandomExpression next() {
-    RandomExpression expression = generator.next();
+  private RandomExpression next(String zone) {
+    RandomExpression expression = generator.next(zone);
     while (meaningless.contains(expression.shape())) {
-      expression = generator.next();
+      expression = generator.next(zone);
     }
     return expression;
   }

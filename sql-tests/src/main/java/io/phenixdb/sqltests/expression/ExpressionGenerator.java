@@ -61,11 +61,11 @@ final class ExpressionGenerator {
           "CRYPT",
           "TIMESTAMPDIFF");
 
-  private static final int EXPRESSIONS_PER_ZONE = 100;
+  
 
   private final Random random;
   private final List<Call> calls = calls();
-  private long count;
+  
 
   /** A function by one of its names. */
   private record Call(String name, Parameters parameters) {}
@@ -94,8 +94,11 @@ final class ExpressionGenerator {
     return calls;
   }
 
-  RandomExpression next() {
-    String zone = ZONES.get((int) (count++ / EXPRESSIONS_PER_ZONE % ZONES.size()));
+  String nextZone() {
+    return any(ZONES);
+  }
+
+  RandomExpression next(String zone) {
     return switch (random.nextInt(8)) {
       case 0 -> over("CAST({} AS " + any(TYPES) + ")", zone);
       case 1, 2, 3 -> over("{} " + any(SYMBOLS) + " {}", zone);

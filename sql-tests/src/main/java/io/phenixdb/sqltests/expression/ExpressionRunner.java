@@ -1,5 +1,8 @@
 package io.phenixdb.sqltests.expression;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates expressions on one database. Confined to one thread. */
 final class ExpressionRunner {
+  private static final String INTERNAL_ERROR = "XX000";
+
   private final Connection connection;
   private String zone = "";
 
@@ -53,24 +58,60 @@ final class ExpressionRunner {
     }
   }
 
-  Outcome run(RandomExpression expression, RandomExpression.Form form) throws SQLException {
-    if (!zone.equals(expression.zone())) {
-      zone = expression.zone();
+  Outcome run(RandomExpression expression, Form form) throws SQLException {
+    return inOneQuery(List.of(expression), form).getFirst();
+  }
+
+  /**
+   * The outcomes of expressions in one time zone. They share a query unless one of them fails, so
+   * this is quick if few do.
+   */
+  List<Outcome> run(List<RandomExpression> expressions, Form form) throws SQLException {
+    List<Outcome> outcomes = expressions.isEmpty() ? List.of() : inOneQuery(expressions, form);
+    if (expressions.size() <= 1 || !outcomes.getFirst().failed()) {
+      return outcomes;
+    }
+    int half = expressions.size() / 2;
+    List<Outcome> parts = new ArrayList<>(run(expressions.subList(0, half), form));
+    parts.addAll(run(expressions.subList(half, expressions.size()), form));
+    if (parts.stream().noneMatch(Outcome::failed)) {
+      parts.set(0, new Outcome(INTERNAL_ERROR, "", "only beside others: " + outcomes.getFirst()));
+    }
+    return parts;
+  }
+
+  /** One outcome for each expression, or the query's error alone. */
+  private List<Outcome> inOneQuery(List<RandomExpression> expressions, Form form)
+      throws SQLException {
+    if (!zone.equals(expressions.getFirst().zone())) {
+      zone = expressions.getFirst().zone();
       execute("SET TIME ZONE '" + zone + "'");
     }
-    try (PreparedStatement statement = connection.prepareStatement(expression.query(form))) {
-      List<EdgeValue> parameters = expression.parameters(form);
+    String query =
+        expressions.stream()
+            .map(expression -> expression.text(form))
+            .collect(Collectors.joining(", ", "SELECT ", form == Form.LITERAL ? "" : " FROM edge"));
+    List<EdgeValue> parameters =
+        expressions.stream().flatMap(expression -> expression.parameters(form).stream()).toList();
+    try (PreparedStatement statement = connection.prepareStatement(query)) {
       for (int i = 0; i < parameters.size(); i++) {
         statement.setObject(i + 1, parameters.get(i).text(), Types.OTHER);
       }
       try (ResultSet rows = statement.executeQuery()) {
-        return new Outcome(
-            "",
-            rows.getMetaData().getColumnTypeName(1),
-            rows.next() ? rows.getString(1) : "no row");
+        boolean found = rows.next();
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int i = 1; i <= expressions.size(); i++) {
+          outcomes.add(
+              new Outcome(
+                  "", rows.getMetaData().getColumnTypeName(i), found ? rows.getString(i) : "no row"));
+        }
+        return outcomes;
       }
     } catch (SQLException e) {
-      return new Outcome(Objects.requireNonNullElse(e.getSQLState(), "XX000"), "", e.getMessage());
+      String state = Objects.requireNonNullElse(e.getSQLState(), INTERNAL_ERROR);
+      return List.of(new Outcome(state, "", e.getMessage()));
+    } catch (RuntimeException e) {
+      return List.of(new Outcome(INTERNAL_ERROR, "", e.toString()));
     }
   }
 }

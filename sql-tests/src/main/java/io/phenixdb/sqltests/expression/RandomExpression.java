@@ -26,11 +26,10 @@ record RandomExpression(String template, List<EdgeValue> operands, String zone) 
     return filled(i -> operands.get(i).type());
   }
 
-  /** The query of the expression in a form. */
-  String query(Form form) {
+  /** The text of the expression in a form. */
+  String text(Form form) {
     int last = operands.size() - 1;
-    String expression =
-        filled(i ->
+    return filled(i ->
             switch (form) {
               case LITERAL -> operands.get(i).literal();
               case COLUMN -> operands.get(i).column();
@@ -39,7 +38,7 @@ record RandomExpression(String template, List<EdgeValue> operands, String zone) 
               case TYPED_PARAMETER -> "CAST(? AS " + operands.get(i).type() + ")";
               case UNTYPED_PARAMETER -> i == last ? "?" : operands.get(i).column();
             });
-    return "SELECT " + expression + (form == Form.LITERAL ? "" : " FROM edge");
+    
   }
 
   /** The values of the parameters of a form. */

@@ -1,22 +1,71 @@
 package io.phenixdb.executor.function.network;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.Network;
-import io.phenixdb.planner.builtin.NetworkFunction;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.CIDR;
+import static io.phenixdb.storage.type.DataType.INET;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
-/** The functions and operators of INET and CIDR. */
-public final class NetworkFunctions {
-  private NetworkFunctions() {}
+/** Functions and operators of INET. A CIDR converts to INET implicitly. */
+public enum NetworkFunction implements ComputedFunction {
+  INET_WITHIN(takes(INET, INET).gives(BOOLEAN).named("<<")),
+  INET_WITHIN_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named("<<=", "NETWORK_SUBEQ")),
+  INET_CONTAINS(takes(INET, INET).gives(BOOLEAN).named(">>")),
+  INET_CONTAINS_OR_EQUAL(takes(INET, INET).gives(BOOLEAN).named(">>=", "NETWORK_SUPEQ")),
+  INET_OVERLAPS(takes(INET, INET).gives(BOOLEAN).named("&&")),
+  INET_NOT(takes(INET).gives(INET).named("~")),
+  INET_AND(takes(INET, INET).gives(INET).named("&")),
+  INET_OR(takes(INET, INET).gives(INET).named("|")),
+  INET_PLUS(takes(INET, BIGINT).gives(INET).named("+")),
+  INET_MINUS(takes(INET, BIGINT).gives(INET).named("-")),
+  INET_DIFFERENCE(takes(INET, INET).gives(BIGINT).named("-")),
+  /** The address as text, without the prefix length. */
+  HOST(takes(INET).gives(VARCHAR)),
+  /** 4 or 6. */
+  FAMILY(takes(INET).gives(INTEGER)),
+  MASKLEN(takes(INET).gives(INTEGER)),
+  NETMASK(takes(INET).gives(INET)),
+  HOSTMASK(takes(INET).gives(INET)),
+  NETWORK(takes(INET).gives(CIDR)),
+  BROADCAST(takes(INET).gives(INET)),
+  /** The length -1 stands for the longest. */
+  SET_MASKLEN(takes(INET, INTEGER).gives(INET)),
+  CIDR_SET_MASKLEN(takes(CIDR, INTEGER).gives(CIDR).named("SET_MASKLEN")),
+  INET_SAME_FAMILY(takes(INET, INET).gives(BOOLEAN)),
+  /** The smallest network that contains both. */
+  INET_MERGE(takes(INET, INET).gives(CIDR));
 
-  /** The computation of a function. */
-  public static BoxedFunction of(NetworkFunction function) {
-    return switch (function) {
+  private final Declaration declaration;
+
+  NetworkFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return boxed().appending();
+  }
+
+  private BoxedFunction boxed() {
+    return switch (this) {
       case INET_WITHIN -> binary((a, b) -> b.contains(a) && b.prefix() < a.prefix());
       case INET_WITHIN_OR_EQUAL -> binary((a, b) -> b.contains(a));
       case INET_CONTAINS -> binary((a, b) -> a.contains(b) && a.prefix() < b.prefix());
@@ -31,7 +80,7 @@ public final class NetworkFunctions {
           (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)));
       case INET_MINUS ->
           (args, row) -> moved(first(args, row), BigInteger.valueOf(args.longAt(1, row)).negate());
-      case INET_DIFFERENCE -> binary(NetworkFunctions::difference);
+      case INET_DIFFERENCE -> binary(NetworkFunction::difference);
       case HOST -> unary(Network::host);
       case FAMILY -> unary(a -> a.width() == Network.IPV4_BITS ? 4 : 6);
       case MASKLEN -> unary(Network::prefix);
@@ -43,7 +92,7 @@ public final class NetworkFunctions {
       case CIDR_SET_MASKLEN ->
           (args, row) -> withPrefix(first(args, row), args.intAt(1, row)).network().encode();
       case INET_SAME_FAMILY -> binary((a, b) -> a.width() == b.width());
-      case INET_MERGE -> binary(NetworkFunctions::merged);
+      case INET_MERGE -> binary(NetworkFunction::merged);
     };
   }
 

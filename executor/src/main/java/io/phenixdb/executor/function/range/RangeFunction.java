@@ -1,28 +1,92 @@
 package io.phenixdb.executor.function.range;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.value.extended.ValueRange;
 import io.phenixdb.executor.value.extended.ValueRange.Cut;
-import io.phenixdb.planner.builtin.RangeFunction;
+import io.phenixdb.executor.value.extended.ValueRange;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
-/** The functions and operators of the range types. */
-public final class RangeFunctions {
+/** Functions and operators of the range types. Each has an overload for each of them. */
+public enum RangeFunction implements ComputedFunction {
+  /** Arguments: lower bound, upper bound [, brackets]; a bound that is NULL is missing. */
+  RANGE_OF((r, e) ->
+      takes(e, e, VARCHAR).requiring(2).gives(r).neverNull().seesNulls().named(r.toString())),
+  RANGE_LOWER((r, e) -> takes(r).gives(e).nullable().named("LOWER")),
+  RANGE_UPPER((r, e) -> takes(r).gives(e).nullable().named("UPPER")),
+  ISEMPTY((r, _) -> takes(r).gives(BOOLEAN)),
+  LOWER_INC((r, _) -> takes(r).gives(BOOLEAN)),
+  UPPER_INC((r, _) -> takes(r).gives(BOOLEAN)),
+  LOWER_INF((r, _) -> takes(r).gives(BOOLEAN)),
+  UPPER_INF((r, _) -> takes(r).gives(BOOLEAN)),
+  RANGE_CONTAINS((r, _) -> takes(r, r).gives(BOOLEAN).named("@>")),
+  RANGE_CONTAINED((r, _) -> takes(r, r).gives(BOOLEAN).named("<@")),
+  RANGE_CONTAINS_VALUE((r, e) -> takes(r, e).gives(BOOLEAN).named("@>")),
+  VALUE_IN_RANGE((r, e) -> takes(e, r).gives(BOOLEAN).named("<@")),
+  RANGE_OVERLAPS((r, _) -> takes(r, r).gives(BOOLEAN).named("&&")),
+  RANGE_BEFORE((r, _) -> takes(r, r).gives(BOOLEAN).named("<<")),
+  RANGE_AFTER((r, _) -> takes(r, r).gives(BOOLEAN).named(">>")),
+  /** Whether the first does not extend to the right of the second. */
+  RANGE_NOT_RIGHT((r, _) -> takes(r, r).gives(BOOLEAN).named("&<", "RANGE_OVERLEFT")),
+  RANGE_NOT_LEFT((r, _) -> takes(r, r).gives(BOOLEAN).named("&>", "RANGE_OVERRIGHT")),
+  RANGE_ADJACENT((r, _) -> takes(r, r).gives(BOOLEAN).named("-|-", "RANGE_ADJACENT")),
+  /** 22000 if the result would have a gap. */
+  RANGE_UNION((r, _) -> takes(r, r).gives(r).named("+")),
+  RANGE_INTERSECTION((r, _) -> takes(r, r).gives(r).named("*")),
+  /** 22000 if the result would have a gap. */
+  RANGE_DIFFERENCE((r, _) -> takes(r, r).gives(r).named("-")),
+  /** The smallest range that contains both. */
+  RANGE_MERGE((r, _) -> takes(r, r).gives(r));
+
   private static final Set<String> BRACKETS = Set.of("[)", "[]", "(]", "()");
 
-  private RangeFunctions() {}
+  private final List<Declaration> overloads;
 
-  /** The computation of a function whose result has a type. */
-  public static BoxedFunction of(RangeFunction function, DataType type) {
-    return switch (function) {
+  /** Declares a function for a range type and the type of its bounds. */
+  RangeFunction(BiFunction<DataType, DataType, Declaration> declaration) {
+    this.overloads =
+        Arrays.stream(ExtendedKind.values())
+            .filter(kind -> kind.boundType() != null)
+            .map(kind ->
+                declaration.apply(DataType.of(kind), Objects.requireNonNull(kind.boundType())))
+            .map(each -> each.of(name()))
+            .toList();
+  }
+
+  @Override
+  public Declaration declaration() {
+    return overloads.getFirst();
+  }
+
+  @Override
+  public List<Declaration> overloads() {
+    return overloads;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return boxed(type).appending();
+  }
+
+  private BoxedFunction boxed(DataType type) {
+    return switch (this) {
       case RANGE_OF ->
           (args, row) ->
               ValueRange.of(args.boxed(0, row), args.boxed(1, row), brackets(args, row), type)
@@ -48,10 +112,10 @@ public final class RangeFunctions {
       case RANGE_ADJACENT ->
           relation(
               (a, b) -> a.upper().compareTo(b.lower()) == 0 || b.upper().compareTo(a.lower()) == 0);
-      case RANGE_UNION -> operator(RangeFunctions::union, type);
-      case RANGE_INTERSECTION -> operator(RangeFunctions::intersection, type);
-      case RANGE_DIFFERENCE -> operator(RangeFunctions::difference, type);
-      case RANGE_MERGE -> operator(RangeFunctions::merged, type);
+      case RANGE_UNION -> operator(RangeFunction::union, type);
+      case RANGE_INTERSECTION -> operator(RangeFunction::intersection, type);
+      case RANGE_DIFFERENCE -> operator(RangeFunction::difference, type);
+      case RANGE_MERGE -> operator(RangeFunction::merged, type);
     };
   }
 

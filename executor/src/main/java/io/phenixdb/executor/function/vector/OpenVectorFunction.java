@@ -1,34 +1,86 @@
 package io.phenixdb.executor.function.vector;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.SparseVector;
 import io.phenixdb.executor.value.extended.VectorCodec;
-import io.phenixdb.planner.builtin.OpenVectorFunction;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.Distances;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.VARBIT;
 
-/** The functions of vectors whose type has no dimension, and of sparse vectors. */
-public final class OpenVectorFunctions {
-  private OpenVectorFunctions() {}
+/**
+ * pgvector's functions and operators of vectors whose type has no dimension, and of sparse vectors.
+ * Two operands have one dimension (22000).
+ */
+public enum OpenVectorFunction implements ComputedFunction {
+  OPEN_L2_DISTANCE(true, v -> takes(v, v).gives(DOUBLE).named("L2_DISTANCE", "<->")),
+  OPEN_COSINE_DISTANCE(true, v -> takes(v, v).gives(DOUBLE).named("COSINE_DISTANCE", "<=>")),
+  OPEN_L1_DISTANCE(true, v -> takes(v, v).gives(DOUBLE).named("L1_DISTANCE", "<+>")),
+  OPEN_INNER_PRODUCT(true, v -> takes(v, v).gives(DOUBLE).named("INNER_PRODUCT")),
+  OPEN_DOT_DISTANCE(true, v -> takes(v, v).gives(DOUBLE).named("<#>")),
+  OPEN_NORM(true, v -> takes(v).gives(DOUBLE).named("L2_NORM", "VECTOR_NORM")),
+  OPEN_NORMALIZE(true, v -> takes(v).gives(v).named("L2_NORMALIZE")),
+  /** -1, 0 or 1. */
+  VECTOR_CMP(true, v -> takes(v, v).gives(INTEGER).named(v.extension() + "_CMP")),
+  OPEN_DIMENSIONS(false, v -> takes(v).gives(INTEGER).named("VECTOR_DIMS")),
+  OPEN_ADD(false, v -> takes(v, v).gives(v).named("+")),
+  OPEN_SUBTRACT(false, v -> takes(v, v).gives(v).named("-")),
+  OPEN_MULTIPLY(false, v -> takes(v, v).gives(v).named("*")),
+  OPEN_CONCAT(false, v -> takes(v, v).gives(v).named("||")),
+  OPEN_QUANTIZE(false, v -> takes(v).gives(VARBIT).named("BINARY_QUANTIZE")),
+  /** Arguments: vector, first position from 1, count. */
+  SUBVECTOR(false, v -> takes(v, INTEGER, INTEGER).gives(v));
 
-  /** The computation of a function whose result has a type. */
-  public static BoxedFunction of(OpenVectorFunction function, DataType type) {
-    return switch (function) {
+  private final List<Declaration> overloads;
+
+  OpenVectorFunction(boolean sparse, Function<DataType, Declaration> declaration) {
+    this.overloads =
+        Stream.of(DataType.OPEN_VECTOR, DataType.OPEN_HALFVEC, DataType.SPARSEVEC)
+            .limit(sparse ? 3 : 2)
+            .map(type -> declaration.apply(type).of(name()))
+            .toList();
+  }
+
+  @Override
+  public Declaration declaration() {
+    return overloads.getFirst();
+  }
+
+  @Override
+  public List<Declaration> overloads() {
+    return overloads;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return boxed(type).appending();
+  }
+
+  private BoxedFunction boxed(DataType type) {
+    return switch (this) {
       case OPEN_L2_DISTANCE -> (args, row) -> distance(Distance.EUCLIDEAN, args, row);
       case OPEN_COSINE_DISTANCE -> (args, row) -> distance(Distance.COSINE, args, row);
       case OPEN_L1_DISTANCE -> (args, row) -> distance(Distance.MANHATTAN, args, row);
       case OPEN_DOT_DISTANCE -> (args, row) -> distance(Distance.DOT, args, row);
       case OPEN_INNER_PRODUCT -> (args, row) -> 0.0 - distance(Distance.DOT, args, row);
-      case OPEN_NORM -> OpenVectorFunctions::norm;
+      case OPEN_NORM -> OpenVectorFunction::norm;
       case OPEN_NORMALIZE -> (args, row) -> normalized(args, row, type);
       case VECTOR_CMP ->
           (args, row) ->

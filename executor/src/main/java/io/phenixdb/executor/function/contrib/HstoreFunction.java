@@ -1,9 +1,12 @@
 package io.phenixdb.executor.function.contrib;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.value.extended.HstoreCodec;
-import io.phenixdb.planner.builtin.HstoreFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -16,16 +19,62 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.HSTORE;
+import static io.phenixdb.storage.type.DataType.JSON;
+import static io.phenixdb.storage.type.DataType.JSONB;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
-/** The functions and operators of HSTORE. */
-public final class HstoreFunctions {
-  private HstoreFunctions() {}
+/** Functions and operators of HSTORE. */
+public enum HstoreFunction implements ComputedFunction {
+  HSTORE_VALUE(takes(HSTORE, VARCHAR).gives(VARCHAR).nullable().named("->")),
+  HSTORE_VALUES(takes(HSTORE, TEXTS).gives(TEXTS).named("->")),
+  /** The pairs of the second operand replace those of the first. */
+  HSTORE_CONCAT(takes(HSTORE, HSTORE).gives(HSTORE).named("||")),
+  HSTORE_HAS_KEY(takes(HSTORE, VARCHAR).gives(BOOLEAN).named("?", "EXIST")),
+  HSTORE_HAS_ALL(takes(HSTORE, TEXTS).gives(BOOLEAN).named("?&", "EXISTS_ALL")),
+  HSTORE_HAS_ANY(takes(HSTORE, TEXTS).gives(BOOLEAN).named("?|", "EXISTS_ANY")),
+  /** Whether a key has a value that is not NULL. */
+  DEFINED(takes(HSTORE, VARCHAR).gives(BOOLEAN)),
+  HSTORE_CONTAINS(takes(HSTORE, HSTORE).gives(BOOLEAN).named("@>")),
+  HSTORE_CONTAINED(takes(HSTORE, HSTORE).gives(BOOLEAN).named("<@")),
+  HSTORE_DELETE_KEY(takes(HSTORE, VARCHAR).gives(HSTORE).named("-", "DELETE")),
+  HSTORE_DELETE_KEYS(takes(HSTORE, TEXTS).gives(HSTORE).named("-", "DELETE")),
+  HSTORE_DELETE_PAIRS(takes(HSTORE, HSTORE).gives(HSTORE).named("-", "DELETE")),
+  /** The pairs of some keys. */
+  SLICE(takes(HSTORE, TEXTS).gives(HSTORE)),
+  AKEYS(takes(HSTORE).gives(TEXTS)),
+  AVALS(takes(HSTORE).gives(TEXTS)),
+  /** Keys and values in turns. */
+  HSTORE_TO_ARRAY(takes(HSTORE).gives(TEXTS)),
+  HSTORE_TO_JSON(takes(HSTORE).gives(JSON)),
+  HSTORE_TO_JSONB(takes(HSTORE).gives(JSONB)),
+  HSTORE_OF_PAIR(takes(VARCHAR, VARCHAR).gives(HSTORE).nullable().seesNulls().named("HSTORE")),
+  /** Arguments: keys and values in turns, or an array of each. */
+  HSTORE_OF_ARRAYS(takes(TEXTS, TEXTS).requiring(1).gives(HSTORE).named("HSTORE"));
 
-  /** The computation of a function. */
-  public static BoxedFunction of(HstoreFunction function) {
-    return switch (function) {
+  private final Declaration declaration;
+
+  HstoreFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return boxed().appending();
+  }
+
+  private BoxedFunction boxed() {
+    return switch (this) {
       case HSTORE_VALUE -> (args, row) -> pairs(args, 0, row).get(args.string(1, row));
-      case HSTORE_VALUES -> HstoreFunctions::values;
+      case HSTORE_VALUES -> HstoreFunction::values;
       case HSTORE_CONCAT ->
           (args, row) -> changed(args, row, pairs -> pairs.putAll(pairs(args, 1, row)));
       case HSTORE_HAS_KEY -> (args, row) -> pairs(args, 0, row).containsKey(args.string(1, row));
@@ -56,8 +105,8 @@ public final class HstoreFunctions {
                   .flatMap(pair -> Stream.of(pair.getKey(), pair.getValue()))
                   .toList();
       case HSTORE_TO_JSON, HSTORE_TO_JSONB -> (args, row) -> HstoreCodec.json(args.value(0, row));
-      case HSTORE_OF_PAIR -> HstoreFunctions::ofPair;
-      case HSTORE_OF_ARRAYS -> HstoreFunctions::ofArrays;
+      case HSTORE_OF_PAIR -> HstoreFunction::ofPair;
+      case HSTORE_OF_ARRAYS -> HstoreFunction::ofArrays;
     };
   }
 

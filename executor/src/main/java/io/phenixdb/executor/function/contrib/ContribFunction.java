@@ -1,10 +1,13 @@
 package io.phenixdb.executor.function.contrib;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.builtin.ContribFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigInteger;
@@ -21,9 +24,63 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.REAL;
+import static io.phenixdb.storage.type.DataType.VARBINARY;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
 
-/** The functions of pg_trgm and pgcrypto. */
-public final class ContribFunctions {
+/** The functions of PostgreSQL's extensions pg_trgm and pgcrypto. */
+public enum ContribFunction implements ComputedFunction {
+  /** The share of two texts' trigrams that both have. */
+  SIMILARITY(takes(VARCHAR, VARCHAR).gives(REAL)),
+  /** The greatest similarity between the first text and a run of trigrams of the second. */
+  WORD_SIMILARITY(takes(VARCHAR, VARCHAR).gives(REAL)),
+  /** The same for runs of whole words. */
+  STRICT_WORD_SIMILARITY(takes(VARCHAR, VARCHAR).gives(REAL)),
+  SHOW_TRGM(takes(VARCHAR).gives(TEXTS)),
+  /** Whether the similarity reaches the setting pg_trgm.similarity_threshold. */
+  IS_SIMILAR(takes(VARCHAR, VARCHAR).gives(BOOLEAN).varying(Stability.SESSION).named("%")),
+  IS_SIMILAR_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("<%", "WORD_SIMILARITY_OP")),
+  HAS_SIMILAR_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("%>", "WORD_SIMILARITY_COMMUTATOR_OP")),
+  IS_SIMILAR_STRICT_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("<<%", "STRICT_WORD_SIMILARITY_OP")),
+  HAS_SIMILAR_STRICT_WORD(
+      takes(VARCHAR, VARCHAR)
+          .gives(BOOLEAN)
+          .varying(Stability.SESSION)
+          .named("%>>", "STRICT_WORD_SIMILARITY_COMMUTATOR_OP")),
+  /** One minus the similarity. */
+  TRIGRAM_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<->")),
+  WORD_DISTANCE(takes(VARCHAR, VARCHAR).gives(REAL).named("<<->", "WORD_SIMILARITY_DIST_OP")),
+  STRICT_WORD_DISTANCE(
+      takes(VARCHAR, VARCHAR).gives(REAL).named("<<<->", "STRICT_WORD_SIMILARITY_DIST_OP")),
+  /** Arguments: data, one of md5, sha1, sha224, sha256, sha384 and sha512. */
+  DIGEST(takes(VARCHAR, VARCHAR).gives(VARBINARY)),
+  DIGEST_OF_BYTES(takes(VARBINARY, VARCHAR).gives(VARBINARY).named("DIGEST")),
+  /** Arguments: data, key, algorithm. */
+  HMAC(takes(VARCHAR, VARCHAR, VARCHAR).gives(VARBINARY)),
+  HMAC_OF_BYTES(takes(VARBINARY, VARBINARY, VARCHAR).gives(VARBINARY).named("HMAC")),
+  /** 1 to 1,024 bytes from a secure source. */
+  GEN_RANDOM_BYTES(takes(INTEGER).gives(VARBINARY).varying(Stability.CALL)),
+  /** Arguments: 'bf' [, cost]; a salt for bcrypt. */
+  GEN_SALT(takes(VARCHAR, INTEGER).requiring(1).gives(VARCHAR).varying(Stability.CALL)),
+  /** Arguments: password, a salt or an earlier result; the bcrypt hash. */
+  CRYPT(takes(VARCHAR, VARCHAR).gives(VARCHAR));
+
   private static final Map<String, String> DIGESTS =
       Map.of(
           "md5", "MD5", "sha1", "SHA-1", "sha224", "SHA-224", "sha256", "SHA-256", "sha384",
@@ -40,11 +97,24 @@ public final class ContribFunctions {
   /** A hash cannot be cancelled, and this cost takes seconds. */
   private static final int MAX_COST = 16;
 
-  private ContribFunctions() {}
+  private final Declaration declaration;
 
-  /** The computation of a function. */
-  public static BoxedFunction of(ContribFunction function) {
-    return switch (function) {
+  ContribFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return boxed().appending();
+  }
+
+  private BoxedFunction boxed() {
+    return switch (this) {
       case SIMILARITY -> (args, row) -> (double) similarity(args, row);
       case WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, false);
       case STRICT_WORD_SIMILARITY -> (args, row) -> (double) best(args, row, 0, true);
@@ -65,10 +135,10 @@ public final class ContribFunctions {
       case STRICT_WORD_DISTANCE -> (args, row) -> (double) (1 - best(args, row, 0, true));
       case DIGEST, DIGEST_OF_BYTES ->
           (args, row) -> digest(args.string(1, row), args.value(0, row));
-      case HMAC, HMAC_OF_BYTES -> ContribFunctions::hmac;
+      case HMAC, HMAC_OF_BYTES -> ContribFunction::hmac;
       case GEN_RANDOM_BYTES -> (args, row) -> randomBytes(args.intAt(0, row));
-      case GEN_SALT -> ContribFunctions::salt;
-      case CRYPT -> ContribFunctions::crypt;
+      case GEN_SALT -> ContribFunction::salt;
+      case CRYPT -> ContribFunction::crypt;
     };
   }
 

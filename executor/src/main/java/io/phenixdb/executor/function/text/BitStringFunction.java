@@ -1,21 +1,61 @@
 package io.phenixdb.executor.function.text;
 
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.builtin.Declaration;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.builtin.BitStringFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.function.IntBinaryOperator;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.VARBIT;
 
-/** The functions of bit strings, which are held as texts of 0 and 1. */
-public final class BitStringFunctions {
-  private BitStringFunctions() {}
+/** Functions and operators of bit strings. Two operands of a bitwise operator have one length. */
+public enum BitStringFunction implements ComputedFunction {
+  BITS_AND(takes(VARBIT, VARBIT).gives(VARBIT).named("&")),
+  BITS_OR(takes(VARBIT, VARBIT).gives(VARBIT).named("|")),
+  BITS_XOR(takes(VARBIT, VARBIT).gives(VARBIT).named("#")),
+  BITS_NOT(takes(VARBIT).gives(VARBIT).named("~")),
+  BITS_LEFT(takes(VARBIT, INTEGER).gives(VARBIT).named("<<")),
+  BITS_RIGHT(takes(VARBIT, INTEGER).gives(VARBIT).named(">>")),
+  BITS_CONCAT(takes(VARBIT, VARBIT).gives(VARBIT).named("||")),
+  BITS_LENGTH(takes(VARBIT).gives(INTEGER).named("LENGTH", "BIT_LENGTH")),
+  BITS_OCTET_LENGTH(takes(VARBIT).gives(INTEGER).named("OCTET_LENGTH")),
+  BITS_COUNT(takes(VARBIT).gives(BIGINT).named("BIT_COUNT")),
+  /** Arguments: bits, position from 0. */
+  BITS_GET(takes(VARBIT, INTEGER).gives(INTEGER).named("GET_BIT")),
+  BITS_SET(takes(VARBIT, INTEGER, INTEGER).gives(VARBIT).named("SET_BIT")),
+  /** Arguments: bits, start from 1 [, length]. */
+  BITS_SUBSTRING(takes(VARBIT, INTEGER, INTEGER).requiring(2).gives(VARBIT).named("SUBSTRING")),
+  /** Arguments: the bits to find, the bits to search. */
+  BITS_POSITION(takes(VARBIT, VARBIT).gives(INTEGER).named("POSITION")),
+  BITS_HAMMING_DISTANCE(takes(VARBIT, VARBIT).gives(DOUBLE).named("HAMMING_DISTANCE", "<~>")),
+  BITS_JACCARD_DISTANCE(takes(VARBIT, VARBIT).gives(DOUBLE).named("JACCARD_DISTANCE", "<%>")),
+  /** Arguments: bits, length; an explicit cast to BIT(n), which cuts or adds zeros at the end. */
+  BITS_RESIZED(takes(VARBIT, INTEGER).gives(VARBIT).named("$BITS_RESIZED").hidden()),
+  /** Arguments: integer, length; a cast to BIT(n), which takes the last bits. */
+  BITS_OF_INTEGER(takes(BIGINT, INTEGER).gives(VARBIT).named("$BITS_OF_INTEGER").hidden());
 
-  /** The computation of a function. */
-  public static RowFunction.Factory of(BitStringFunction function) {
-    return switch (function) {
+  private final Declaration declaration;
+
+  BitStringFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    return switch (this) {
       case BITS_AND -> boxed((args, row) -> combined(args, row, (a, b) -> a & b));
       case BITS_OR -> boxed((args, row) -> combined(args, row, (a, b) -> a | b));
       case BITS_XOR -> boxed((args, row) -> combined(args, row, (a, b) -> a ^ b));
@@ -30,8 +70,8 @@ public final class BitStringFunctions {
           boxed((args, row) -> Math.ceilDiv(args.string(0, row).length(), Byte.SIZE));
       case BITS_COUNT -> boxed((args, row) -> ones(args.string(0, row)));
       case BITS_GET -> boxed((args, row) -> args.string(0, row).charAt(position(args, row)) - '0');
-      case BITS_SET -> boxed(BitStringFunctions::withBit);
-      case BITS_SUBSTRING -> boxed(BitStringFunctions::substring);
+      case BITS_SET -> boxed(BitStringFunction::withBit);
+      case BITS_SUBSTRING -> boxed(BitStringFunction::substring);
       case BITS_POSITION ->
           boxed((args, row) ->
               args.string(1, row).isEmpty()
@@ -39,7 +79,7 @@ public final class BitStringFunctions {
                   : args.string(1, row).indexOf(args.string(0, row)) + 1);
       case BITS_HAMMING_DISTANCE ->
           boxed((args, row) -> (double) ones(combined(args, row, (a, b) -> a ^ b)));
-      case BITS_JACCARD_DISTANCE -> boxed(BitStringFunctions::jaccardDistance);
+      case BITS_JACCARD_DISTANCE -> boxed(BitStringFunction::jaccardDistance);
       case BITS_RESIZED ->
           boxed((args, row) ->
               (args.string(0, row) + "0".repeat(args.intAt(1, row)))

@@ -1,0 +1,33 @@
+package io.phenixdb.executor.compile;
+
+import java.util.Arrays;
+import io.phenixdb.executor.function.text.BitStringFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.contrib.ContribFunction;
+import io.phenixdb.planner.builtin.FunctionLibrary;
+import io.phenixdb.executor.function.contrib.HstoreFunction;
+import io.phenixdb.planner.builtin.LibraryFunction;
+import java.util.List;
+import io.phenixdb.executor.function.network.NetworkFunction;
+import io.phenixdb.executor.function.vector.OpenVectorFunction;
+import io.phenixdb.executor.function.standard.PostgresFunction;
+import io.phenixdb.executor.function.range.RangeFunction;
+import java.util.stream.Stream;
+
+/** Hands the enums of {@link ComputedFunction}s to the planner. */
+public final class BuiltInLibrary implements FunctionLibrary {
+
+  @Override
+  public List<LibraryFunction> functions() {
+    return Stream.<ComputedFunction[]>of(
+            OpenVectorFunction.values(),
+            BitStringFunction.values(),
+            HstoreFunction.values(),
+            NetworkFunction.values(),
+            RangeFunction.values(),
+            ContribFunction.values(),
+            PostgresFunction.values())
+        .<LibraryFunction>flatMap(Arrays::stream)
+        .toList();
+  }
+}

@@ -1,0 +1,11 @@
+package io.phenixdb.executor.function;
+
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.builtin.LibraryFunction;
+
+/** A function that declares and computes itself. Each is a constant in the enum of its subject. */
+public interface ComputedFunction extends LibraryFunction {
+
+  /** The computation of a call whose result has a type. */
+  RowFunction.Factory rows(DataType type);
+}

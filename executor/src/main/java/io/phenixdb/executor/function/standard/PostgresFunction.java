@@ -1,0 +1,73 @@
+package io.phenixdb.executor.function.standard;
+
+import java.util.Arrays;
+import io.phenixdb.executor.function.BoxedFunction;
+import java.nio.ByteBuffer;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.builtin.Declaration;
+import java.util.List;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.storage.text.TextLanguage;
+import io.phenixdb.storage.text.WordList;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BIGINT;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.REAL;
+import static io.phenixdb.storage.type.DataType.SMALLINT;
+import static io.phenixdb.storage.type.DataType.VARBINARY;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
+
+/** Functions of PostgreSQL that belong to no larger subject. */
+public enum PostgresFunction implements ComputedFunction {
+  /** These give the bytes of a number, most significant first. */
+  INT2SEND(takes(SMALLINT).gives(VARBINARY)),
+  INT4SEND(takes(INTEGER).gives(VARBINARY)),
+  INT8SEND(takes(BIGINT).gives(VARBINARY)),
+  FLOAT4SEND(takes(REAL).gives(VARBINARY)),
+  FLOAT8SEND(takes(DOUBLE).gives(VARBINARY)),
+  /** Arguments: a dictionary such as english_stem, a word. Empty for a stop word. */
+  TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS));
+
+  private static final String STEMMER_SUFFIX = "_stem";
+
+  private final Declaration declaration;
+
+  PostgresFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    BoxedFunction function =
+        switch (this) {
+          case INT2SEND -> (args, row) -> bigEndian(args.longAt(0, row), Short.BYTES);
+          case INT4SEND -> (args, row) -> bigEndian(args.longAt(0, row), Integer.BYTES);
+          case INT8SEND -> (args, row) -> bigEndian(args.longAt(0, row), Long.BYTES);
+          case FLOAT4SEND ->
+              (args, row) ->
+                  bigEndian(Float.floatToIntBits((float) args.doubleAt(0, row)), Float.BYTES);
+          case FLOAT8SEND ->
+              (args, row) -> bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
+          case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
+        };
+    return function.appending();
+  }
+
+  private static byte[] bigEndian(long bits, int length) {
+    byte[] all = ByteBuffer.allocate(Long.BYTES).putLong(bits).array();
+    return Arrays.copyOfRange(all, Long.BYTES - length, Long.BYTES);
+  }
+
+  private static List<String> lexemes(String dictionary, String word) {
+    int end = dictionary.length() - (dictionary.endsWith(STEMMER_SUFFIX) ? STEMMER_SUFFIX.length() : 0);
+    return WordList.of(TextLanguage.of(dictionary.substring(0, end)).analyzer(), word).words();
+  }
+}
