@@ -1,17 +1,17 @@
 package io.phenixdb.executor.compile;
 
-import java.util.Arrays;
-import io.phenixdb.executor.function.text.BitStringFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.contrib.ContribFunction;
-import io.phenixdb.planner.builtin.FunctionLibrary;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
-import io.phenixdb.planner.builtin.LibraryFunction;
-import java.util.List;
 import io.phenixdb.executor.function.network.NetworkFunction;
-import io.phenixdb.executor.function.vector.OpenVectorFunction;
-import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
+import io.phenixdb.executor.function.standard.PostgresFunction;
+import io.phenixdb.executor.function.text.BitStringFunction;
+import io.phenixdb.executor.function.vector.OpenVectorFunction;
+import io.phenixdb.planner.builtin.FunctionLibrary;
+import io.phenixdb.planner.builtin.LibraryFunction;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Hands the enums of {@link ComputedFunction}s to the planner. */

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.compile;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.planner.builtin.LibraryFunction;
 import io.phenixdb.executor.expression.CheckedPartsEvaluator;
 import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ColumnEvaluator;
@@ -10,6 +8,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.LogicEvaluator;
 import io.phenixdb.executor.expression.NotEvaluator;
 import io.phenixdb.executor.expression.NullTestEvaluator;
+import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowCall;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.array.ArrayFunctions;
@@ -51,6 +50,7 @@ import io.phenixdb.planner.builtin.ExtendedFunction;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.IntervalFunction;
 import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.builtin.LibraryFunction;
 import io.phenixdb.planner.builtin.LockFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.MathFunction;

@@ -344,7 +344,8 @@ public final class ExecutionContext implements EvaluationContext {
         ? new DatetimeOutput(
             zone(),
             DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
-            IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)))
+            IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)),
+            setting(SettingDefinition.BYTEA_OUTPUT).equals(SettingDefinition.ESCAPE))
         : DatetimeOutput.in(zone());
   }
 

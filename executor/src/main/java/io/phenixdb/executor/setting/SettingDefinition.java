@@ -36,6 +36,11 @@ public record SettingDefinition(
   public static final String TIME_ZONE = "timezone";
   public static final String DATE_STYLE = "datestyle";
   public static final String INTERVAL_STYLE = "intervalstyle";
+  public static final String BYTEA_OUTPUT = "bytea_output";
+
+  /** The value of {@link #BYTEA_OUTPUT} that is not the default. */
+  public static final String ESCAPE = "escape";
+
   public static final String CLIENT_ENCODING = "client_encoding";
   public static final String SEARCH_PATH = "search_path";
   public static final String CATALOG_NAMES = "catalog_names";
@@ -294,7 +299,11 @@ public record SettingDefinition(
             "The format of intervals on PostgreSQL's port, where the default is postgres.",
             value -> IntervalStyle.of(value).settingValue()),
         free("extra_float_digits", "3", "Floating-point numbers are always shown exactly."),
-        free("bytea_output", "hex", "Binary values are always shown in hexadecimal."),
+        new SettingDefinition(
+            BYTEA_OUTPUT,
+            "hex",
+            "The format of binary values on PostgreSQL's port: hex or escape.",
+            SettingDefinition::byteaOutput),
         free("client_min_messages", "notice", "The lowest level of RAISE that the client is sent."),
         new SettingDefinition(
             ROW_SECURITY,
@@ -346,6 +355,14 @@ public record SettingDefinition(
   }
 
   /** The parser hands ON over as a boolean, so the spellings of booleans are taken too. */
+  private static String byteaOutput(String given) {
+    String value = given.toLowerCase(Locale.ROOT);
+    if (!value.equals("hex") && !value.equals(ESCAPE)) {
+      throw invalid(BYTEA_OUTPUT, given, "hex, escape");
+    }
+    return value;
+  }
+
   private static String synchronousCommit(String given) {
     String folded = given.toLowerCase(Locale.ROOT);
     return switch (folded) {

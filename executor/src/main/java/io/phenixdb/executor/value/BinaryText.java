@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Reads the two text forms of binary values: hexadecimal and escaped. Stateless. */
+/** The two text forms of binary values: hexadecimal and escaped. Stateless. */
 public final class BinaryText {
   private BinaryText() {}
 
@@ -59,6 +59,19 @@ public final class BinaryText {
       bytes[length++] = (byte) value;
     }
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+  }
+
+  /** The escape format of output, in which all but printable ASCII is in octal. */
+  static String escaped(byte[] bytes) {
+    StringBuilder text = new StringBuilder(bytes.length);
+    for (byte value : bytes) {
+      if (value < ' ' || value > '~') {
+        text.append('\\').append(value >> 6 & 3).append(value >> 3 & 7).append(value & 7);
+      } else {
+        text.repeat((char) value, value == '\\' ? 2 : 1);
+      }
+    }
+    return text.toString();
   }
 
   private static boolean isOctalByte(byte[] text, int at) {

@@ -141,7 +141,7 @@ public final class CastText {
       case NULL -> throw Errors.badText(text, type);
       case BOOLEAN -> parseBoolean(text);
       case TINYINT, SMALLINT, INTEGER, BIGINT -> parseInteger(text, type);
-      case REAL -> (double) (float) parseDouble(text, type);
+      case REAL -> parseReal(text);
       case DOUBLE -> parseDouble(text, type);
       case DECIMAL -> parseExact(text, type);
       case CHAR, VARCHAR -> fitText(text, type, false);
@@ -163,8 +163,8 @@ public final class CastText {
 
   private static Object parseBoolean(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
-      case "true", "t", "yes", "y", "on", "1" -> 1L;
-      case "false", "f", "no", "n", "off", "0" -> 0L;
+      case "true", "t", "tr", "tru", "yes", "y", "ye", "on", "1" -> 1L;
+      case "false", "f", "fa", "fal", "fals", "no", "n", "off", "of", "0" -> 0L;
       default -> throw Errors.badText(text, DataType.BOOLEAN);
     };
   }
@@ -187,6 +187,14 @@ public final class CastText {
     }
     Integers.check(value, type);
     return value;
+  }
+
+  /** The digits are rounded once; rounding them to a double first can give the neighbour. */
+  private static double parseReal(String text) {
+    double value = parseDouble(text, DataType.REAL);
+    return Double.isFinite(value) && (float) value != value
+        ? Float.parseFloat(text.strip())
+        : value;
   }
 
   private static double parseDouble(String text, DataType type) {
@@ -213,7 +221,7 @@ public final class CastText {
     }
     double value = Double.parseDouble(trimmed);
     if (Double.isInfinite(value)
-        || (type.kind() == TypeKind.REAL && Math.abs(value) > Float.MAX_VALUE)) {
+        || (type.kind() == TypeKind.REAL && Float.isInfinite((float) value))) {
       throw Errors.outOfRange(trimmed, type);
     }
     return value;
@@ -320,7 +328,10 @@ public final class CastText {
   private static float[] parseVector(String text, DataType type) {
     String trimmed = text.strip();
     if (type.element() == VectorElement.BINARY && !trimmed.isEmpty() && trimmed.charAt(0) != '[') {
-      return parseBits(trimmed.charAt(0) == 'x' ? bitsOfHex(trimmed, type) : trimmed, type);
+      char prefix = Character.toLowerCase(trimmed.charAt(0));
+      return parseBits(
+          prefix == 'x' ? bitsOfHex(trimmed, type) : trimmed.substring(prefix == 'b' ? 1 : 0),
+          type);
     }
     if (trimmed.length() < 2 || trimmed.charAt(0) != '[' || !trimmed.endsWith("]")) {
       throw Errors.badText(text, type);

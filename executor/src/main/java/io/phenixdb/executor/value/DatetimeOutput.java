@@ -15,8 +15,11 @@ import java.util.Locale;
 /**
  * The output routine of dates, times, timestamps and intervals for PostgreSQL's clients, with the
  * settings that it depends on.
+ *
+ * @param escapesBytes whether binary values are written in the escape format, not in hexadecimal
  */
-public record DatetimeOutput(ZoneId zone, DateStyle dateStyle, IntervalStyle intervalStyle) {
+public record DatetimeOutput(
+    ZoneId zone, DateStyle dateStyle, IntervalStyle intervalStyle, boolean escapesBytes) {
   private static final DateTimeFormatter ABBREVIATION = pattern("zzz");
   private static final DateTimeFormatter NAMES_DAY_FIRST = pattern("EEE dd MMM");
   private static final DateTimeFormatter NAMES_MONTH_FIRST = pattern("EEE MMM dd");
@@ -27,7 +30,7 @@ public record DatetimeOutput(ZoneId zone, DateStyle dateStyle, IntervalStyle int
 
   /** The output in PostgreSQL's default styles. */
   public static DatetimeOutput in(ZoneId zone) {
-    return new DatetimeOutput(zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES);
+    return new DatetimeOutput(zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
   }
 
   /** The text of a value of one of these types. */

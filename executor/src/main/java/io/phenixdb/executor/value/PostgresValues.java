@@ -20,6 +20,7 @@ public final class PostgresValues {
   public static boolean isOwn(DataType type, DatetimeOutput datetimes) {
     return switch (type.kind()) {
       case BOOLEAN, REAL, DOUBLE, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY, VECTOR, EXTENDED -> true;
+      case VARBINARY -> datetimes.escapesBytes();
       case DATE, TIMESTAMP, TIMESTAMP_TZ -> datetimes.dateStyle().format() != DateStyle.Format.ISO;
       default -> false;
     };
@@ -40,6 +41,10 @@ public final class PostgresValues {
       case DOUBLE -> PostgresNumbers.of((Double) value);
       case DATE, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
           datetimes.text(type, (Long) value);
+      case VARBINARY ->
+          datetimes.escapesBytes()
+              ? BinaryText.escaped((byte[]) value)
+              : CastText.text(type, value, datetimes.zone());
       case ARRAY -> array(Objects.requireNonNull(type.component()), (Object[]) value, datetimes);
       case VECTOR -> vector((float[]) value, type.element() == VectorElement.BINARY);
       case EXTENDED -> TypeCodec.of(type).text((byte[]) value, type, datetimes);

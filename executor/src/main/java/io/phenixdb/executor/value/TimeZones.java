@@ -46,7 +46,7 @@ public final class TimeZones {
           +00:00 wet zulu
           +01:00 west bst cet met mez wat
           +02:00 cest mest mesz eet sast
-          +03:00 eest msk idt
+          +03:00 eest idt
           +05:00 pkt
           +07:00 ict
           +08:00 awst hkt sgt
@@ -63,6 +63,10 @@ public final class TimeZones {
       ZoneId.getAvailableZoneIds().stream()
           .collect(
               Collectors.toUnmodifiableMap(TimeZones::folded, Function.identity(), (a, b) -> a));
+
+  /** Abbreviations whose offset has changed over time; they follow the rules of a region. */
+  private static final Map<String, String> HISTORICAL =
+      Map.of("msk", "Europe/Moscow", "vet", "America/Caracas");
 
   private TimeZones() {}
 
@@ -95,7 +99,7 @@ public final class TimeZones {
   /** The zone of AT TIME ZONE and of functions, where every offset is one of POSIX; else 22023. */
   public static ZoneId require(String name) {
     Matcher posix = POSIX.matcher(name.strip());
-    ZoneId zone = posix.matches() && !posix.group(2).isEmpty() ? west(posix) : ofMoment(name);
+    ZoneId zone = posix.matches() ? west(posix) : ofMoment(name);
     if (zone == null) {
       throw Errors.invalidArgument("'" + name + "' is no time zone");
     }
@@ -156,7 +160,7 @@ public final class TimeZones {
         return ZoneOffset.ofHoursMinutesSeconds(
             sign * part(offset, 2), sign * part(offset, 3), sign * part(offset, 4));
       }
-      String region = REGIONS.get(folded);
+      String region = HISTORICAL.getOrDefault(folded, REGIONS.get(folded));
       if (region != null) {
         return ZoneId.of(region);
       }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.ExtendedKind;
 import java.util.List;
+import java.util.function.IntBinaryOperator;
 
 /**
  * The frame of each row: rows {@code starts[i] .. ends[i] - 1}, perhaps empty, before exclusion.
@@ -131,9 +132,9 @@ final class Frames {
   private void byValue(WindowFrame.Bound bound, boolean start, int from, int to, int[] out) {
     SortKey key = orderBy.getFirst();
     ColumnVector keys = partitions.rows().column(key.column());
-    ColumnVector values = partitions.rows().column(bound.valueColumn());
+
     ColumnVector offsets = partitions.rows().column(bound.offsetColumn());
-    ValueOrder order = ValueOrder.of(keys.type());
+    IntBinaryOperator order = boundOrder(bound, key);
     int first = from;
     int last = to;
     while (first < last && keys.isNull(first)) {
@@ -152,7 +153,7 @@ final class Frames {
       int high = last;
       while (low < high) {
         int middle = (low + high) >>> 1;
-        int compared = order.compare(keys, middle, values, i);
+        int compared = order.applyAsInt(middle, i);
         compared = key.descending() ? -compared : compared;
         if (compared < 0 || (!start && compared == 0)) {
           low = middle + 1;
@@ -162,6 +163,35 @@ final class Frames {
       }
       out[i] = low;
     }
+  }
+
+  /** Compares the key of one row with the bound of another. */
+  private IntBinaryOperator boundOrder(WindowFrame.Bound bound, SortKey key) {
+    ColumnVector keys = partitions.rows().column(key.column());
+    if (bound.valueColumn() < 0) {
+      LongColumn numbers = (LongColumn) keys;
+      LongColumn offsets = (LongColumn) partitions.rows().column(bound.offsetColumn());
+      int sign = (bound.kind() == WindowFrame.Kind.PRECEDING) == key.descending() ? 1 : -1;
+      return (other, row) -> {
+        long value = numbers.get(row) + sign * offsets.get(row);
+        boolean overflow = Long.compare(value, numbers.get(row)) == -sign;
+        return overflow ? -sign : Long.compare(numbers.get(other), value);
+      };
+    }
+    ColumnVector values = partitions.rows().column(bound.valueColumn());
+    ValueOrder order = ValueOrder.of(keys.type());
+    // An infinite offset from the opposite infinity reaches every number, but not NaN.
+    return (other, row) ->
+        isNaN(values, row) && !isNaN(keys, row)
+            ? Boolean.compare(isNaN(keys, other), false)
+            : order.compare(keys, other, values, row);
+  }
+
+  private static boolean isNaN(ColumnVector column, int row) {
+    return column instanceof DoubleColumn doubles
+        ? Double.isNaN(doubles.get(row))
+        : column.type().is(ExtendedKind.NUMERIC)
+            && Double.isNaN(NumericCodec.get(column, row).doubleValue());
   }
 
   private static void checkOffset(ColumnVector offsets, int row) {

@@ -34,7 +34,7 @@ class DatetimeRoundTripTest {
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       ZoneId zone = ZONES.get(i % ZONES.size());
-      DatetimeOutput output = new DatetimeOutput(zone, style, IntervalStyle.POSTGRES);
+      DatetimeOutput output = new DatetimeOutput(zone, style, IntervalStyle.POSTGRES, false);
       DatetimeInput input = new DatetimeInput(zone, style.order(), CLOCK);
       long limit = i % 2 == 0 ? 2_000_000_000_000_000L : 200_000_000_000_000_000L;
       long micros = i < 2 ? (1 - 2 * i) * Infinity.TIMESTAMP : random.nextLong(-limit, limit);
@@ -48,7 +48,7 @@ class DatetimeRoundTripTest {
   @EnumSource(IntervalStyle.class)
   void intervalsInEveryStyle(IntervalStyle style) {
     ZoneId zone = ZONES.getFirst();
-    DatetimeOutput output = new DatetimeOutput(zone, DateStyle.DEFAULT, style);
+    DatetimeOutput output = new DatetimeOutput(zone, DateStyle.DEFAULT, style, false);
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       long micros = random.nextInt(-i, i + 1) * (long) Math.pow(60, random.nextInt(8));

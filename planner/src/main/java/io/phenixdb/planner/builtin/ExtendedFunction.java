@@ -1,9 +1,9 @@
 package io.phenixdb.planner.builtin;
 
-import java.util.stream.Stream;
-import java.util.ServiceLoader;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /**
  * A function or operator of an extended type. Each has an exact signature and shares its name with
@@ -15,7 +15,7 @@ public sealed interface ExtendedFunction extends ScalarFunction
         RowValueFunction,
         ZonedTimeFunction,
         StandardFunction,
- LibraryFunction {
+        LibraryFunction {
   /** Its declarations, where one computation serves several signatures. */
   default List<Declaration> overloads() {
     return List.of(declaration());

@@ -17,6 +17,7 @@ import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.WindowCall;
 import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.planner.physical.WindowFunction;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -226,12 +227,19 @@ final class WindowLowering {
     }
     boolean minus = (kind == WindowFrame.Kind.PRECEDING) != orderBy.getFirst().descending();
     Expression key = computed.get(orderBy.getFirst().column());
+    if (Casts.isInteger(key.type()) && Casts.isInteger(offset.type())) {
+      return new WindowFrame.Bound(kind, column(offset), -1);
+    }
+    if (key.type().kind() == TypeKind.TIME) {
+      return new WindowFrame.Bound(
+          kind, column(RexLowering.cast(offset, DataType.INTERVAL_MICROS, false)), -1);
+    }
     return new WindowFrame.Bound(kind, column(offset), column(shifted(key, offset, minus)));
   }
 
   private static Expression shifted(Expression key, Expression offset, boolean minus) {
     return switch (key.type().kind()) {
-      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ ->
+      case DATE, TIMESTAMP, TIMESTAMP_TZ ->
           new Expression.Call(
               minus ? DatetimeFunction.DATETIME_MINUS : DatetimeFunction.DATETIME_PLUS,
               List.of(key, offset),

@@ -41,7 +41,8 @@ public record WindowFrame(Unit unit, Bound start, Bound end, Exclusion exclusion
    *
    * @param offsetColumn input column with the offset of PRECEDING and FOLLOWING, else -1
    * @param valueColumn with RANGE, the input column that holds the sort key plus or minus the
-   *     offset, else -1
+   *     offset, else -1 (also -1 for integers and times of day, whose bound is computed without
+   *     overflow)
    */
   public record Bound(Kind kind, int offsetColumn, int valueColumn) {
     /** An end without an offset. */

@@ -79,7 +79,8 @@ public final class InterpretedCalls {
       List<FunctionDefinition> candidates,
       SqlCall call,
       Function<SqlNode, @Nullable DataType> typeOf) {
-    return Overloads.choose(candidates, call, typeOf, types);
+    FunctionDefinition chosen = Overloads.choose(candidates, call, typeOf, types);
+    return Polymorphism.isOf(chosen) ? Polymorphism.instance(chosen, call, typeOf) : chosen;
   }
 
   /** The value of a call in an expression; for a function that returns rows, a call of UNNEST. */

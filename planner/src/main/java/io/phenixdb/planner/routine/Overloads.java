@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Overloads {
   private static final int NO_MATCH = 1_000;
 
+  /** A polymorphic parameter fits worse than the argument's own type, and better than a cast. */
+  private static final int POLYMORPHIC = 1;
+
   private Overloads() {}
 
   /**
@@ -145,6 +148,12 @@ public final class Overloads {
     int cost = 0;
     for (int i = 0; i < positions.length; i++) {
       Parameter parameter = function.inputs().get(positions[i]);
+      if (Polymorphism.is(parameter.type())) {
+        DataType given = typeOf.apply(value(call.operand(i)));
+        boolean needsArray = parameter.mode() == null && Polymorphism.isArray(parameter.type());
+        cost += needsArray && given != null && given.component() == null ? NO_MATCH : POLYMORPHIC;
+        continue;
+      }
       DataType wanted = types.scalar(parameter.type());
       if (parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
         wanted = requireNonNull(wanted.component());

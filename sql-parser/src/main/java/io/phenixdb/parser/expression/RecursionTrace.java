@@ -2,8 +2,13 @@ package io.phenixdb.parser.expression;
 
 import io.phenixdb.parser.ParseError;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -28,83 +33,42 @@ import org.jspecify.annotations.Nullable;
  * CYCLE a SET c USING p             p is ARRAY[a], then p || a; c is a = ANY (p), where rows end
  * </pre>
  *
- * Confined to one parse.
+ * Several columns are one row value in place of {@code a}, and a breadth-first order by them is
+ * {@code ROW(depth, a, b)}. Each half of the query becomes a subquery, which also passes on the
+ * traces of the row that it has read. Confined to one parse.
  */
 public final class RecursionTrace {
-  private final List<Added> added = new ArrayList<>();
 
-  /** Makes the columns of one clause. */
-  private interface Added {
-    void to(Halves halves);
-  }
+  private static final SqlParserPos NOWHERE = SqlParserPos.ZERO;
+  private static final String HALF = "$half";
+  private static final String PREVIOUS = "$previous_";
 
-  /** The query that begins, and the one that goes on with the rows of a name. */
-  private record Halves(
-      SqlSelect first, SqlSelect next, String self, List<String> columns, SqlParserPos position) {
+  private final List<SqlIdentifier> traced = new ArrayList<>();
+  private final List<Trace> traces = new ArrayList<>();
 
-    /** What a half has for a column. */
-    SqlNode item(SqlSelect half, SqlNode column) {
-      int index = columns.indexOf(((SqlIdentifier) column).getSimple());
-      SqlNode item =
-          index < 0 || index >= half.getSelectList().size()
-              ? null
-              : half.getSelectList().get(index);
-      if (item == null || item instanceof SqlIdentifier name && name.isStar()) {
-        throw ParseError.unsupported(
-            column.getParserPosition(),
-            "the column " + column + " is no item of both select lists",
-            "name the columns of the query behind WITH, and write no *");
-      }
-      return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
-    }
+  /** The condition for a row to have successors, given the name of the query in its FROM. */
+  private @Nullable Function<String, SqlNode> continues;
 
-    SqlNode before(SqlIdentifier column) {
-      return new SqlIdentifier(List.of(self, column.getSimple()), position);
-    }
-
-    void add(SqlIdentifier name, SqlNode start, SqlNode step) {
-      append(first, name, start);
-      append(next, name, step);
-    }
-
-    private void append(SqlSelect half, SqlIdentifier name, SqlNode value) {
-      List<SqlNode> items = new ArrayList<>(half.getSelectList());
-      items.add(SqlStdOperatorTable.AS.createCall(position, value, name));
-      half.setSelectList(new SqlNodeList(items, position));
-    }
-
-    SqlNode array(List<SqlNode> elements) {
-      return SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(position, elements);
-    }
-
-    List<SqlNode> items(SqlSelect half, SqlNodeList wanted) {
-      return wanted.stream().map(column -> item(half, column)).toList();
-    }
-
-    SqlNode joined(SqlNode path, List<SqlNode> elements) {
-      return FunctionOperator.JOINED.createCall(position, path, array(elements));
-    }
-  }
+  /** An added column with its value in the first half and in the recursive half. */
+  private record Trace(SqlIdentifier name, SqlNode start, SqlNode step) {}
 
   /** Notes SEARCH. */
   public void search(boolean depth, SqlNodeList columns, SqlIdentifier order) {
-    added.add(halves -> {
-      List<SqlNode> start = new ArrayList<>(halves.items(halves.first(), columns));
-      List<SqlNode> step = new ArrayList<>(halves.items(halves.next(), columns));
-      if (depth) {
-        halves.add(order, halves.array(start), halves.joined(halves.before(order), step));
-        return;
-      }
-      SqlParserPos position = halves.position();
-      SqlNode one = SqlLiteral.createExactNumeric("1", position);
-      start.addFirst(SqlLiteral.createExactNumeric("0", position));
-      step.addFirst(
-          SqlStdOperatorTable.PLUS.createCall(
-              position,
-              SqlStdOperatorTable.ITEM.createCall(position, halves.before(order), one),
-              one));
-      halves.add(order, halves.array(start), halves.array(step));
-    });
+    SqlNode key = key(columns);
+    if (depth) {
+      traces.add(new Trace(order, array(List.of(key)), appended(order, key)));
+      return;
+    }
+    boolean one = columns.size() == 1;
+    SqlNode level =
+        one
+            ? SqlStdOperatorTable.ITEM.createCall(NOWHERE, previous(order), number(1))
+            : SqlStdOperatorTable.DOT.createCall(NOWHERE, previous(order), name("f1"));
+    List<SqlNode> start = new ArrayList<>(columns);
+    List<SqlNode> step = new ArrayList<>(columns);
+    start.addFirst(number(0));
+    step.addFirst(SqlStdOperatorTable.PLUS.createCall(NOWHERE, level, number(1)));
+    traces.add(new Trace(order, one ? array(start) : row(start), one ? array(step) : row(step)));
   }
 
   /** Notes CYCLE; without values the mark is true or false. */
@@ -114,48 +78,45 @@ public final class RecursionTrace {
       @Nullable SqlNode found,
       @Nullable SqlNode otherwise,
       SqlIdentifier path) {
-    if (columns.size() != 1) {
-      throw ParseError.unsupported(
-          columns.getParserPosition(), "CYCLE is supported for one column", "name one of them");
+    SqlNode key = key(columns);
+    SqlNode yes = found == null ? SqlLiteral.createBoolean(true, NOWHERE) : found;
+    SqlNode no = otherwise == null ? SqlLiteral.createBoolean(false, NOWHERE) : otherwise;
+    SqlNode seen = FunctionOperator.call("array_contains", NOWHERE, List.of(previous(path), key));
+    traces.add(
+        new Trace(
+            mark, no, new SqlCase(NOWHERE, null, SqlNodeList.of(seen), SqlNodeList.of(yes), no)));
+    traces.add(new Trace(path, array(List.of(key)), appended(path, key)));
+    continues =
+        self ->
+            SqlStdOperatorTable.NOT_EQUALS.createCall(NOWHERE, name(self, mark.getSimple()), yes);
+  }
+
+  private SqlNode key(SqlNodeList columns) {
+    Set<String> seen = new HashSet<>();
+    for (SqlNode column : columns) {
+      traced.add((SqlIdentifier) column);
+      if (!seen.add(column.toString())) {
+        throw ParseError.syntax(column.getParserPosition(), column + " is named twice", null);
+      }
     }
-    added.add(halves -> {
-      SqlParserPos position = halves.position();
-      SqlNode yes = found == null ? SqlLiteral.createBoolean(true, position) : found;
-      SqlNode no = otherwise == null ? SqlLiteral.createBoolean(false, position) : otherwise;
-      List<SqlNode> step = halves.items(halves.next(), columns);
-      SqlNode seen =
-          FunctionOperator.call(
-              "array_contains", position, List.of(halves.before(path), step.getFirst()));
-      halves.add(
-          mark, no, new SqlCase(position, null, SqlNodeList.of(seen), SqlNodeList.of(yes), no));
-      halves.add(
-          path,
-          halves.array(halves.items(halves.first(), columns)),
-          halves.joined(halves.before(path), step));
-      SqlNode goesOn =
-          SqlStdOperatorTable.NOT_EQUALS.createCall(position, halves.before(mark), yes);
-      SqlNode where = halves.next().getWhere();
-      halves
-          .next()
-          .setWhere(
-              where == null ? goesOn : SqlStdOperatorTable.AND.createCall(position, where, goesOn));
-    });
+    return columns.size() == 1 ? columns.getFirst() : row(columns);
   }
 
   /**
    * Adds the columns to a query of WITH.
    *
-   * @return its list of column names with theirs, or null when it has none
+   * @return its list of column names with theirs, or null when it needs none
    */
   public @Nullable SqlNodeList apply(
       SqlIdentifier name, @Nullable SqlNodeList columns, SqlNode query) {
-    if (added.isEmpty()) {
+    if (traces.isEmpty()) {
       return columns;
     }
     SqlNode body = query instanceof SqlOrderBy ordered ? ordered.query : query;
-    if (body.getKind() != SqlKind.UNION
-        || !(((SqlBasicCall) body).operand(0) instanceof SqlSelect first)
-        || !(((SqlBasicCall) body).operand(1) instanceof SqlSelect next)) {
+    if (!(body instanceof SqlBasicCall union)
+        || body.getKind() != SqlKind.UNION
+        || !(union.operand(0) instanceof SqlSelect first)
+        || !(union.operand(1) instanceof SqlSelect next)) {
       throw ParseError.syntax(
           name.getParserPosition(),
           "SEARCH and CYCLE belong to a recursive query",
@@ -166,24 +127,127 @@ public final class RecursionTrace {
       throw ParseError.syntax(
           name.getParserPosition(), "the second SELECT does not read " + name, null);
     }
-    List<String> names = new ArrayList<>();
-    int before = first.getSelectList().size();
-    for (int i = 0; i < before; i++) {
-      SqlNode item =
-          columns == null || i >= columns.size() ? first.getSelectList().get(i) : columns.get(i);
+    List<String> own = columns == null ? labels(first) : SqlIdentifier.simpleNames(columns);
+    List<String> added = traces.stream().map(trace -> trace.name().getSimple()).toList();
+    requireNames(own, added);
+    passOn(next, self, own, added);
+    List<String> passed = added.stream().map(PREVIOUS::concat).toList();
+    union.setOperand(0, around(first, own, own, Trace::start));
+    union.setOperand(1, around(next, joined(own, passed), own, Trace::step));
+    return new SqlNodeList(names(joined(own, added)), name.getParserPosition());
+  }
+
+  private static List<String> labels(SqlSelect first) {
+    List<String> labels = new ArrayList<>();
+    for (SqlNode item : first.getSelectList()) {
       SqlNode label = item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(1) : item;
-      names.add(label instanceof SqlIdentifier id ? id.names.getLast() : "");
+      if (label instanceof SqlIdentifier id && id.isStar()) {
+        throw ParseError.unsupported(
+            item.getParserPosition(),
+            "SEARCH and CYCLE need the names of the columns",
+            "name them behind WITH, or write no *");
+      }
+      labels.add(
+          label instanceof SqlIdentifier id ? id.names.getLast() : "column" + (labels.size() + 1));
     }
-    Halves halves = new Halves(first, next, self, names, name.getParserPosition());
-    added.forEach(clause -> clause.to(halves));
-    if (columns == null) {
-      return null;
+    return labels;
+  }
+
+  private void requireNames(List<String> own, List<String> added) {
+    for (SqlIdentifier column : traced) {
+      if (!own.contains(column.toString())) {
+        throw ParseError.syntax(
+            column.getParserPosition(), "the query has no column " + column, null);
+      }
     }
-    List<SqlNode> all = new ArrayList<>(columns);
-    for (int i = before; i < first.getSelectList().size(); i++) {
-      all.add(((SqlCall) first.getSelectList().get(i)).operand(1));
+    for (Trace trace : traces) {
+      if (Collections.frequency(joined(own, added), trace.name().getSimple()) > 1) {
+        throw ParseError.syntax(
+            trace.name().getParserPosition(),
+            "the query already has a column " + trace.name(),
+            null);
+      }
     }
-    return new SqlNodeList(all, columns.getParserPosition());
+  }
+
+  /** Appends the traces of the row that was read. A star over that row does not include them. */
+  private void passOn(SqlSelect next, String self, List<String> own, List<String> added) {
+    List<SqlNode> items = new ArrayList<>();
+    for (SqlNode item : next.getSelectList()) {
+      boolean ofSelf =
+          item instanceof SqlIdentifier star
+              && star.isStar()
+              && (star.names.getFirst().equals(self)
+                  || (star.names.size() == 1 && !(next.getFrom() instanceof SqlJoin)));
+      items.addAll(
+          ofSelf ? own.stream().map(column -> name(self, column)).toList() : List.of(item));
+    }
+    added.forEach(column -> items.add(name(self, column)));
+    next.setSelectList(new SqlNodeList(items, NOWHERE));
+    if (continues != null) {
+      SqlNode condition = continues.apply(self);
+      SqlNode where = next.getWhere();
+      next.setWhere(
+          where == null
+              ? condition
+              : SqlStdOperatorTable.AND.createCall(NOWHERE, where, condition));
+    }
+  }
+
+  /** {@code SELECT own, traces FROM (half) AS $half (columns)}. */
+  private SqlNode around(
+      SqlSelect half, List<String> columns, List<String> own, Function<Trace, SqlNode> value) {
+    List<SqlNode> items = new ArrayList<>(names(own));
+    traces.forEach(trace -> items.add(value.apply(trace)));
+    List<SqlNode> aliased = new ArrayList<>(List.of(half, name(HALF)));
+    aliased.addAll(names(columns));
+    SqlNode from = SqlStdOperatorTable.AS.createCall(NOWHERE, aliased);
+    return new SqlSelect(
+        half.getParserPosition(),
+        null,
+        new SqlNodeList(items, NOWHERE),
+        from,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private static List<String> joined(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  private static SqlNode name(String... parts) {
+    return new SqlIdentifier(List.of(parts), NOWHERE);
+  }
+
+  private static List<SqlNode> names(List<String> names) {
+    return names.stream().map(RecursionTrace::name).toList();
+  }
+
+  private static SqlNode previous(SqlIdentifier trace) {
+    return name(PREVIOUS + trace.getSimple());
+  }
+
+  private static SqlNode number(int value) {
+    return SqlLiteral.createExactNumeric(Integer.toString(value), NOWHERE);
+  }
+
+  private static SqlNode array(List<SqlNode> elements) {
+    return SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(NOWHERE, elements);
+  }
+
+  private static SqlNode row(List<SqlNode> fields) {
+    return SqlStdOperatorTable.ROW.createCall(NOWHERE, List.copyOf(fields));
+  }
+
+  private static SqlNode appended(SqlIdentifier path, SqlNode key) {
+    return FunctionOperator.JOINED.createCall(NOWHERE, previous(path), array(List.of(key)));
   }
 
   /** The name by which FROM reads a table, or null. */

@@ -1,10 +1,10 @@
 package io.phenixdb.sqltests.expression;
 
-import java.util.ArrayList;
 import io.phenixdb.sqltests.expression.ExpressionRunner.Outcome;
 import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;

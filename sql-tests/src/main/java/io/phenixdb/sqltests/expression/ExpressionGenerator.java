@@ -61,11 +61,8 @@ final class ExpressionGenerator {
           "CRYPT",
           "TIMESTAMPDIFF");
 
-  
-
   private final Random random;
   private final List<Call> calls = calls();
-  
 
   /** A function by one of its names. */
   private record Call(String name, Parameters parameters) {}

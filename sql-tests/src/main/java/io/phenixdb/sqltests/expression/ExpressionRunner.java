@@ -1,7 +1,5 @@
 package io.phenixdb.sqltests.expression;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.phenixdb.sqltests.expression.RandomExpression.Form;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -9,8 +7,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates expressions on one database. Confined to one thread. */
@@ -103,7 +103,9 @@ final class ExpressionRunner {
         for (int i = 1; i <= expressions.size(); i++) {
           outcomes.add(
               new Outcome(
-                  "", rows.getMetaData().getColumnTypeName(i), found ? rows.getString(i) : "no row"));
+                  "",
+                  rows.getMetaData().getColumnTypeName(i),
+                  found ? rows.getString(i) : "no row"));
         }
         return outcomes;
       }

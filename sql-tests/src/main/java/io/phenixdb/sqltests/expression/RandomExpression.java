@@ -30,15 +30,13 @@ record RandomExpression(String template, List<EdgeValue> operands, String zone) 
   String text(Form form) {
     int last = operands.size() - 1;
     return filled(i ->
-            switch (form) {
-              case LITERAL -> operands.get(i).literal();
-              case COLUMN -> operands.get(i).column();
-              case UNTYPED_STRING ->
-                  i == last ? operands.get(i).untyped() : operands.get(i).column();
-              case TYPED_PARAMETER -> "CAST(? AS " + operands.get(i).type() + ")";
-              case UNTYPED_PARAMETER -> i == last ? "?" : operands.get(i).column();
-            });
-    
+        switch (form) {
+          case LITERAL -> operands.get(i).literal();
+          case COLUMN -> operands.get(i).column();
+          case UNTYPED_STRING -> i == last ? operands.get(i).untyped() : operands.get(i).column();
+          case TYPED_PARAMETER -> "CAST(? AS " + operands.get(i).type() + ")";
+          case UNTYPED_PARAMETER -> i == last ? "?" : operands.get(i).column();
+        });
   }
 
   /** The values of the parameters of a form. */

@@ -44,7 +44,7 @@ final class TextIndexMaintainer implements DerivedIndex {
     TextLanguage language = TextLanguage.of(definition.language());
     this.index = new TextIndex(language.analyzer(), memory);
     this.kind =
-        ("words 2 " + language + " " + columns + " " + Version.LATEST)
+        ("words 3 " + language + " " + columns + " " + Version.LATEST)
             .getBytes(StandardCharsets.UTF_8);
   }
 

@@ -53,13 +53,17 @@ public final class TextAnalyzer {
     return state[0];
   }
 
-  /** Gives the words of a text to a consumer. */
-  public void analyze(String text, WordConsumer words) {
+  /**
+   * Gives the words of a text to a consumer. As in PostgreSQL, an underscore and a colon separate
+   * words.
+   *
+   * @return the number of positions, those of stop words included
+   */
+  public int analyze(String text, WordConsumer words) {
     if (analyzer == null) {
-      WordList.readLeniently(text).forEach(words);
-      return;
+      return WordList.readLeniently(text).forEach(words);
     }
-    try (TokenStream tokens = analyzer.tokenStream("", text)) {
+    try (TokenStream tokens = analyzer.tokenStream("", text.replace('_', ' ').replace(':', ' '))) {
       CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
       PositionIncrementAttribute step = tokens.addAttribute(PositionIncrementAttribute.class);
       OffsetAttribute place = tokens.addAttribute(OffsetAttribute.class);
@@ -70,6 +74,7 @@ public final class TextAnalyzer {
         words.accept(term.toString(), position, place.startOffset(), place.endOffset());
       }
       tokens.end();
+      return position + 1 + step.getPositionIncrement();
     } catch (IOException e) { // a text in memory has none
       throw new UncheckedIOException(e);
     }

@@ -13,12 +13,7 @@ public final class TsQueries {
 
   /** Minus signs, then a phrase, which may lack its closing quote, or a word. */
   private static final Pattern WEB_TERM =
-      Pattern.compile(
-          "(-[-\\s]*+)?(?:\"([^\"]*+)\"?|([^\""
-              + SEPARATORS
-              + "]++(?::[^\""
-              + SEPARATORS
-              + "]++)?+))");
+      Pattern.compile("(-[-\\s]*+)?(?:\"([^\"]*+)\"?|([^\"" + SEPARATORS + "]++))");
 
   private TsQueries() {}
 

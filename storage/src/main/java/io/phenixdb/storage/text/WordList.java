@@ -22,7 +22,7 @@ public final class WordList {
   private static final Pattern WORD =
       Pattern.compile(
           "\\s*+(?:'((?:[^']++|'')*+)'|([^\\s:']++))"
-              + "(?::((?:[0-9]{1,7}+[A-Da-d]?+,)*+[0-9]{1,7}+[A-Da-d]?+(?![0-9])))?+\\s*+");
+              + "(?::((?:[0-9]{1,7}+[A-Da-d*]*+,)*+[0-9]{1,7}+[A-Da-d*]*+(?![0-9])))?+\\s*+");
 
   private static final char LEAST_CLASS = 'D';
 
@@ -49,15 +49,18 @@ public final class WordList {
    */
   public static WordList of(TextAnalyzer analyzer, List<String> texts) {
     WordList list = new WordList();
-    int[] next = {1};
+    int next = 1;
     for (String text : texts) {
-      int first = next[0];
-      analyzer.analyze(
-          text,
-          (word, position, start, end) -> {
-            list.add(word, first + position, LEAST_CLASS);
-            next[0] = first + position + 2;
-          });
+      int first = next;
+      boolean[] found = {false};
+      next +=
+          analyzer.analyze(
+              text,
+              (word, position, _, _) -> {
+                list.add(word, first + position, LEAST_CLASS);
+                found[0] = true;
+              });
+      next += found[0] ? 1 : 0;
     }
     return list;
   }
@@ -101,10 +104,13 @@ public final class WordList {
       String lexeme = word.group(2) == null ? word.group(1).replace("''", "'") : word.group(2);
       words.computeIfAbsent(lexeme, first -> new TreeMap<>());
       for (String place : word.group(3) == null ? new String[0] : word.group(3).split(",", -1)) {
-        char last = Character.toUpperCase(place.charAt(place.length() - 1));
-        int digits = Character.isDigit(last) ? place.length() : place.length() - 1;
-        int position = Integer.parseInt(place, 0, digits, 10);
-        add(lexeme, position, Character.isDigit(last) ? LEAST_CLASS : last);
+        int digits = (int) place.chars().takeWhile(Character::isDigit).count();
+        // An asterisk is an older spelling of the class A.
+        char letter = Character.toUpperCase(place.replace('*', 'A').charAt(place.length() - 1));
+        add(
+            lexeme,
+            Integer.parseInt(place, 0, digits, 10),
+            digits == place.length() ? LEAST_CLASS : letter);
       }
       at = word.end();
     }

@@ -1,13 +1,21 @@
 package io.phenixdb.executor.function.contrib;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.planner.builtin.Stability;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.REAL;
+import static io.phenixdb.storage.type.DataType.VARBINARY;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigInteger;
@@ -24,13 +32,6 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
-import static io.phenixdb.planner.builtin.Parameters.TEXTS;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.REAL;
-import static io.phenixdb.storage.type.DataType.VARBINARY;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** The functions of PostgreSQL's extensions pg_trgm and pgcrypto. */
 public enum ContribFunction implements ComputedFunction {

@@ -1,14 +1,22 @@
 package io.phenixdb.executor.function.contrib;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.executor.function.RowFunction;
+import static io.phenixdb.planner.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.HSTORE;
+import static io.phenixdb.storage.type.DataType.JSON;
+import static io.phenixdb.storage.type.DataType.JSONB;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.extended.HstoreCodec;
+import io.phenixdb.planner.builtin.Declaration;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,13 +27,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static io.phenixdb.planner.builtin.Parameters.TEXTS;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.HSTORE;
-import static io.phenixdb.storage.type.DataType.JSON;
-import static io.phenixdb.storage.type.DataType.JSONB;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions and operators of HSTORE. */
 public enum HstoreFunction implements ComputedFunction {

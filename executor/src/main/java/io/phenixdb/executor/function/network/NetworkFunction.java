@@ -1,16 +1,5 @@
 package io.phenixdb.executor.function.network;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.extended.Network;
-import io.phenixdb.storage.type.DataType;
-import java.math.BigInteger;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
 import static io.phenixdb.storage.type.DataType.BOOLEAN;
@@ -18,6 +7,18 @@ import static io.phenixdb.storage.type.DataType.CIDR;
 import static io.phenixdb.storage.type.DataType.INET;
 import static io.phenixdb.storage.type.DataType.INTEGER;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.extended.Network;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.storage.type.DataType;
+import java.math.BigInteger;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Functions and operators of INET. A CIDR converts to INET implicitly. */
 public enum NetworkFunction implements ComputedFunction {

@@ -50,13 +50,13 @@ public record DoubleArithmetic(
         }
       }
       case DIVIDE -> {
-        checkDivisors(b, size, nulls);
+        checkDivisors(a, b, size, nulls);
         for (int i = 0; i < size; i++) {
           out[i] = a[i] / b[i];
         }
       }
       case MODULO -> {
-        checkDivisors(b, size, nulls);
+        checkDivisors(a, b, size, nulls);
         for (int i = 0; i < size; i++) {
           out[i] = a[i] % b[i];
         }
@@ -75,9 +75,9 @@ public record DoubleArithmetic(
     }
   }
 
-  private static void checkDivisors(double[] b, int size, long @Nullable [] nulls) {
+  private static void checkDivisors(double[] a, double[] b, int size, long @Nullable [] nulls) {
     for (int i = 0; i < size; i++) {
-      if (b[i] == 0 && !NullBits.isNull(nulls, i)) {
+      if (b[i] == 0 && !Double.isNaN(a[i]) && !NullBits.isNull(nulls, i)) {
         throw Errors.divisionByZero();
       }
     }

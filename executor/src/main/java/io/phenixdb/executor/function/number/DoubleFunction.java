@@ -75,7 +75,7 @@ public final class DoubleFunction implements Evaluator {
   }
 
   private static double power(double base, double exponent) {
-    if (base < 0 && exponent != Math.rint(exponent)) {
+    if (base < 0 && !Double.isNaN(exponent) && exponent != Math.rint(exponent)) {
       // The planner writes SQRT(x) as a power.
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT_FOR_POWER,

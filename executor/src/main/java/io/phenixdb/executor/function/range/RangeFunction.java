@@ -1,12 +1,16 @@
 package io.phenixdb.executor.function.range;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.executor.function.RowFunction;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.type.DataType.VARCHAR;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.value.extended.ValueRange.Cut;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.extended.ValueRange;
+import io.phenixdb.executor.value.extended.ValueRange.Cut;
+import io.phenixdb.planner.builtin.Declaration;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -20,9 +24,6 @@ import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
 
 /** Functions and operators of the range types. Each has an overload for each of them. */
 public enum RangeFunction implements ComputedFunction {

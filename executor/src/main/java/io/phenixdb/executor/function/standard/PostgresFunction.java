@@ -1,15 +1,5 @@
 package io.phenixdb.executor.function.standard;
 
-import java.util.Arrays;
-import io.phenixdb.executor.function.BoxedFunction;
-import java.nio.ByteBuffer;
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.planner.builtin.Declaration;
-import java.util.List;
-import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.storage.text.TextLanguage;
-import io.phenixdb.storage.text.WordList;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
@@ -19,6 +9,17 @@ import static io.phenixdb.storage.type.DataType.REAL;
 import static io.phenixdb.storage.type.DataType.SMALLINT;
 import static io.phenixdb.storage.type.DataType.VARBINARY;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
+
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.storage.text.TextLanguage;
+import io.phenixdb.storage.text.WordList;
+import io.phenixdb.storage.type.DataType;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 
 /** Functions of PostgreSQL that belong to no larger subject. */
 public enum PostgresFunction implements ComputedFunction {
@@ -55,7 +56,8 @@ public enum PostgresFunction implements ComputedFunction {
               (args, row) ->
                   bigEndian(Float.floatToIntBits((float) args.doubleAt(0, row)), Float.BYTES);
           case FLOAT8SEND ->
-              (args, row) -> bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
+              (args, row) ->
+                  bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();
@@ -67,7 +69,8 @@ public enum PostgresFunction implements ComputedFunction {
   }
 
   private static List<String> lexemes(String dictionary, String word) {
-    int end = dictionary.length() - (dictionary.endsWith(STEMMER_SUFFIX) ? STEMMER_SUFFIX.length() : 0);
+    int end =
+        dictionary.length() - (dictionary.endsWith(STEMMER_SUFFIX) ? STEMMER_SUFFIX.length() : 0);
     return WordList.of(TextLanguage.of(dictionary.substring(0, end)).analyzer(), word).words();
   }
 }

@@ -215,7 +215,7 @@ final class NumberFormat {
       begin();
       if (signFirst) {
         out.insert(begin, negative ? '-' : '+');
-      } else if (!signed) {
+      } else if (!signed && wholePlaces + fractionPlaces > 0) {
         out.insert(begin, negative ? "-" : filled ? " " : "");
       }
       return out.toString();

@@ -1,13 +1,18 @@
 package io.phenixdb.executor.function.vector;
 
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.executor.function.RowFunction;
+import static io.phenixdb.planner.builtin.Parameters.takes;
+import static io.phenixdb.storage.type.DataType.DOUBLE;
+import static io.phenixdb.storage.type.DataType.INTEGER;
+import static io.phenixdb.storage.type.DataType.VARBIT;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.extended.SparseVector;
 import io.phenixdb.executor.value.extended.VectorCodec;
+import io.phenixdb.planner.builtin.Declaration;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.ExtendedValues;
@@ -20,10 +25,6 @@ import java.util.TreeSet;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.DOUBLE;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.VARBIT;
 
 /**
  * pgvector's functions and operators of vectors whose type has no dimension, and of sparse vectors.

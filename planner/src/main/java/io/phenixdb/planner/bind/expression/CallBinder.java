@@ -141,15 +141,7 @@ final class CallBinder {
           case "date" -> new SqlBasicTypeNameSpec(SqlTypeName.DATE, position);
           case "name", "oid", "regclass", "regtype" ->
               new SqlUserDefinedTypeNameSpec(name, position);
-          case "text",
-              "bool",
-              "int2",
-              "int4",
-              "int8",
-              "float4",
-              "float8",
-              "timestamptz",
-              "tsvector" ->
+          case "text", "bool", "int2", "int4", "int8", "float4", "float8", "tsvector" ->
               TypeNames.resolve(
                   new SqlIdentifier(name, position),
                   RelDataType.PRECISION_NOT_SPECIFIED,

@@ -13,6 +13,7 @@ import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -37,6 +38,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -77,10 +79,7 @@ public final class UserFunctions {
         : binder
             .relations()
             .interpreted()
-            .choose(
-                candidates,
-                call,
-                argument -> candidates.size() == 1 ? null : typeOf(argument, scope));
+            .choose(candidates, call, argument -> typeOf(argument, scope));
   }
 
   private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
@@ -91,7 +90,11 @@ public final class UserFunctions {
   /** The value of a call in an expression. */
   RexNode value(FunctionDefinition function, SqlCall call, Scope scope) {
     String result = function.result();
-    if (function.rows() || result == null || !InterpretedCalls.isInlined(function)) {
+    if (function.rows()
+        || result == null
+        || !InterpretedCalls.isInlined(function)
+        || hasColumnsOfQuery(result)
+        || isComposite(result)) {
       return binder.bind(binder.relations().interpreted().value(function, call), scope);
     }
     List<RexNode> arguments = arguments(function, call, scope);
@@ -157,10 +160,15 @@ public final class UserFunctions {
             columns.set(i, cast(columns.get(i), function.columns().get(i).type(), call));
             names.set(i, function.columns().get(i).name());
           }
-          if (function.result() != null && !hasColumnsOfQuery(function.result())) {
+          boolean oneRowValue =
+              columns.size() == 1 && binder.rows().fields(columns.getFirst()) != null;
+          if (function.result() != null && hasColumnsOfQuery(function.result()) && oneRowValue) {
+            names = Rows.names(columns.getFirst());
+            columns = Objects.requireNonNull(binder.rows().fields(columns.getFirst()));
+          } else if (function.result() != null && !hasColumnsOfQuery(function.result())) {
             RexNode result =
                 cast(
-                    columns.size() == 1 || !isComposite(function.result())
+                    oneRowValue || !isComposite(function.result())
                         ? columns.getFirst()
                         : binder.rows().row(List.copyOf(columns)),
                     function.result(),
@@ -190,7 +198,9 @@ public final class UserFunctions {
   }
 
   private boolean isComposite(String type) {
-    return Expressions.typeOf(cast(make.nullOf(DataType.NULL), type, SqlNodeList.EMPTY)).row()
+    SqlTypeNameSpec name = StoredSql.type(type).getTypeNameSpec();
+    return TypeMapping.dataType(TypeResolver.resolve(name, make, binder.relations().context()))
+            .row()
         != null;
   }
 

@@ -254,7 +254,9 @@ final class Grouping {
           }
         };
     return expression -> {
-      RexNode replaced = expression.accept(replacing);
+      // A constant is NULL in the sets without it, but only where it is a whole item.
+      boolean nulled = sets.size() > 1 && keys.containsKey(expression);
+      RexNode replaced = nulled ? keys.get(expression) : expression.accept(replacing);
       for (int id : algebra.columnsOf(List.of(replaced))) {
         int position = rows.ids().indexOf(id);
         if (position >= 0 && !keys.containsKey(rows.column(position))) {

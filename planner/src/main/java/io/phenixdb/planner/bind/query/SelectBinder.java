@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -136,8 +137,14 @@ final class SelectBinder {
       arrays = rekeyed(arrays, ofGroups);
       rows = algebra.filter(grouping.aggregate(rows), having);
     }
-    rows = withElements(algebra.filter(algebra.extend(rows, windows), qualify), arrays);
-    rows = distinctOn.isEmpty() ? rows : firstOfEach(rows, distinctOn, order);
+    rows = algebra.filter(algebra.extend(rows, windows), qualify);
+    if (distinctOn.isEmpty()) {
+      rows = withElements(rows, arrays);
+    } else if (readsAny(distinctOn, order, arrays)) {
+      rows = firstOfEach(withElements(rows, arrays), distinctOn, order);
+    } else {
+      rows = withElements(firstOfEach(rows, distinctOn, order), arrays);
+    }
     return projected(rows, values, order, outputs(list, staysOpen), orderList);
   }
 
@@ -181,6 +188,13 @@ final class SelectBinder {
       rows = algebra.join(rows, elements, JoinRelType.INNER, make.truth(true));
     }
     return rows;
+  }
+
+  /** Set-returning functions run after DISTINCT ON unless its keys or the order need one. */
+  private boolean readsAny(
+      List<RexNode> keys, List<OrderKey> order, Map<RexNode, RexInputRef> arrays) {
+    List<RexNode> read = Stream.concat(keys.stream(), order.stream().map(OrderKey::value)).toList();
+    return algebra.columnsOf(read).intersects(algebra.columnsOf(List.copyOf(arrays.values())));
   }
 
   private Relation firstOfEach(Relation rows, List<RexNode> keys, List<OrderKey> order) {

@@ -2,6 +2,9 @@ package io.phenixdb.planner.bind.value;
 
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
+import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.parser.datetime.DatetimeParser;
+import io.phenixdb.parser.datetime.DatetimeSyntaxException;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.DatetimeFunction;
 import io.phenixdb.planner.builtin.NumericFunction;
@@ -75,7 +78,7 @@ final class Arithmetic {
                           : DataType.INTERVAL_MICROS,
                       false);
           case TIME, TIMESTAMP, TIMESTAMP_TZ ->
-              adds || (known.kind() == TypeKind.TIME && !first)
+              adds || (known.kind() == TypeKind.TIME && !first && !isTimeOfDay(text))
                   ? make.type(DataType.INTERVAL_MICROS, false)
                   : other.getType();
           case INTERVAL_MONTH, INTERVAL_MICROS ->
@@ -89,6 +92,18 @@ final class Arithmetic {
       return value;
     }
     return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
+  }
+
+  /** For PostgreSQL's clients a time minus a string that is a time too is an interval. */
+  private boolean isTimeOfDay(@Nullable String text) {
+    if (!coercion.hasPostgresTypes()) {
+      return false;
+    }
+    try {
+      return text == null || DatetimeParser.time(text, DateOrder.YMD).timeMicros() != null;
+    } catch (DatetimeSyntaxException notATime) {
+      return false;
+    }
   }
 
   /** The result, or null if the operands have other types. */
@@ -157,8 +172,13 @@ final class Arithmetic {
     if (common.kind() == TypeKind.DECIMAL) {
       RexNode first = asDecimal(left);
       RexNode second = asDecimal(right);
-      return make.call(
-          operator, decimalType(operator, first.getType(), second.getType()), first, second);
+      DataType type = decimalType(operator, first.getType(), second.getType());
+      boolean rounds =
+          operator == ArithmeticOperator.MULTIPLY
+              && type.scale() < typeOf(first).scale() + typeOf(second).scale();
+      return rounds && coercion.hasPostgresTypes()
+          ? make.call(NumericFunction.NUMERIC_MULTIPLY, DataType.NUMERIC, left, right)
+          : make.call(operator, type, first, second);
     }
     if (operator == ArithmeticOperator.MODULO && Casts.isInteger(common) && !postgresTypes) {
       // The remainder has the divisor's type, as in the standard.

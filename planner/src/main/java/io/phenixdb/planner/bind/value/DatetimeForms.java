@@ -64,6 +64,7 @@ final class DatetimeForms {
     forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
     forms.put("MAKE_INTERVAL", DatetimeForms::interval);
     forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
+    forms.put("TIMESTAMPTZ", DatetimeForms::instant);
     forms.put("OVERLAPS", Form.of(4, DatetimeForms::overlaps));
     for (String name :
         List.of("CURRENT_TIME", "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP")) {
@@ -112,6 +113,20 @@ final class DatetimeForms {
                 call.get(0),
                 functions.coercion().convert(call.get(1), DataType.TIMESTAMP_TZ)))
         : null;
+  }
+
+  /** A cast, or {@code timestamptz(date, time)}; a time without a zone is one of the session's. */
+  private static RexNode instant(Functions functions, Call call) {
+    if (call.size() == 1) {
+      RelDataType type = functions.make().type(DataType.TIMESTAMP_TZ, false);
+      return functions.coercion().cast(call.get(0), type, false, call.place());
+    }
+    if (call.size() != 2
+        || call.type(0).kind() != TypeKind.DATE
+        || !(call.type(1).kind() == TypeKind.TIME || call.type(1).is(ExtendedKind.TIMETZ))) {
+      throw call.undefined();
+    }
+    return functions.coercion().convert(functions.call(call.renamed("+")), DataType.TIMESTAMP_TZ);
   }
 
   private static DataType fieldType(DatetimeField field) {

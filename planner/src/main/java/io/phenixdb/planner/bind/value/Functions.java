@@ -61,6 +61,7 @@ public final class Functions {
     DatetimeForms.addTo(forms);
     JsonForms.addTo(forms);
     CatalogForms.addTo(forms);
+    OperatorFunctions.addTo(forms);
     return Map.copyOf(forms);
   }
 

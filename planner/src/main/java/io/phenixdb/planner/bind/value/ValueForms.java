@@ -48,7 +48,7 @@ final class ValueForms {
                     : functions.call(
                         call.to(
                             "*",
-                            functions.call(call.renamed("OCTET_LENGTH")),
+                            functions.declared(call.renamed("OCTET_LENGTH")),
                             functions.make().integer(Byte.SIZE)))));
     forms.put("OCTET_LENGTH", Form.of(1, ValueForms::octetsWithPadding));
     forms.put(

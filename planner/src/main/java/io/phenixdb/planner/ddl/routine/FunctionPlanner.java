@@ -15,6 +15,7 @@ import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.routine.Polymorphism;
 import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -128,7 +129,13 @@ public final class FunctionPlanner {
    * Refuses types that do not exist and syntax errors. The tables that a body names may come later.
    */
   private void check(CreateFunction statement, FunctionDefinition function) {
-    for (Parameter parameter : function.parameters()) {
+    if (!Polymorphism.isDecidable(function)) {
+      throw invalid(statement, "a polymorphic result needs a parameter of the same family");
+    }
+    FunctionDefinition example =
+        function.withTypes(
+            type -> !Polymorphism.is(type) ? type : Polymorphism.isArray(type) ? "TEXT[]" : "TEXT");
+    for (Parameter parameter : example.parameters()) {
       if (types.scalar(parameter.type()).component() == null
           && parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
         throw invalid(statement, "a VARIADIC parameter must be an array");
@@ -140,7 +147,7 @@ public final class FunctionPlanner {
     }
     // A dump defines a function before the table whose rows it returns.
     if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) {
-      var unused = types.result(function);
+      var unused = types.result(example);
     }
     checkSyntax(procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false));
   }

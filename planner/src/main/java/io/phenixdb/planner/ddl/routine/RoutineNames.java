@@ -7,6 +7,7 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UserFunctionNames;
+import io.phenixdb.planner.routine.Polymorphism;
 import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -74,9 +75,17 @@ public final class RoutineNames {
   private List<Long> identity(List<Parameter> parameters) {
     return parameters.stream()
         .filter(each -> each.mode() != FunctionDefinition.Mode.OUT)
-        .map(each -> types.scalar(each.type()))
-        .map(type -> PostgresType.oid(type.kind() == TypeKind.VARCHAR ? DataType.VARCHAR : type))
+        .map(each -> oid(each.type()))
         .toList();
+  }
+
+  private long oid(String written) {
+    Long polymorphic = Polymorphism.oid(written);
+    if (polymorphic != null) {
+      return polymorphic;
+    }
+    DataType type = types.scalar(written);
+    return PostgresType.oid(type.kind() == TypeKind.VARCHAR ? DataType.VARCHAR : type);
   }
 
   static Parameter parameter(CreateFunction.Parameter written) {

@@ -89,6 +89,7 @@ final class SettingReports {
     return new DatetimeOutput(
         session.zone(),
         dateStyle,
-        IntervalStyle.of(session.option(SettingDefinition.INTERVAL_STYLE)));
+        IntervalStyle.of(session.option(SettingDefinition.INTERVAL_STYLE)),
+        session.option(SettingDefinition.BYTEA_OUTPUT).equals(SettingDefinition.ESCAPE));
   }
 }

@@ -34,7 +34,11 @@ final class TextForms {
       case DOUBLE ->
           (out, column, row) -> out.text(PostgresNumbers.of(BinaryForms.number(column, row)));
       case DECIMAL -> (out, column, row) -> out.text(Decimals.get(column, row).toPlainString());
-      case VARBINARY -> TextForms::hexadecimal;
+      case VARBINARY ->
+          datetimes.escapesBytes()
+              ? (out, column, row) ->
+                  out.text(Objects.requireNonNull(PostgresValues.text(column, row, datetimes)))
+              : TextForms::hexadecimal;
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS ->
           (out, column, row) -> out.text(datetimes.text(type, BinaryForms.integer(column, row)));
       case UUID ->
