@@ -98,8 +98,7 @@
         tableRef = ImplicitTableFunctionCallArgs(tableName)
     |
         LOOKAHEAD(2, { getToken(1).kind != UNNEST || getToken(2).kind != LPAREN })
-        [ <ONLY> ]
-        tableName = CompoundTableIdentifier() { s = span(); }
+        tableName = TableWithHeirs() { s = span(); }
         (]]></replacevalue>
     </change-template>
 

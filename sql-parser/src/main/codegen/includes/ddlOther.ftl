@@ -52,6 +52,9 @@ Statement CreateOtherStatement(Span s) :
         SimpleIdentifier()
         statement = CreateTableStatement(s, false)
     |
+        LOOKAHEAD({ wordAhead("UNLOGGED") && getToken(2).kind == SEQUENCE })
+        SimpleIdentifier() statement = CreateSequenceStatement(s, false)
+    |
         LOOKAHEAD(2)
         statement = CreateMaterializedViewStatement(s)
     |
@@ -497,15 +500,16 @@ SchemaObject DroppedObject() :
 Statement TruncateStatement() :
 {
     final Span s;
-    final SqlNodeList tables;
+    final SqlNodeList tables = new SqlNodeList(SqlParserPos.ZERO);
+    SqlIdentifier table;
     boolean restart = false;
     final boolean cascade;
 }
 {
     <TRUNCATE> { s = span(); }
     [ <TABLE> ]
-    [ <ONLY> ]
-    tables = NameList()
+    table = TableWithHeirs() { tables.add(table); }
+    ( <COMMA> table = TableWithHeirs() { tables.add(table); } )*
     [ <RESTART> <IDENTITY> { restart = true; } | <CONTINUE> <IDENTITY> ]
     cascade = CascadeOption()
     { return new TruncateTable(s.end(this), tables, restart, cascade); }

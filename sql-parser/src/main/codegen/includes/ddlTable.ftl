@@ -4,6 +4,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
 {
     final boolean ifNotExists;
     final SqlIdentifier name;
+    SqlIdentifier type = null;
     SqlNodeList elements = SqlNodeList.EMPTY;
     final Statement partition;
     PartitionClause partitioning = null;
@@ -21,11 +22,12 @@ Statement CreateTableStatement(Span s, boolean temporary) :
         <PARTITION> <OF> partition = PartitionOfTail(s, name, ifNotExists, temporary)
         { return partition; }
     ]
+    [ <OF> type = CompoundIdentifier() ]
     [ LOOKAHEAD(1) elements = TableElements() ]
+    elements = Lineage(elements, type)
     [ LOOKAHEAD(2) partitioning = Partitioning() ]
     [ LOOKAHEAD(1) tiering = Tiering() ]
     [ LOOKAHEAD(2) <WITH> versioning = VersioningClause() ]
-    UnsupportedTableClause()
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
     [ LOOKAHEAD(2, { temporary }) onCommit = OnCommitClause() ]
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
@@ -70,18 +72,51 @@ void StorageClause() :
     SimpleIdentifier() SimpleIdentifier()
 }
 
-void UnsupportedTableClause() :
+/** [INHERITS (parent, ...)]; returns the elements with the parents and the type, if any, before them. */
+SqlNodeList Lineage(SqlNodeList elements, SqlIdentifier type) :
 {
+    final SqlNodeList all = new SqlNodeList(elements.getParserPosition());
+    final SqlNodeList parents;
 }
 {
-    LOOKAHEAD({ wordAhead("INHERITS") })
-    SimpleIdentifier()
+    [
+        LOOKAHEAD({ wordAhead("INHERITS") }) SimpleIdentifier() <LPAREN> parents = NameList() <RPAREN>
+        {
+            for (SqlNode parent : parents) {
+                all.add(new SetLineage(parent.getParserPosition(), SetLineage.Kind.INHERIT, (SqlIdentifier) parent));
+            }
+        }
+    ]
     {
-        throw ParseError.unsupported(getPos(), "INHERITS is not supported",
-            "write LIKE parent among the columns, and a view with UNION ALL over the tables");
+        if (type != null) {
+            all.add(new SetLineage(type.getParserPosition(), SetLineage.Kind.OF, type));
+        }
+        if (all.isEmpty()) {
+            return elements;
+        }
+        all.addAll(elements);
+        return all;
     }
+}
+
+/** [NO] INHERIT parent, OF type, NOT OF. */
+SqlNode LineageAction() :
+{
+    final SetLineage.Kind kind;
+    final SqlIdentifier name;
+}
+{
+    <NOT> <OF> { return new SetLineage(getPos(), SetLineage.Kind.NOT_OF, null); }
 |
-    {}
+    (
+        <OF> { kind = SetLineage.Kind.OF; }
+    |
+        LOOKAHEAD(1) <NO> SimpleIdentifier() { kind = SetLineage.Kind.NO_INHERIT; }
+    |
+        SimpleIdentifier() { kind = SetLineage.Kind.INHERIT; }
+    )
+    name = CompoundIdentifier()
+    { return new SetLineage(name.getParserPosition(), kind, name); }
 }
 
 /** (column or constraint, ...); bare names only before AS query. */
@@ -92,8 +127,7 @@ SqlNodeList TableElements() :
 }
 {
     <LPAREN> { s = span(); }
-    AddTableElement(list)
-    ( <COMMA> AddTableElement(list) )*
+    [ AddTableElement(list) ( <COMMA> AddTableElement(list) )* ]
     <RPAREN>
     { return new SqlNodeList(list, s.end(this)); }
 }
@@ -165,6 +199,7 @@ TableConstraint.Timing ConstraintTiming() :
     boolean deferrable = false;
     boolean deferred = false;
     boolean notValid = false;
+    boolean noInherit = false;
 }
 {
     (
@@ -177,14 +212,14 @@ TableConstraint.Timing ConstraintTiming() :
         <NOT> SimpleIdentifier() { notValid = true; }
     |
         LOOKAHEAD({ getToken(1).kind == NO && getToken(2).image.equalsIgnoreCase("INHERIT") })
-        <NO> SimpleIdentifier()
+        <NO> SimpleIdentifier() { noInherit = true; }
     |
         LOOKAHEAD({ wordAhead("INITIALLY") && getToken(2).image.equalsIgnoreCase("IMMEDIATE") })
         SimpleIdentifier() SimpleIdentifier()
     |
         LOOKAHEAD({ wordAhead("INITIALLY") }) SimpleIdentifier() <DEFERRED> { deferred = true; }
     )*
-    { return new TableConstraint.Timing(deferrable || deferred, deferred, notValid); }
+    { return new TableConstraint.Timing(deferrable || deferred, deferred, notValid, noInherit); }
 }
 
 TableConstraint TableConstraintBody(Span s, SqlIdentifier name) :
@@ -472,8 +507,7 @@ Statement AlterTableStatement(Span s) :
 }
 {
     <TABLE> ifExists = IfExists()
-    [ <ONLY> ]
-    table = CompoundIdentifier()
+    table = TableWithHeirs()
     [
         LOOKAHEAD({ wordAhead("OWNER") })
         role = OwnerTo()
@@ -497,6 +531,8 @@ SqlNode AlterTableAction() :
     (
         LOOKAHEAD({ namedActionAhead() })
         action = NamedAction()
+    |
+        LOOKAHEAD({ lineageActionAhead() }) action = LineageAction()
     |
         action = AddAction()
     |
@@ -623,6 +659,7 @@ SqlNode AlterColumnAction() :
     final SqlNode value;
     final SqlDataTypeSpec type;
     SqlNode using = null;
+    final boolean ifExists;
     SqlIdentifier collation;
 }
 {
@@ -640,6 +677,13 @@ SqlNode AlterColumnAction() :
     |
         LOOKAHEAD(2)
         <DROP> <NOT> <NULL> { return new SetColumnNotNull(s.end(this), name, false); }
+    |
+        LOOKAHEAD({ getToken(1).kind == DROP && getToken(2).image.equalsIgnoreCase("EXPRESSION") })
+        <DROP> SimpleIdentifier() ifExists = IfExists()
+        {
+            return new NamedAction(s.end(this),
+                ifExists ? NamedAction.Kind.DROP_EXPRESSION_IF_EXISTS : NamedAction.Kind.DROP_EXPRESSION, name);
+        }
     |
         LOOKAHEAD({ identityActionAhead() })
         value = IdentityAction(s, name) { return value; }

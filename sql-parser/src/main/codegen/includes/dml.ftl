@@ -192,7 +192,7 @@ SqlNode UpdateStatement() :
     PortionClause portion = null;
 }
 {
-    <UPDATE> { s = span(); } [ <ONLY> ] table = CompoundTableIdentifier() [ <STAR> ]
+    <UPDATE> { s = span(); } table = TableWithHeirs()
     [ portion = Portion() ]
     [ LOOKAHEAD(2, { getToken(1).kind != SET }) [ <AS> ] alias = SimpleIdentifier() ]
     <SET> AddAssignment(assignments, ColumnTarget.tables(table, alias))
@@ -225,7 +225,7 @@ SqlNode DeleteStatement() :
     PortionClause portion = null;
 }
 {
-    <DELETE> { s = span(); } <FROM> [ <ONLY> ] table = CompoundTableIdentifier() [ <STAR> ]
+    <DELETE> { s = span(); } <FROM> table = TableWithHeirs()
     [ portion = Portion() ]
     [ LOOKAHEAD(2) [ <AS> ] alias = SimpleIdentifier() ]
     [
@@ -249,7 +249,7 @@ SqlNode MergeStatement() :
     SqlNodeList returning = null;
 }
 {
-    <MERGE> { s = span(); } <INTO> table = CompoundTableIdentifier()
+    <MERGE> { s = span(); } <INTO> table = TableWithHeirs()
     [ LOOKAHEAD(2) [ <AS> ] alias = SimpleIdentifier() ]
     <USING> source = TableRef()
     ( LOOKAHEAD({ joinAhead() }) source = JoinTable(source) )*

@@ -118,6 +118,17 @@ SqlNode QueryOnly() :
     { throw ParseError.syntax(getPos(), "a query is expected", null); }
 }
 
+/** [ONLY] name [*]. */
+SqlIdentifier TableWithHeirs() :
+{
+    final SqlIdentifier name;
+}
+{
+    <ONLY> name = CompoundTableIdentifier() { return OnlyName.of(name); }
+|
+    name = CompoundTableIdentifier() [ <STAR> ] { return name; }
+}
+
 SqlNodeList NameList() :
 {
     final List<SqlNode> list = new ArrayList<SqlNode>();

@@ -103,6 +103,12 @@ final class PostgresObjects {
     if (cursor.take("ALTER", "TABLE")) {
       return ofTable();
     }
+    if (cursor.take("ALTER", "SEQUENCE") || cursor.take("ALTER", "INDEX")) {
+      String unused = cursor.writtenName();
+      return cursor.takeAny("SET LOGGED", "SET UNLOGGED", "SET TABLESPACE") == null
+          ? null
+          : unusedProperty();
+    }
     if (cursor.take("ALTER", "TYPE") || cursor.take("ALTER", "DOMAIN")) {
       String unused = cursor.writtenName();
       return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
@@ -126,7 +132,8 @@ final class PostgresObjects {
     if (cursor.take("ALTER")) {
       cursor.skip("COLUMN");
       unused = cursor.writtenName();
-      return cursor.takeAny("SET STATISTICS", "SET STORAGE", "SET COMPRESSION") == null
+      return cursor.takeAny("SET STATISTICS", "SET STORAGE", "SET COMPRESSION", "SET (", "RESET (")
+              == null
           ? null
           : unusedProperty();
     }

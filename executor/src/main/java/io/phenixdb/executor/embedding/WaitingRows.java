@@ -55,7 +55,7 @@ final class WaitingRows {
 
   private List<List<Object>> rows(Session session, String items, String limit) {
     List<List<Object>> rows = new ArrayList<>();
-    String sql = "SELECT " + items + " FROM " + table + " WHERE " + waits + limit;
+    String sql = "SELECT " + items + " FROM ONLY " + table + " WHERE " + waits + limit;
     try (PreparedStatement query = session.prepare(sql);
         Result result = query.execute(List.of(), 0, 0)) {
       for (Batch batch = result.next(); batch != null; batch = result.next()) {

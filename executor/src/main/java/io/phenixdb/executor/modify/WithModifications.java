@@ -42,19 +42,29 @@ public final class WithModifications implements CompiledModification {
     public static Part of(String name, Modification modification, List<DataType> types) {
       return new Part(
           name,
-          (context, writer, rows) ->
-              modification.run(context, writer).returning().forEach(rows::add),
+          (context, writer, rows) -> {
+            ModifyResult result = modification.run(context, writer);
+            result.returning().forEach(rows::add);
+            return result.updateCount();
+          },
           types);
     }
 
     /** The rows of a query. */
     public static Part of(String name, Operator query, List<DataType> types) {
-      return new Part(name, (context, writer, rows) -> rows.addAll(query), types);
+      return new Part(
+          name,
+          (context, writer, rows) -> {
+            rows.addAll(query);
+            return 0;
+          },
+          types);
     }
   }
 
   private interface Source {
-    void run(ExecutionContext context, DeferredWriter writer, MaterializedRows rows);
+    /** Returns the number of changed rows. */
+    long run(ExecutionContext context, DeferredWriter writer, MaterializedRows rows);
   }
 
   private interface Last {
@@ -109,13 +119,16 @@ public final class WithModifications implements CompiledModification {
     boolean done = false;
     try (TriggerScope triggers = new TriggerScope(context);
         DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
+      long counted = 0;
       for (Part part : parts) {
         MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);
-        part.source().run(context, writer, rows);
+        long changed = part.source().run(context, writer, rows);
+        counted += plan.counted().contains(part.name()) ? changed : 0;
         context.setWorkingTable(part.name(), rows);
       }
-      ModifyResult result = last.run(context, writer);
+      ModifyResult own = last.run(context, writer);
+      ModifyResult result = new ModifyResult(own.updateCount() + counted, own.returning());
       writer.apply();
       triggers.complete(transaction, position);
       done = true;

@@ -26,6 +26,9 @@ public final class HiddenColumns {
   /** When the row was read last, TIMESTAMP WITH TIME ZONE. */
   public static final String LAST_READ = "$last_read";
 
+  /** Before its ordinal: a column of a table that is changed through its parent. */
+  public static final String OF_HEIR = "$column_";
+
   /** The pseudo-columns, in the order in which they stand behind a table's own columns. */
   public static final List<String> PSEUDO_COLUMNS = List.of(ROW_ID, TIER, WRITTEN, LAST_READ);
 
@@ -43,6 +46,8 @@ public final class HiddenColumns {
                           + Pattern.quote(ColumnDefinition.INDEX_CONDITION)
                           + "\\d+|"
                           + Pattern.quote(ColumnDefinition.INDEX_TERMS)
+                          + "\\d+|"
+                          + Pattern.quote(OF_HEIR)
                           + "\\d+|"
                           + Pattern.quote(SystemVersioning.START)
                           + "\\d*|"

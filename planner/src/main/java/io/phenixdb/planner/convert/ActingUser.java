@@ -202,6 +202,11 @@ final class ActingUser {
     };
   }
 
+  /** No checks: the privilege on a table covers the rows of those that inherit it. */
+  ReadGuard guardOfHeirs() {
+    return guardOfAggregate(() -> {});
+  }
+
   /** Checks for the parts of a continuous aggregate, which its policies do not filter. */
   ReadGuard guardOfAggregate(Runnable check) {
     return new Guard() {

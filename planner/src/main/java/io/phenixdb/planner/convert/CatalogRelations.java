@@ -1,6 +1,7 @@
 package io.phenixdb.planner.convert;
 
 import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
@@ -24,6 +25,7 @@ import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -180,6 +182,10 @@ final class CatalogRelations implements Relations {
     return switch (found) {
       case TableDefinition table when table.continuous() != null ->
           new Named(from(table.name(), continuous.current(table)), table.name().schema(), null);
+      case TableDefinition table
+          when !(written instanceof OnlyName)
+              && !new Inheritance(catalog).children(table).isEmpty() ->
+          new Named(new InheritedRows(this, user).all(table, hints), table.name().schema(), null);
       case TableDefinition table ->
           new Named(scan(table, table.name(), user.guard(), hints), table.name().schema(), table);
       case ViewDefinition view
@@ -208,7 +214,7 @@ final class CatalogRelations implements Relations {
     return from(name, guard.visible(table, scan));
   }
 
-  private static BoundQuery from(QualifiedName name, RelNode rows) {
+  static BoundQuery from(QualifiedName name, RelNode rows) {
     return from(name, rows, rows.getRowType().getFieldNames());
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.bind.expression.TypeResolver;
 import io.phenixdb.planner.bind.query.QueryBinder;
@@ -26,6 +27,7 @@ import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.query.LabelUses;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.access.RowPolicy;
@@ -214,6 +216,11 @@ public final class StatementScope implements QueryPlanning {
     return relations.history(table, null, alias);
   }
 
+  /** A name for the rows of a table as a statement on one of its ancestors sees them. */
+  public SqlIdentifier asParent(TableDefinition heir, TableDefinition parent) {
+    return relations.define(() -> new InheritedRows(relations, user).ofHeir(heir, parent));
+  }
+
   /** Notes that the privileges for a change were checked when it was planned. */
   public void authorize(ModifyPlan plan) {
     authorized.add(plan);
@@ -365,7 +372,7 @@ public final class StatementScope implements QueryPlanning {
     SubqueryParameters subqueries = new SubqueryParameters();
     List<RexNode> values =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
-    for (RelNode rel = subqueries.extract(bound.rel());
+    for (RelNode rel = subqueries.extract(ResultColumns.shown(bound, binder.expressions()).rel());
         rel instanceof Project project;
         rel = project.getInput()) {
       values = RelOptUtil.pushPastProject(values, project);
@@ -405,7 +412,7 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private static SqlIdentifier name(QualifiedName table) {
-    return new SqlIdentifier(List.of(table.schema(), table.name()), SqlParserPos.ZERO);
+    return OnlyName.of(Trees.name(table));
   }
 
   @Override

@@ -75,6 +75,7 @@ import io.phenixdb.parser.tier.CreateTier;
 import io.phenixdb.parser.tier.ExplainTierPolicy;
 import io.phenixdb.parser.time.AdvanceConsumer;
 import io.phenixdb.parser.time.PartitionStatement;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.changes.Consumers;
@@ -120,6 +121,7 @@ import io.phenixdb.planner.ddl.table.VectorIndexPlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -281,7 +283,8 @@ public final class CommandPlanner {
         partitions.add(partition);
       } else {
         TableDefinition table = scope.names().filledByUsers((SqlIdentifier) node);
-        tables.put(table.id(), table);
+        (node instanceof OnlyName ? List.of(table) : new Inheritance(scope.catalog()).family(table))
+            .forEach(each -> tables.put(each.id(), each));
       }
     }
     Dependencies dependencies = new Dependencies(scope);

@@ -47,6 +47,15 @@ final class ChangePlanner {
   PlannedStatement.Modification update(UpdateStatement statement) {
     TargetTable target =
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.UPDATE);
+    return new InheritedChanges(scope)
+        .plan(
+            target,
+            target.heirs(statement.getTargetTable(), scope),
+            statement.returning() != null,
+            each -> update(statement, each));
+  }
+
+  private PlannedStatement.Modification update(UpdateStatement statement, TargetTable target) {
     Map<Integer, SqlNode> values = new HashMap<>();
     Map<Integer, Expression> defaults = new HashMap<>();
     for (int i = 0; i < statement.getTargetColumnList().size(); i++) {
@@ -132,6 +141,15 @@ final class ChangePlanner {
   PlannedStatement.Modification delete(DeleteStatement statement) {
     TargetTable target =
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.DELETE);
+    return new InheritedChanges(scope)
+        .plan(
+            target,
+            target.heirs(statement.getTargetTable(), scope),
+            statement.returning() != null,
+            each -> delete(statement, each));
+  }
+
+  private PlannedStatement.Modification delete(DeleteStatement statement, TargetTable target) {
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
 
@@ -218,9 +236,7 @@ final class ChangePlanner {
 
   static SqlNode column(TargetTable target, int ordinal) {
     return named(
-        new SqlIdentifier(
-            List.of(target.alias(), target.definition().columns().get(ordinal).name()),
-            SqlParserPos.ZERO),
+        new SqlIdentifier(List.of(target.alias(), target.columnName(ordinal)), SqlParserPos.ZERO),
         "c" + ordinal);
   }
 

@@ -123,7 +123,8 @@ final class JoinedReturning {
       boolean ofTarget =
           parts > 1
               ? name.names.get(parts - 2).equals(target.alias())
-              : target.definition().columnOrdinal(name.getSimple()) >= 0;
+              : target.definition().columnOrdinal(name.getSimple()) >= 0
+                  || name.getSimple().equals("tableoid");
       own |= ofTarget;
       other |= !ofTarget;
       return null;

@@ -3,6 +3,7 @@ package io.phenixdb.planner.dml;
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.planner.command.PlannedStatement.Modification;
 import io.phenixdb.planner.convert.StatementScope;
+import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -34,6 +35,10 @@ final class LockPlanner {
 
   Modification plan(RowLock lock) {
     TargetTable target = TargetTable.of(lock.table(), lock.alias(), scope);
+    if (!target.heirs(lock.table(), scope).isEmpty()) {
+      throw StatementErrors.unsupported(
+          lock, "the rows of a table that others inherit cannot be locked", "write FROM ONLY");
+    }
     PhysicalPlan input = ChangePlanner.typed(scope.query(rows(lock, target)).plan(), 1, target);
     ReturningClause returning =
         ReturningClause.direct(lock.select().getSelectList(), target, scope);

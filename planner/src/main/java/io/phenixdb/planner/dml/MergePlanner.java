@@ -14,7 +14,9 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Preferring;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -59,12 +61,61 @@ final class MergePlanner {
   private final TargetTable target;
   private final @Nullable RowConditions policies;
 
-  MergePlanner(MergeStatement statement, StatementScope scope) {
-    this.scope = scope;
-    this.clauses = statement.clauses();
-    this.target = TargetTable.of(clauses.table(), clauses.alias(), scope);
+  /** Tells that no table which inherits the target has a match either; null without such tables. */
+  private final @Nullable SqlNode unmatched;
 
+  MergePlanner(MergeStatement statement, StatementScope scope) {
+    this(
+        statement.clauses(),
+        TargetTable.of(statement.clauses().table(), statement.clauses().alias(), scope),
+        null,
+        scope);
+  }
+
+  private MergePlanner(
+      MergeStatement.Clauses clauses,
+      TargetTable target,
+      @Nullable SqlNode unmatched,
+      StatementScope scope) {
+    this.scope = scope;
+    this.clauses = clauses;
+    this.target = target;
+    this.unmatched = unmatched;
     this.policies = target.policies(scope);
+  }
+
+  /** Plans a statement. The tables that inherit its target take the actions for matched rows. */
+  static PlannedStatement.Modification plan(MergeStatement statement, StatementScope scope) {
+    MergeStatement.Clauses all = statement.clauses();
+    TargetTable parent = TargetTable.of(all.table(), all.alias(), scope);
+    List<TargetTable> heirs = parent.heirs(all.table(), scope);
+    SqlNode unmatched =
+        heirs.isEmpty()
+            ? null
+            : Trees.not(
+                Trees.apply(
+                    SqlStdOperatorTable.EXISTS,
+                    SelectBuilder.select(integer(1))
+                        .from(all.table(), parent.alias())
+                        .where(all.condition())
+                        .build()));
+    SqlNodeList actions =
+        Trees.list(
+            all.actions().stream()
+                .filter(action -> ((MergeAction) action).match() == MergeAction.Match.MATCHED)
+                .toList());
+    MergeStatement.Clauses matched =
+        new MergeStatement.Clauses(
+            all.table(), all.alias(), all.source(), all.condition(), actions, all.returning());
+    return new InheritedChanges(scope)
+        .plan(
+            parent,
+            actions.isEmpty() ? List.of() : heirs,
+            all.returning() != null,
+            target ->
+                new MergePlanner(
+                        target.inherited() == null ? all : matched, target, unmatched, scope)
+                    .plan());
   }
 
   PlannedStatement.Modification plan() {
@@ -168,10 +219,7 @@ final class MergePlanner {
   }
 
   private SqlNode join() {
-    SqlNode aliased =
-        policies == null
-            ? StatementScope.source(target.definition(), target.alias())
-            : judged(policies);
+    SqlNode aliased = policies == null ? target.shown() : judged(policies);
     return new SqlJoin(
         POSITION,
         clauses.source(),
@@ -210,6 +258,9 @@ final class MergePlanner {
                 ? SqlStdOperatorTable.IS_NOT_NULL
                 : SqlStdOperatorTable.IS_NULL)
             .createCall(POSITION, rowId);
+    if (unmatched != null && action.match() == MergeAction.Match.NOT_MATCHED) {
+      matches = Trees.and(matches, unmatched);
+    }
     return action.condition() == null
         ? matches
         : SqlStdOperatorTable.AND.createCall(POSITION, matches, in(action, action.condition()));
@@ -260,9 +311,7 @@ final class MergePlanner {
   private SqlNode column(int ordinal, List<MergeAction> actions, List<SqlNode> conditions) {
     DataType type = target.definition().columns().get(ordinal).type();
     List<SqlNode> results = new ArrayList<>();
-    SqlNode old =
-        new SqlIdentifier(
-            List.of(target.alias(), target.definition().columns().get(ordinal).name()), POSITION);
+    SqlNode old = new SqlIdentifier(List.of(target.alias(), target.columnName(ordinal)), POSITION);
     for (MergeAction action : actions) {
       SqlNode value =
           switch (action.kind()) {
@@ -300,7 +349,7 @@ final class MergePlanner {
     int position = -1;
     SqlNodeList columns = action.columns();
     if (columns == null) {
-      position = ordinal;
+      position = target.ordinals(action).indexOf(ordinal);
     } else {
       for (int i = 0; i < columns.size(); i++) {
         if (target.ordinal((SqlIdentifier) columns.get(i)) == ordinal) {

@@ -40,7 +40,7 @@ public final class ModificationPlanner {
             ? plan(consumers.advance(advance), scope)
             : null; // a command, which makes their table first
       }
-      case MergeStatement merge -> new MergePlanner(merge, scope).plan();
+      case MergeStatement merge -> MergePlanner.plan(merge, scope);
       case RowLock lock -> new LockPlanner(scope).plan(lock);
       case WithStatement with -> new WithPlanner(scope).plan(with);
       default -> null;

@@ -1,8 +1,10 @@
 package io.phenixdb.planner.dml;
 
 import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
+import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.Expression;
@@ -18,6 +20,7 @@ import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -40,12 +43,47 @@ import org.jspecify.annotations.Nullable;
  * @param alias the name by which expressions qualify its columns
  * @param view through which it is changed, or null
  * @param partition the partition that the statement names in place of the table, or null
+ * @param inherited for a table that is changed because the statement names its ancestor, the name
+ *     of its rows; else null
  */
 record TargetTable(
     TableDefinition definition,
     String alias,
     @Nullable ViewRows view,
-    @Nullable ViewDefinition partition) {
+    @Nullable ViewDefinition partition,
+    @Nullable SqlIdentifier inherited) {
+
+  TargetTable(
+      TableDefinition definition,
+      String alias,
+      @Nullable ViewRows view,
+      @Nullable ViewDefinition partition) {
+    this(definition, alias, view, partition, null);
+  }
+
+  /**
+   * The tables that change with this one because they inherit it. What a command runs as a part of
+   * itself concerns one table.
+   *
+   * @param written its name in the statement
+   */
+  List<TargetTable> heirs(SqlNode written, StatementScope scope) {
+    if (view != null || written instanceof OnlyName || scope.context().internal()) {
+      return List.of();
+    }
+    return new Inheritance(scope.context().catalog())
+        .family(definition).stream()
+            .skip(1)
+            .map(heir -> new TargetTable(heir, alias, null, null, scope.asParent(heir, definition)))
+            .toList();
+  }
+
+  /** The name of a column of the table in {@link #rows}, unless a view is changed. */
+  String columnName(int ordinal) {
+    return inherited == null
+        ? definition.columns().get(ordinal).name()
+        : HiddenColumns.OF_HEIR + ordinal;
+  }
 
   /**
    * A table, or that behind a simple view.
@@ -93,10 +131,11 @@ record TargetTable(
   }
 
   /**
-   * Whether the privilege was checked on a view or a partition, so that the table's is not needed.
+   * Whether the privilege was checked on a view, a partition or a parent, so that the table's is
+   * not needed.
    */
   boolean isAuthorized() {
-    return view != null || partition != null;
+    return view != null || partition != null || inherited != null;
   }
 
   /** The name of the table, or of the partition that the statement names. */
@@ -136,6 +175,9 @@ record TargetTable(
 
   /** For FROM: the rows that the statement may change. */
   SqlNode rows(Command command) {
+    if (inherited != null) {
+      return shown();
+    }
     return view == null
         ? StatementScope.source(name(), alias, command)
         : ChangePlanner.named(view.rows(), alias);
@@ -143,6 +185,9 @@ record TargetTable(
 
   /** For FROM: any row as the statement sees it. */
   SqlNode shown() {
+    if (inherited != null) {
+      return ChangePlanner.named(inherited, alias);
+    }
     return view == null
         ? StatementScope.source(name(), alias)
         : ChangePlanner.named(view.shown(), alias);

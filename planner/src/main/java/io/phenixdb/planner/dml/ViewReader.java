@@ -1,5 +1,6 @@
 package io.phenixdb.planner.dml;
 
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.HiddenColumns;
@@ -11,6 +12,7 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -106,6 +108,12 @@ final class ViewReader {
           "the view cannot be changed: " + name + " is no table that can be");
     }
     new AccessCheck(user).require(privilege, table);
+    if (!(name instanceof OnlyName) && !new Inheritance(user.catalog()).children(table).isEmpty()) {
+      throw StatementErrors.unsupported(
+          place,
+          "the view cannot be changed: other tables inherit " + table.name(),
+          "change the table itself");
+    }
     requireNoPolicies(table, user);
     Map<String, Integer> columns = new LinkedHashMap<>();
     for (int i = 0; i < table.columns().size(); i++) {

@@ -15,6 +15,7 @@ import io.phenixdb.planner.syntax.ChangingQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWithItem;
@@ -53,15 +54,18 @@ final class WithPlanner {
       return last;
     }
     if (last != null) {
-      return all(unnested(last.plan()), last.columns());
+      return all(
+          unnested(last.plan()),
+          last.columns(),
+          last.plan() instanceof ModifyPlan.WithModifications own ? own.counted() : Set.of());
     }
     Query query = scope.query(body);
-    return all(query.plan(), query.columns());
+    return all(query.plan(), query.columns(), Set.of());
   }
 
-  private Modification all(PhysicalPlan last, List<ResultColumn> columns) {
+  private Modification all(PhysicalPlan last, List<ResultColumn> columns, Set<String> counted) {
     return new Modification(
-        new ModifyPlan.WithModifications(parts, last, last.columns(), last.notes()),
+        new ModifyPlan.WithModifications(parts, last, last.columns(), last.notes(), counted),
         columns,
         scope.parameters());
   }

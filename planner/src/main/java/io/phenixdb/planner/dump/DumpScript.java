@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -175,6 +176,7 @@ public final class DumpScript {
     plain.tiering = null;
     plain.validTime = null;
     plain.query = null;
+    plain.lineage = Lineage.NONE;
     add(table.name(), text.of(plain.definition()));
     TableStatements statements = new TableStatements(table, catalog);
     statements.period().forEach(this::add);
@@ -232,6 +234,7 @@ public final class DumpScript {
           .forEach(check -> add(domain.name(), alter + " " + added(check)));
     }
     tables.forEach(this::constraints);
+    tables.forEach(table -> new TableStatements(table, catalog).lineage().forEach(this::add));
     permanent(catalog.sequences()).forEach(this::sequenceState);
     for (TableDefinition table : tables) {
       catalog

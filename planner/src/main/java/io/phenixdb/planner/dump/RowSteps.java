@@ -30,9 +30,11 @@ final class RowSteps {
     if (columns.isEmpty()) {
       return List.of(
           DumpStep.warning(
-              "the rows of " + table.name() + " are left out: all of its columns are generated"));
+              "the rows of "
+                  + table.name()
+                  + " are left out: it has no columns but generated ones"));
     }
-    String rows = "SELECT " + columns + " FROM " + name;
+    String rows = "SELECT " + columns + " FROM ONLY " + name;
     if (table.continuous() instanceof ContinuousAggregate continuous) {
       String finalBefore = state.finalBefore(table);
       if (finalBefore == null) {

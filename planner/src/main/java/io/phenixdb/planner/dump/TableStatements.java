@@ -7,7 +7,9 @@ import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
@@ -51,6 +53,17 @@ record TableStatements(TableDefinition table, Catalog catalog) {
       }
     }
     return statements;
+  }
+
+  /** Its parents and its type. The table has all of their columns and checks by then. */
+  List<String> lineage() {
+    return Stream.concat(
+            new Inheritance(catalog)
+                .parents(table).stream()
+                    .map(parent -> alter("INHERIT " + ObjectText.name(parent.name()))),
+            Stream.ofNullable(catalog.type(Lineage.of(table).typeId()))
+                .map(type -> alter("OF " + ObjectText.name(type.name()))))
+        .toList();
   }
 
   /** The TIERING clause and the tier policies. */

@@ -47,12 +47,24 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    *
    * @param parts modifications, in the order in which they change their tables, and queries
    * @param last a query, or a modification that changes its table after the parts
+   * @param counted names of the parts whose changed rows count as those of the statement
    */
   record WithModifications(
-      List<NamedQuery> parts, PhysicalPlan last, List<PlanColumn> columns, PlanNotes notes)
+      List<NamedQuery> parts,
+      PhysicalPlan last,
+      List<PlanColumn> columns,
+      PlanNotes notes,
+      Set<String> counted)
       implements ModifyPlan {
     public WithModifications {
       parts = List.copyOf(parts);
+      counted = Set.copyOf(counted);
+    }
+
+    /** A statement that counts the rows of its last plan alone. */
+    public WithModifications(
+        List<NamedQuery> parts, PhysicalPlan last, List<PlanColumn> columns, PlanNotes notes) {
+      this(parts, last, columns, notes, Set.of());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.phenixdb.planner.resolve;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.tree.OnlyName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -81,7 +82,7 @@ public abstract class TableNameShuttle extends SqlShuttle {
 
   private SqlNode from(SqlNode node, boolean aliased) {
     return switch (node) {
-      case SqlIdentifier name -> aliased ? renamed(name) : withoutAlias(renamed(name), name);
+      case SqlIdentifier name -> aliased ? table(name) : withoutAlias(table(name), name);
       case SqlJoin join -> {
         SqlJoin copy = (SqlJoin) join.clone(join.getParserPosition());
         SqlNode condition = join.getCondition();
@@ -94,7 +95,7 @@ public abstract class TableNameShuttle extends SqlShuttle {
       }
       case TieredTable tiered -> {
         TieredTable copy =
-            new TieredTable(tiered.getParserPosition(), renamed(tiered.table()), tiers(tiered));
+            new TieredTable(tiered.getParserPosition(), table(tiered.table()), tiers(tiered));
         yield aliased ? copy : withoutAlias(copy, tiered.table());
       }
       case PastTable past -> {
@@ -112,6 +113,10 @@ public abstract class TableNameShuttle extends SqlShuttle {
         yield result == null ? node : result;
       }
     };
+  }
+
+  private SqlIdentifier table(SqlIdentifier name) {
+    return OnlyName.like(name, renamed(name));
   }
 
   private static SqlNodeList tiers(TieredTable tiered) {

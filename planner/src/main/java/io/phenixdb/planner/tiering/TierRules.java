@@ -17,6 +17,7 @@ import static io.phenixdb.planner.syntax.Trees.truth;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.SelectBuilder;
@@ -60,7 +61,9 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
     SelectBuilder rows =
         select()
             .from(
-                new TieredTable(SqlParserPos.ZERO, name(table.name()), list(names(nearer))), alias);
+                new TieredTable(
+                    SqlParserPos.ZERO, OnlyName.of(name(table.name())), list(names(nearer))),
+                alias);
     if (!target.own().isEmpty()) {
       rows.where(or(Arrays.stream(Tier.values()).map(tier -> isIn(tier.name())).toList()));
     }

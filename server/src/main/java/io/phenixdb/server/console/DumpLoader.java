@@ -1,6 +1,5 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.parser.text.TokenCursor;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ final class DumpLoader {
 
   private boolean load(ScriptReader.Statement statement, String source) {
     DumpStatement what = DumpStatement.of(statement.text());
-    String sql = changed(what, statement.text());
+    String sql = statement.text();
     try {
       for (String part : partitions.adapted(what, sql)) {
         long changed =
@@ -87,21 +86,6 @@ final class DumpLoader {
       }
       return true;
     }
-  }
-
-  /** A table that inherits becomes one with copies of its parent's columns. */
-  private String changed(DumpStatement what, String sql) {
-    TokenCursor rest = what.rest(sql);
-    String columns = what.is("CREATE", "TABLE") ? rest.parenthesized() : null;
-    if (columns == null || !rest.take("INHERITS")) {
-      return sql;
-    }
-    note(changes, "tables stand alone: their parents do not show their rows", what.name());
-    return sql.substring(0, what.restStart())
-        + " (LIKE "
-        + rest.parenthesized()
-        + " INCLUDING DEFAULTS"
-        + (columns.isEmpty() ? ")" : ", " + columns + ")");
   }
 
   private static void note(Map<String, List<String>> notes, String reason, String name) {

@@ -86,6 +86,20 @@ public final class ColumnDefinition extends SyntaxNode {
     this.properties = properties;
   }
 
+  /** Returns the column without its keys, checks and foreign keys. */
+  public ColumnDefinition withoutConstraints() {
+    return new ColumnDefinition(
+        getParserPosition(),
+        name,
+        type,
+        new Properties(
+            properties.notNull(),
+            properties.defaultValue(),
+            properties.identity(),
+            properties.generation(),
+            SqlNodeList.EMPTY));
+  }
+
   /** Returns the simple name. */
   public SqlIdentifier name() {
     return name;

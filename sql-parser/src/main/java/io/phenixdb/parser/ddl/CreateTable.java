@@ -4,6 +4,7 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.ddl.alter.SetLineage;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Children;
@@ -131,6 +132,16 @@ public final class CreateTable extends Statement {
     return constraints;
   }
 
+  /** Returns the names that INHERITS or OF gives. */
+  public List<SqlIdentifier> lineage(SetLineage.Kind kind) {
+    return clauses.elements().stream()
+        .filter(SetLineage.class::isInstance)
+        .map(SetLineage.class::cast)
+        .filter(each -> each.action() == kind)
+        .map(SetLineage::name)
+        .toList();
+  }
+
   /** Returns the periods that are declared. */
   public List<PeriodDefinition> periods() {
     return clauses.elements().stream()
@@ -211,7 +222,14 @@ public final class CreateTable extends Statement {
     writer.keyword(clauses.temporary() ? "CREATE TEMPORARY TABLE" : title());
     wordsIf(clauses.ifNotExists(), writer, "IF NOT EXISTS");
     Texts.write(writer, clauses.name());
-    listClause(writer, "", clauses.elements().isEmpty() ? null : clauses.elements());
+    List<SqlIdentifier> type = lineage(SetLineage.Kind.OF);
+    List<SqlIdentifier> parents = lineage(SetLineage.Kind.INHERIT);
+    List<SqlNode> own =
+        clauses.elements().stream().filter(each -> !(each instanceof SetLineage)).toList();
+    type.forEach(name -> clause(writer, "OF", name));
+    listClause(
+        writer, "", own.isEmpty() && (clauses.query() != null || !type.isEmpty()) ? null : own);
+    listClause(writer, "INHERITS", parents.isEmpty() ? null : parents);
     clause(writer, "", clauses.partitioning());
     clause(writer, "", clauses.tiering());
     clause(writer, "WITH", clauses.versioning());

@@ -79,10 +79,11 @@ public final class TableConstraint extends SyntaxNode {
    * @param deferrable whether SET CONSTRAINTS may put it off until the commit
    * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
    * @param notValid whether the rows that exist are not checked
+   * @param noInherit whether the tables that inherit its table do not get it
    */
-  public record Timing(boolean deferrable, boolean deferred, boolean notValid) {
+  public record Timing(boolean deferrable, boolean deferred, boolean notValid, boolean noInherit) {
     /** At the end of each statement, and for all rows. */
-    public static final Timing USUAL = new Timing(false, false, false);
+    public static final Timing USUAL = new Timing(false, false, false, false);
   }
 
   private final Kind kind;
@@ -258,6 +259,7 @@ public final class TableConstraint extends SyntaxNode {
         timing.deferrable(),
         writer,
         timing.deferred() ? "DEFERRABLE INITIALLY DEFERRED" : "DEFERRABLE");
+    Texts.wordsIf(timing.noInherit(), writer, "NO INHERIT");
     Texts.wordsIf(timing.notValid(), writer, "NOT VALID");
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.ddl.alter.SetLineage;
+import org.apache.calcite.sql.SqlNodeList;
 
 /**
  * What the grammar of CREATE TABLE cannot express: columns have types, unless a query gives them.
@@ -15,7 +17,8 @@ public final class TableElementRules {
       requireTypes(table);
     } else if (!table.columns().isEmpty()
         || !table.models().isEmpty()
-        || !table.constraints().isEmpty()) {
+        || !table.constraints().isEmpty()
+        || table.clauses().elements().stream().anyMatch(SetLineage.class::isInstance)) {
       throw ParseError.unsupported(
           table.clauses().elements().getParserPosition(),
           "CREATE TABLE ... AS takes names of columns only",
@@ -24,6 +27,7 @@ public final class TableElementRules {
     return table;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static void requireTypes(CreateTable table) {
     if (!table.queryColumns().isEmpty()) {
       throw ParseError.syntax(
@@ -31,7 +35,8 @@ public final class TableElementRules {
           "the column " + table.queryColumns().getFirst().getSimple() + " has no type",
           "write a type behind the name, for example INT");
     }
-    if (table.columns().isEmpty() && table.models().isEmpty()) {
+    // Empty parentheses are a list of their own, and make a table without columns.
+    if (table.clauses().elements() == SqlNodeList.EMPTY) {
       throw ParseError.syntax(
           table.name().getParserPosition(),
           "the table " + table.name() + " has no columns",

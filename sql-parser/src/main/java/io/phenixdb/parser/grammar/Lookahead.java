@@ -182,6 +182,13 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     };
   }
 
+  /** Whether an action of ALTER TABLE comes next that is about its parents or its type. */
+  boolean lineageActionAhead() {
+    return kind(1) == OF
+        || kind(1) == NOT
+        || getToken(kind(1) == NO ? 2 : 1).image.equalsIgnoreCase("INHERIT");
+  }
+
   /** Whether a clause about how PostgreSQL stores the rows comes next. */
   boolean storageClauseAhead() {
     return switch (kind(1)) {

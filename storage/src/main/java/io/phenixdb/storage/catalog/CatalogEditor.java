@@ -58,6 +58,11 @@ final class CatalogEditor {
   }
 
   void apply(CatalogChange change) {
+    make(change);
+    Inheritance.requireSupported(this);
+  }
+
+  private void make(CatalogChange change) {
     switch (change) {
       case CatalogChange.CreateSchema create -> {
         if (!schemas.add(create.name())) {

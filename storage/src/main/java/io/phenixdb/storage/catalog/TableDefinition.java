@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param validTime for a table with a period of its own, that period; else null
  * @param continuous for a materialized view that follows its sources, how; else null
  * @param partitioning for a table with partitions, which they are; else null
+ * @param lineage for a table that inherits others or is of a type, which they are; else null
  */
 public record TableDefinition(
     long id,
@@ -34,8 +35,10 @@ public record TableDefinition(
     @Nullable SystemVersioning versioning,
     @Nullable ValidTime validTime,
     @Nullable ContinuousAggregate continuous,
-    @Nullable Partitioning partitioning) {
+    @Nullable Partitioning partitioning,
+    @Nullable Lineage lineage) {
   public TableDefinition {
+    lineage = Lineage.NONE.equals(lineage) ? null : lineage;
     columns = List.copyOf(columns);
     uniqueKeys = List.copyOf(uniqueKeys);
     foreignKeys = List.copyOf(foreignKeys);
@@ -68,6 +71,7 @@ public record TableDefinition(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -88,7 +92,8 @@ public record TableDefinition(
         versioning,
         validTime,
         continuous,
-        partitioning);
+        partitioning,
+        lineage);
   }
 
   /** The table with other foreign keys in the place of its own. */
@@ -108,7 +113,8 @@ public record TableDefinition(
         versioning,
         validTime,
         continuous,
-        partitioning);
+        partitioning,
+        lineage);
   }
 
   /** The ordinal of a column, or -1. Linear in the number of columns. */
@@ -129,6 +135,11 @@ public record TableDefinition(
       }
     }
     return -1;
+  }
+
+  /** The check of a name, or null. */
+  public @Nullable CheckDefinition check(String checkName) {
+    return checks.stream().filter(check -> check.name().equals(checkName)).findFirst().orElse(null);
   }
 
   /** The columns that users see. */

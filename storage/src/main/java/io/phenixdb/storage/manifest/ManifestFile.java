@@ -113,6 +113,7 @@ public final class ManifestFile {
         || hasInterpretedRoutine(catalog)
         || hasConstraintMode(catalog)
         || hasNestedDomain(catalog)
+        || catalog.tables().stream().anyMatch(table -> table.lineage() != null)
         || catalog.tables().stream()
             .anyMatch(table -> table.partitioning() != null && !table.partitioning().isPlain())
         || hasIndexOverArray(catalog)) {

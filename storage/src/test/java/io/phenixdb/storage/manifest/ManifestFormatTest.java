@@ -166,7 +166,8 @@ class ManifestFormatTest {
         versioning,
         validTime,
         continuous,
-        partitioning);
+        partitioning,
+        null);
   }
 
   @Test

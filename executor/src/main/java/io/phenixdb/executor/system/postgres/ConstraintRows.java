@@ -2,9 +2,12 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.access.RowPolicy;
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,9 +100,15 @@ final class ConstraintRows {
           "confmatchtype",
           foreign == null ? " " : "s",
           "conislocal",
-          true,
+          table == null || !Lineage.of(table).inheritedChecks().contains(constraint.name()),
+          "coninhcount",
+          table == null
+              ? 0
+              : new Inheritance(objects.catalog()).givingCheck(table, constraint.name()).size(),
           "connoinherit",
-          table != null && constraint.kind() != TableConstraint.CHECK,
+          table != null
+              && (!(table.check(constraint.name()) instanceof CheckDefinition check)
+                  || check.noInherit()),
           "conkey",
           table == null ? null : numbers(table, constraint),
           "confkey",

@@ -38,7 +38,6 @@ public final class PostgresCatalog {
           "pg_foreign_data_wrapper",
           "pg_foreign_server",
           "pg_foreign_table",
-          "pg_inherits",
           "pg_init_privs",
           "pg_largeobject",
           "pg_largeobject_metadata",
@@ -174,6 +173,7 @@ public final class PostgresCatalog {
     return switch (table) {
       case "pg_class" -> relations::classes;
       case "pg_attribute" -> relations::attributes;
+      case "pg_inherits" -> relations::inherits;
       case "pg_attrdef" -> relations::defaults;
       case "pg_description" -> relations::descriptions;
       case "pg_sequence" -> relations::sequences;

@@ -6,6 +6,8 @@ import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -34,6 +36,12 @@ final class RelationRows {
   void classes(CatalogRows rows) {
     Set<Long> indexed = new HashSet<>();
     objects.indexes().forEach(index -> indexed.add(index.table().id()));
+    Set<Long> parents = new HashSet<>();
+    objects
+        .catalog()
+        .tables()
+        .values()
+        .forEach(table -> parents.addAll(Lineage.of(table).parentIds()));
     Set<Long> triggered = new HashSet<>();
     objects.catalog().triggers().forEach(trigger -> triggered.add(trigger.tableId()));
     // PostgreSQL keeps foreign keys by triggers: psql looks for keys of such tables alone.
@@ -78,6 +86,12 @@ final class RelationRows {
           relation.columns().size(),
           "relchecks",
           table == null ? 0 : table.checks().size(),
+          "relhassubclass",
+          parents.contains(id),
+          "reloftype",
+          table == null || Lineage.of(table).typeId() == 0
+              ? 0
+              : ObjectIds.of(Lineage.of(table).typeId()),
           "relhastriggers",
           triggered.contains(id),
           "relrowsecurity",
@@ -108,8 +122,24 @@ final class RelationRows {
     return options.isEmpty() ? null : options;
   }
 
+  void inherits(CatalogRows rows) {
+    for (TableDefinition table : objects.catalog().tables().values()) {
+      List<TableDefinition> parents = new Inheritance(objects.catalog()).parents(table);
+      for (int i = 0; i < parents.size(); i++) {
+        rows.add(
+            "inhrelid",
+            ObjectIds.of(table.id()),
+            "inhparent",
+            ObjectIds.of(parents.get(i).id()),
+            "inhseqno",
+            i + 1);
+      }
+    }
+  }
+
   void attributes(CatalogRows rows) {
     for (Relation relation : objects.relations()) {
+      TableDefinition table = relation.table();
       for (Attribute column : relation.columns()) {
         PostgresType type = PostgresType.of(column.typeOid());
         rows.add(
@@ -148,7 +178,11 @@ final class RelationRows {
             "attgenerated",
             column.generated(),
             "attislocal",
-            true,
+            table == null || !Lineage.of(table).inheritedColumns().contains(column.name()),
+            "attinhcount",
+            table == null
+                ? 0
+                : new Inheritance(objects.catalog()).givingColumn(table, column.name()).size(),
             "attcollation",
             type == null ? 0 : TypeRows.collation(type));
       }

@@ -21,12 +21,14 @@ import io.phenixdb.parser.ddl.alter.RenameTable;
 import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.ddl.alter.SetLineage;
 import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
 import io.phenixdb.parser.ddl.alter.SetTiering;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
@@ -37,6 +39,7 @@ import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.GenerationPlanner;
+import io.phenixdb.planner.ddl.table.LineagePlanner;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.TieringPlanner;
@@ -44,12 +47,13 @@ import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -113,6 +117,16 @@ public final class AlterTablePlanner {
         return setTier(found, setTier);
       }
     }
+    if (found.lineage() != null || !new Inheritance(scope.catalog()).children(found).isEmpty()) {
+      return statement.actions().size() > 1
+          ? oneByOne(statement)
+          : new InheritedAlteration(
+                  scope,
+                  found,
+                  statement.actions().getFirst(),
+                  statement.table() instanceof OnlyName)
+              .plan();
+    }
     if (statement.actions().size() > 1
         && statement.actions().stream().noneMatch(AlterTablePlanner::needsOthers)
         && !statement.actions().stream().allMatch(AddColumn.class::isInstance)) {
@@ -125,7 +139,19 @@ public final class AlterTablePlanner {
                     || (RenamePlanner.renames(action) && found.continuous() == null))) {
       var unused = scope.names().filledByUsers(statement.table());
     }
-    Alteration alteration = new Alteration(scope, found);
+    return alone(found, statement);
+  }
+
+  /** An action on one table, whatever it inherits and whatever inherits it. */
+  Command alone(TableDefinition table, SqlNode action) {
+    return alone(
+        table,
+        new AlterTable(
+            action.getParserPosition(), Trees.name(table.name()), false, SqlNodeList.of(action)));
+  }
+
+  private Command alone(TableDefinition table, AlterTable statement) {
+    Alteration alteration = new Alteration(scope, table);
     for (SqlNode action : statement.actions()) {
       apply(alteration, action);
     }
@@ -192,6 +218,7 @@ public final class AlterTablePlanner {
   private void apply(Alteration alteration, NamedAction action) {
     switch (action.action()) {
       case SET_SCHEMA -> new RenamePlanner(scope).table(alteration, action);
+      case DROP_EXPRESSION, DROP_EXPRESSION_IF_EXISTS -> dropExpression(alteration, action);
       case VALIDATE -> new ConstraintStates(alteration, action).validate();
       case NOT_DEFERRABLE -> new ConstraintStates(alteration, action).time(false, false);
       case DEFERRABLE -> new ConstraintStates(alteration, action).time(true, false);
@@ -215,6 +242,20 @@ public final class AlterTablePlanner {
                     trigger.disabled(action.action() == NamedAction.Kind.DISABLE_TRIGGER))));
       }
     }
+  }
+
+  private static void dropExpression(Alteration alteration, NamedAction action) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), action.name());
+    ColumnDefinition column = draft.columns.get(ordinal);
+    HistoryPlanner.requireFree(draft, action.name(), column);
+    if (!column.isGenerated() && action.action() == NamedAction.Kind.DROP_EXPRESSION) {
+      throw StatementErrors.at(
+          action,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "column \"" + column.name() + "\" is not generated");
+    }
+    draft.columns.set(ordinal, ColumnChanges.generated(column, null));
   }
 
   private Command ofView(AlterTable statement, ViewDefinition view) {
@@ -271,6 +312,7 @@ public final class AlterTablePlanner {
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
       case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
+      case SetLineage set -> new LineagePlanner(scope, alteration.draft).alter(set);
       case SetTiering set -> setTiering(alteration.draft, set);
       case AddPeriod add -> addPeriod(alteration, add.period());
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
@@ -414,10 +456,7 @@ public final class AlterTablePlanner {
     draft.uniqueKeys.replaceAll(
         key -> key.name().equals(old) ? new KeyDefinition(name, key.columns()) : key);
     draft.foreignKeys.replaceAll(key -> key.name().equals(old) ? key.named(name) : key);
-    draft.checks.replaceAll(check ->
-        check.name().equals(old)
-            ? new CheckDefinition(name, check.sql(), check.notValid())
-            : check);
+    draft.checks.replaceAll(check -> check.name().equals(old) ? check.named(name) : check);
   }
 
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {
@@ -447,7 +486,7 @@ public final class AlterTablePlanner {
         tiers.add(new SqlIdentifier(other.name(), position));
       }
     }
-    TieredTable others = new TieredTable(position, full, tiers);
+    TieredTable others = new TieredTable(position, OnlyName.of(full), tiers);
     SqlIdentifier alias = new SqlIdentifier(table.name().name(), position);
     SqlNode rowId =
         SqlStdOperatorTable.AS.createCall(

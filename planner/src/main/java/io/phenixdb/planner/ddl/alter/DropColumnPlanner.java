@@ -51,12 +51,7 @@ public final class DropColumnPlanner {
       return;
     }
     ordinal = CatalogNames.column(draft.definition(), drop.column());
-    if (draft.columns.stream().filter(column -> !column.isHidden()).count() == 1) {
-      throw StatementErrors.at(
-          drop.column(),
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "the only column of table \"" + draft.name.name() + "\" cannot be dropped");
-    }
+
     if (alteration.table.columns().size() != draft.columns.size()) {
       throw StatementErrors.unsupported(
           drop, "DROP COLUMN must be the only action", "write a statement of its own");
@@ -75,6 +70,7 @@ public final class DropColumnPlanner {
     kept.forEach(each -> IndexedColumns.free(scope, draft, each));
     moveOwn(alteration, drop, column, shift);
     moveIndexes(alteration, shift, kept);
+    IndexedColumns.keepOne(scope, draft);
     renewGraphs(alteration);
     if (column.identity() != IdentityKind.NONE) {
       alteration.after.add(new CatalogChange.DropSequence(column.sequenceId()));

@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -178,6 +179,7 @@ public final class DropSet {
     if (!cascade && !emptied.isEmpty()) {
       requireEmptySchemas(place);
     }
+    dropHeirs(place);
     dropGraphsOfTables(place);
     List<CatalogChange> calling = dropCallers(place);
     dropViews(place);
@@ -325,6 +327,16 @@ public final class DropSet {
         || !functionIds.isEmpty()
         || !typeIds.isEmpty()) {
       throw needed(place, "schema " + String.join(", ", emptied), "the objects in it");
+    }
+  }
+
+  private void dropHeirs(SqlNode place) {
+    for (TableDefinition table : List.copyOf(tables.values())) {
+      for (TableDefinition heir : new Inheritance(scope.catalog()).family(table)) {
+        if (tables.putIfAbsent(heir.id(), heir) == null && !cascade) {
+          throw needed(place, "table " + table.name(), "table " + heir.name());
+        }
+      }
     }
   }
 

@@ -126,11 +126,7 @@ public final class StoredTexts {
             type.nullable(),
             type.defaultSql() == null ? null : text.apply(StoredText.Kind.VALUE, type.defaultSql()),
             type.checks().stream()
-                .map(check ->
-                    new CheckDefinition(
-                        check.name(),
-                        text.apply(StoredText.Kind.DOMAIN, check.sql()),
-                        check.notValid()))
+                .map(check -> check.withSql(text.apply(StoredText.Kind.DOMAIN, check.sql())))
                 .toList()),
         CatalogChange.PutType::new);
   }

@@ -5,6 +5,7 @@ import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -81,6 +82,12 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
           place, SqlState.DATATYPE_MISMATCH, "a partition has the columns of " + parent.name());
     }
     Catalog catalog = scope.catalog();
+    if (table.lineage() != null || !new Inheritance(catalog).children(table).isEmpty()) {
+      throw StatementErrors.at(
+          place,
+          SqlState.WRONG_OBJECT_TYPE,
+          "a partition cannot be typed, inherit or be inherited");
+    }
     refuse(place, table.versioning() != null, "its history", "DROP SYSTEM VERSIONING");
     refuse(place, !catalog.triggersOf(table.id()).isEmpty(), "its triggers", "DROP TRIGGER");
     refuse(

@@ -8,12 +8,14 @@ import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.InheritedAlteration;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -21,6 +23,8 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -102,7 +106,27 @@ public final class CompositePlanner {
         List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields)));
     new DependentTexts(scope)
         .requireValid(statement, "alter type " + type.name(), changes, _ -> true);
-    return DdlScope.changed(statement.title(), changes);
+    List<Function<DdlScope, Command>> stages = new ArrayList<>();
+    stages.add(_ -> DdlScope.changed(statement.title(), changes));
+    for (TableDefinition table : scope.catalog().tables().values()) {
+      if (Lineage.of(table).typeId() != type.id()) {
+        continue;
+      }
+      if (!statement.cascade()) {
+        throw StatementErrors.at(
+            statement,
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "table " + table.name() + " is of type " + type.name(),
+            "write CASCADE to change it too");
+      }
+      for (SqlNode action : statement.actions()) {
+        stages.add(now ->
+            new InheritedAlteration(
+                    now, Objects.requireNonNull(now.catalog().table(table.id())), action, false)
+                .passedOn());
+      }
+    }
+    return scope.inStages(statement.title(), stages);
   }
 
   private void apply(List<RowType.Field> fields, SqlNode action) {

@@ -135,12 +135,7 @@ public final class DomainPlanner {
           throw StatementErrors.at(
               rename, SqlState.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
         }
-        yield changed(
-            title,
-            replaced(
-                domain,
-                rename.constraint(),
-                check -> new CheckDefinition(name, check.sql(), check.notValid())));
+        yield changed(title, replaced(domain, rename.constraint(), check -> check.named(name)));
       }
       case AddConstraint add -> verified(title, with(domain, check(domain, add.constraint())));
       case DropConstraint drop -> without(title, domain, drop);

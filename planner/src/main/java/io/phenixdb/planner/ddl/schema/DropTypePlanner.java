@@ -5,8 +5,8 @@ import io.phenixdb.parser.ddl.DropStatement;
 import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.ddl.alter.DropSet;
+import io.phenixdb.planner.ddl.alter.InheritedAlteration;
 import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.follow.StoredTexts;
 import io.phenixdb.planner.ddl.follow.TypeRenaming;
@@ -15,6 +15,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -84,6 +85,10 @@ public final class DropTypePlanner {
     }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     for (TableDefinition table : scope.catalog().tables().values()) {
+      if (Lineage.of(table).typeId() == typeId) {
+        requireCascade(type, "table " + table.name());
+        stages.add(now -> dropTable(now, table));
+      }
       for (ColumnDefinition column : table.columns()) {
         if (column.uses(typeId) && !column.isHidden()) {
           requireCascade(type, "column " + column.name() + " of table " + table.name());
@@ -103,15 +108,19 @@ public final class DropTypePlanner {
 
   /** A table may have gone with an earlier stage, and a materialized view goes as a whole. */
   private Command dropColumn(DdlScope now, TableDefinition table, ColumnDefinition column) {
-    if (now.catalog().table(table.id()) == null || table.query() != null) {
-      DropSet drops = new DropSet(now, true);
-      Optional.ofNullable(now.catalog().table(table.id())).ifPresent(drops::add);
-      return DdlScope.changed(statement.title(), drops.changes(statement));
+    TableDefinition current = now.catalog().table(table.id());
+    if (current == null || table.query() != null) {
+      return dropTable(now, table);
     }
-    return AlterTablePlanner.stage(
-            Trees.name(table.name()),
-            new DropColumn(ZERO, new SqlIdentifier(column.name(), ZERO), true, true))
-        .apply(now);
+    return new InheritedAlteration(
+            now, current, new DropColumn(ZERO, Trees.name(column.name()), true, true), false)
+        .passedOn();
+  }
+
+  private Command dropTable(DdlScope now, TableDefinition table) {
+    DropSet drops = new DropSet(now, true);
+    Optional.ofNullable(now.catalog().table(table.id())).ifPresent(drops::add);
+    return DdlScope.changed(statement.title(), drops.changes(statement));
   }
 
   private static Command dropFields(DdlScope now, TypeDefinition composite, long typeId) {

@@ -4,6 +4,7 @@ import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.names;
 
 import io.phenixdb.parser.dml.CopyStatement;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.adapter.file.OptionTexts;
 import io.phenixdb.planner.command.Command;
@@ -144,7 +145,8 @@ public final class CopyPlanner {
     } else if (listed != null) {
       listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));
     }
-    return columns.isEmpty() ? Selects.all(name) : select(names(columns)).from(name).build();
+    SqlIdentifier own = OnlyName.of(name);
+    return columns.isEmpty() ? Selects.all(own) : select(names(columns)).from(own).build();
   }
 
   private static String file(SqlNode file) {

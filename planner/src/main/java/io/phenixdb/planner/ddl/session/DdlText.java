@@ -14,6 +14,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -103,11 +104,7 @@ public final class DdlText {
       }
     }
     table.foreignKeys().forEach(key -> elements.add(foreignKey(table, key)));
-    table
-        .checks()
-        .forEach(check ->
-            elements.add(
-                "CONSTRAINT " + Identifiers.text(check.name()) + " CHECK (" + check.sql() + ")"));
+    table.checks().forEach(check -> elements.add(check(check.withNotValid(false))));
     String text =
         "CREATE TABLE "
             + ObjectText.name(table.name())
@@ -115,7 +112,11 @@ public final class DdlText {
             + String.join(",\n  ", elements)
             + "\n)";
     TieringDefinition tiering = table.tiering();
+    List<String> parents =
+        new Inheritance(catalog)
+            .parents(table).stream().map(parent -> ObjectText.name(parent.name())).toList();
     return text
+        + (parents.isEmpty() ? "" : " INHERITS (" + String.join(", ", parents) + ")")
         + partitioning(table)
         + (tiering == null ? "" : ' ' + tiering(table, tiering))
         + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning));
@@ -202,6 +203,7 @@ public final class DdlText {
         + " CHECK ("
         + check.sql()
         + ")"
+        + (check.noInherit() ? " NO INHERIT" : "")
         + (check.notValid() ? " NOT VALID" : "");
   }
 

@@ -144,7 +144,9 @@ public final class ConstraintPlanner {
     }
     List<String> named =
         column != null ? List.of(column) : columns.size() == 1 ? List.copyOf(columns) : List.of();
-    draft.checks.add(new CheckDefinition(name(draft, constraint, named, "check"), text));
+    draft.checks.add(
+        new CheckDefinition(
+            name(draft, constraint, named, "check"), text, false, constraint.timing().noInherit()));
   }
 
   /** The constraint's own name, refused when taken (42710), or one made for it. */

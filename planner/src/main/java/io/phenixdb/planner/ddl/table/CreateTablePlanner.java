@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 /** Plans CREATE TABLE, from column definitions or from a query. */
 public final class CreateTablePlanner {
   private final DdlScope scope;
-  private final ColumnPlanner columns;
+
   private final ConstraintPlanner constraints;
 
   /** Plans with the catalog and the names of a statement. */
   public CreateTablePlanner(DdlScope scope) {
     this.scope = scope;
-    this.columns = new ColumnPlanner(scope);
+
     this.constraints = new ConstraintPlanner(scope);
   }
 
@@ -56,10 +56,11 @@ public final class CreateTablePlanner {
     TableDraft draft = new TableDraft(scope.newId(), name);
     List<CatalogChange> changes = schema(statement);
     List<LikePlanner> models = new ArrayList<>();
+    LineagePlanner lineage = new LineagePlanner(scope, draft);
+    lineage.addColumns(statement);
     for (SqlNode element : statement.clauses().elements()) {
       switch (element) {
-        case ColumnDefinition column ->
-            columns.append(draft, column, draft.columns.size(), changes);
+        case ColumnDefinition column -> lineage.declare(column, changes);
         case LikeTable like -> {
           models.add(new LikePlanner(scope, draft, like));
           models.getLast().addColumns(changes);
@@ -67,7 +68,7 @@ public final class CreateTablePlanner {
         default -> {} // constraints, once the columns are there
       }
     }
-    requireColumns(statement, draft);
+    IndexedColumns.keepOne(scope, draft);
     ValidTimePlanner.addPeriod(draft, statement);
     constraints.addKeys(draft, statement.constraints());
     for (ColumnDefinition column : statement.columns()) {
@@ -76,6 +77,7 @@ public final class CreateTablePlanner {
     constraints.addConditions(draft, ofTable(statement), null);
     List<CatalogChange> after = new ArrayList<>();
     models.forEach(model -> model.addConstraints(after));
+    lineage.addChecks(statement);
     addPartitioning(draft, statement);
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
@@ -108,13 +110,6 @@ public final class CreateTablePlanner {
         .filter(TableConstraint.class::isInstance)
         .map(TableConstraint.class::cast)
         .toList();
-  }
-
-  private static void requireColumns(CreateTable statement, TableDraft draft) {
-    if (draft.columns.isEmpty()) {
-      throw StatementErrors.at(
-          statement, SqlState.INVALID_OBJECT_DEFINITION, "a table needs at least one column");
-    }
   }
 
   private void addPartitioning(TableDraft draft, CreateTable statement) {

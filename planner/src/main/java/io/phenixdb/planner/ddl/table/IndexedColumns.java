@@ -176,6 +176,13 @@ public final class IndexedColumns {
     draft.columns.set(ordinal, freed(scope));
   }
 
+  /** Gives a table without columns a hidden one, because storage keeps rows by their columns. */
+  public static void keepOne(DdlScope scope, TableDraft draft) {
+    if (draft.columns.isEmpty()) {
+      draft.columns.add(freed(scope));
+    }
+  }
+
   /** A hidden column that nothing needs. */
   static ColumnDefinition freed(DdlScope scope) {
     long number = scope.newId();

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.OnCommit;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -65,6 +66,9 @@ public final class TableDraft {
   /** The table's partitions, or null. */
   public @Nullable Partitioning partitioning;
 
+  /** What the table inherits, or the type that it is of. */
+  public Lineage lineage = Lineage.NONE;
+
   @Nullable String comment;
   @Nullable OnCommit onCommit;
 
@@ -95,6 +99,7 @@ public final class TableDraft {
     this.validTime = table.validTime();
     this.continuous = table.continuous();
     this.partitioning = table.partitioning();
+    this.lineage = Lineage.of(table);
   }
 
   /** The definition as it stands. */
@@ -114,7 +119,8 @@ public final class TableDraft {
         versioning,
         validTime,
         continuous,
-        partitioning);
+        partitioning,
+        lineage);
   }
 
   /** Appends columns that hold a query's results; an untyped NULL becomes text. */

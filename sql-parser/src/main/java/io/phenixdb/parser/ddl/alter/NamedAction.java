@@ -18,6 +18,10 @@ public final class NamedAction extends SyntaxNode {
     SET_SCHEMA("SET SCHEMA", ""),
     /** Checks the rows that are older than a constraint. */
     VALIDATE("VALIDATE CONSTRAINT", ""),
+    /** Makes a generated column an ordinary one. */
+    DROP_EXPRESSION("ALTER COLUMN", "DROP EXPRESSION"),
+    /** The same, and nothing for an ordinary column. */
+    DROP_EXPRESSION_IF_EXISTS("ALTER COLUMN", "DROP EXPRESSION IF EXISTS"),
     /** Switches a trigger on; all of them for the name {@code user}. */
     ENABLE_TRIGGER("ENABLE TRIGGER", ""),
     /** Switches a trigger off; all of them for the name {@code user}. */
