@@ -24,28 +24,38 @@ import org.junit.jupiter.api.Test;
 class PostgresExpressionsTest {
   private static final String REPORT = "target/expression-differences.txt";
 
-  /** The kinds of expressions whose values are known to differ. */
+  /** The differences that docs/reference/postgresql-compatibility.md lists. */
   private static final Pattern KNOWN =
       Pattern.compile(
           String.join(
               "|",
-              // Blanks in JSON, and floating-point numbers in it.
-              "^(JSONB?_BUILD_|JSON_STRIP_NULLS|TO_JSON|ARRAY_TO_JSON|ROW_TO_JSON)",
+              // Blanks in JSON, and the spelling of floating-point numbers in it.
+              "^(JSON_BUILD_|JSON_STRIP_NULLS|TO_JSON\\(|ARRAY_TO_JSON|ROW_TO_JSON)",
+              "^(JSONB_BUILD_|TO_JSONB).*(real|double precision)",
               // A DECIMAL(p, s) or CHAR(n) gives its scale or length to the values beside it.
-              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST|NULLIF|SIGN).*(numeric\\(|char\\(|\\[])",
-              // A REAL beside an exact number is a DOUBLE, and a whole number stays whole.
-              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST|NULLIF).*real",
-              "^(CEIL|FLOOR|ROUND|TRUNC).*bigint",
-              // NULLIF keeps its first type, and the sine of -0 degrees has no sign.
+              "^(ARRAY|CASE|COALESCE|GREATEST|LEAST|NULLIF|SIGN).*(numeric\\(| char\\()",
+              "^(?=.*(numeric| char)\\(\\d).* \\|\\| .* gave \\{",
+              // An array of arrays keeps its empty and null elements.
+              "^ARRAY\\[.*\\[]\\)",
+              // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
+              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST).*real",
+              "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
               "^NULLIF",
               "^COTD\\(CAST\\('-0'",
               // PostgreSQL 15 overflows here, and its table of zones has other local mean times.
               "^RIGHT.*-2147483648",
               "BC' AS date\\)",
+              // An interval carries whole days, and a bare number in its place counts days.
+              "'24:00' AS time\\).* gave -?1 day",
+              "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",
               // Search values are ordered as their texts are, and have no escapes.
-              "AS ts(vector|query)\\)",
-              // Formats without fields, zones that are bare numbers, and the words of a text.
-              "^(TO_CHAR|TO_DATE|TO_TIMESTAMP|TIMEZONE|TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE)\\("));
+              "AS ts(vector|query)\\)|^(TSVECTOR_TO_ARRAY|STRIP|SETWEIGHT|TS_DELETE).*bytea",
+              // The words of a text, and dates without a year.
+              "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
+              "^TO_(DATE|TIMESTAMP)\\(.* not 0001-.* BC",
+              // An untyped parameter is a position, and a size is a whole number of bytes.
+              "^SUBSTRING.* as UNTYPED_PARAMETER",
+              "^PG_SIZE_PRETTY.*numeric"));
 
   @Test
   void noValueDiffersAndNoErrorIsInternal() throws Exception {

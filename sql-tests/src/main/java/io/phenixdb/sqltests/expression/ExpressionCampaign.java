@@ -92,7 +92,8 @@ public final class ExpressionCampaign {
       while (valid.size() < BATCH_SIZE && done < count) {
         RandomExpression expression = next(zone);
         Outcome expected = reference.run(expression, form);
-        if (expected.isRefusal()) {
+        // PostgreSQL fails internally for some arguments, such as a number for a dictionary.
+        if (expected.isRefusal() || expected.state().startsWith("XX")) {
           if (form == Form.COLUMN) {
             meaningless.add(expression.shape());
           }

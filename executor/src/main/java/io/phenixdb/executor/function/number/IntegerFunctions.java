@@ -4,6 +4,8 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.Integers;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -97,6 +99,8 @@ final class IntegerFunctions {
           "WIDTH_BUCKET needs two different finite bounds and at least one bucket");
     }
     double share = (value - low) / (high - low);
-    return share < 0 ? 0 : share >= 1 ? count + 1 : (long) Math.floor(share * count) + 1;
+    long bucket = share < 0 ? 0 : share >= 1 ? count + 1 : (long) Math.floor(share * count) + 1;
+    Integers.check(bucket, DataType.INTEGER);
+    return bucket;
   }
 }
