@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.learning.EdgeLearner;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,6 +11,19 @@ final class Closing {
   private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
 
   private Closing() {}
+
+  /** Called while commits are still possible, so that a database open for seconds learns too. */
+  static void learnFromLastReads(StorageDatabase.Parts parts) {
+    EdgeLearner learner = parts.learner();
+    if (learner != null) {
+      try {
+        learner.learn();
+      } catch (DatabaseException e) {
+        LOGGER.warn("nothing is learned from the last reads: {}", e.getMessage());
+      }
+      learner.close();
+    }
+  }
 
   /** Called when nothing is committed any more. */
   static void close(StorageDatabase.Parts parts, HeatWatch heatWatch) {

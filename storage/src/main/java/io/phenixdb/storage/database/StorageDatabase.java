@@ -60,12 +60,9 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One open database: the engine that {@link DatabaseFiles} wires together. Thread-safe. */
 final class StorageDatabase implements StorageEngine {
-  private static final Logger LOGGER = LoggerFactory.getLogger(StorageDatabase.class);
 
   private static final String MAINTENANCE = "maintenance";
   private static final long MAINTENANCE_PAUSE_MILLIS = 500;
@@ -89,6 +86,7 @@ final class StorageDatabase implements StorageEngine {
   private final TableUpkeep upkeep;
   private final @Nullable RemoteUpkeep remote;
   private final SegmentCompaction compaction;
+  private final Maintenance maintenance;
   private final HeatWatch heatWatch;
   private final HeatLayout heatLayout;
   private final MoveLog moves = new MoveLog();
@@ -98,7 +96,7 @@ final class StorageDatabase implements StorageEngine {
   private final EngineReports reports;
   private final ClusterParticipation cluster;
   private @Nullable PlainFileWork oldFiles;
-  private long checkpointLogBytes;
+
   private WarmStart warmStart = new WarmStart(List.of());
   private volatile @Nullable Catalog foundCatalog;
   private boolean closed;
@@ -152,8 +150,7 @@ final class StorageDatabase implements StorageEngine {
             options.clock(),
             moves,
             budget);
-    // What the log held at opening counts too: a checkpoint that never came is due all the more.
-    this.checkpointLogBytes = -parts.replayedBytes();
+    this.maintenance = new Maintenance(parts, compaction);
   }
 
   private boolean writesFiles() {
@@ -258,7 +255,7 @@ final class StorageDatabase implements StorageEngine {
       if (oldFiles != null) {
         background.finish("encryption", this::encryptNext);
       }
-      background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, this::maintain);
+      background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, maintenance::maintainRows);
       background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, checkpointer::maintainKeys);
       background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
       JournalFeeder journal = parts.journal();
@@ -314,24 +311,6 @@ final class StorageDatabase implements StorageEngine {
   void maintainIndexes() {
     state.followers().maintain();
     parts.depot().giveWay(); // They may have grown.
-  }
-
-  private void maintain() {
-    checkpointer.purge();
-    long logBytes = parts.log().counters().bytesWritten();
-    boolean due =
-        logBytes - checkpointLogBytes > parts.settings().current().checkpointLogBytes()
-            || (writesFiles() && state.hotBudget().isFilling());
-    for (TableStore store : state.tables()) {
-      due |= store.deltaSize().rows() >= options.segmentRows();
-    }
-    if ((due && (checkpointer.isBehind() || options.directory() == null)) || checkpointer.isDue()) {
-      checkpointLogBytes = logBytes;
-      checkpointer.checkpoint();
-    }
-    checkpointer.saveIndexes();
-    compaction.runWithin();
-    state.snapshots().runDeferred();
   }
 
   @Override
@@ -507,7 +486,7 @@ final class StorageDatabase implements StorageEngine {
   @Override
   public long rowCount(long tableId) {
     TableStore store = state.table(tableId);
-    return store == null ? 0 : store.rowCount();
+    return store == null ? 0 : store.liveRows();
   }
 
   @Override
@@ -546,15 +525,8 @@ final class StorageDatabase implements StorageEngine {
     return moves.all();
   }
 
-  /** So that an opening after a crash finds them sorted, too. */
   void saveKeys() {
-    KeyFiles keyFiles = parts.keyFiles();
-    if (keyFiles != null && !options.readOnly()) {
-      if (state.tables().stream().anyMatch(store -> store.keys().areAheadOfSegments())) {
-        checkpointer.checkpoint(); // Without it an opening after a crash has to sort them again.
-      }
-      keyFiles.saveSettled(state.tables(), parts.log()::sync);
-    }
+    maintenance.saveKeys();
   }
 
   private void followHeat() {
@@ -601,19 +573,6 @@ final class StorageDatabase implements StorageEngine {
     return options.directory();
   }
 
-  /** A database that is open for seconds learns too. */
-  private void learnTheLast() {
-    EdgeLearner learner = parts.learner();
-    if (learner != null) {
-      try {
-        learner.learn();
-      } catch (DatabaseException e) {
-        LOGGER.warn("nothing is learned from the last reads: {}", e.getMessage());
-      }
-      learner.close();
-    }
-  }
-
   /** Before it is closed for another one: transactions end with 40001, no file is deleted. */
   void retire() {
     background.close();
@@ -631,7 +590,7 @@ final class StorageDatabase implements StorageEngine {
       remote.stop();
     }
     background.close();
-    learnTheLast();
+    Closing.learnFromLastReads(parts);
     transactions.close();
     parts.log().stopSharing();
     Closing.close(parts, heatWatch);

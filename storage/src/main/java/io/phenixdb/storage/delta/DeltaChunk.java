@@ -32,6 +32,7 @@ public final class DeltaChunk {
 
   // Rows of one commit share their begin, and most rows have no end: the arrays come when needed.
   private long firstBegin;
+private long lastBegin;
   private volatile long @Nullable [] begins;
   private volatile @Nullable BlockTombstones ends;
   private volatile int count;
@@ -63,7 +64,8 @@ public final class DeltaChunk {
     }
     chunk.columns = new Columns(columnIds.clone(), adopted);
     chunk.firstBegin = begin;
-    chunk.count = ROWS;
+chunk.lastBegin = begin;
+chunk.count = ROWS;
     return chunk;
   }
 
@@ -85,7 +87,8 @@ public final class DeltaChunk {
     DeltaChunk chunk = new DeltaChunk(true);
     chunk.stored = source;
     chunk.firstBegin = begin;
-    chunk.count = source.rows();
+chunk.lastBegin = begin;
+chunk.count = source.rows();
     return chunk;
   }
 
@@ -134,7 +137,8 @@ public final class DeltaChunk {
   }
 
   private void setBegins(long begin, int from, int to) {
-    long[] all = begins;
+    lastBegin = begin;
+long[] all = begins;
     if (from == 0) {
       firstBegin = begin;
     } else if (all != null || begin != firstBegin) {
@@ -271,9 +275,7 @@ public final class DeltaChunk {
    * row has not begun: each look at a row is likely to miss the processor's caches.
    */
   public boolean visible(int position, long snapshot) {
-    int rows = count;
-    return position < rows
-        && (begin(rows - 1) <= snapshot || begin(position) <= snapshot)
+    return position < count && (lastBegin <= snapshot || begin(position) <= snapshot)
         && snapshot < end(position);
   }
 

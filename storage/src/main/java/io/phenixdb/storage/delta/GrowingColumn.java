@@ -10,14 +10,15 @@ import io.phenixdb.storage.batch.NullBits;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A column that one writer appends to while others read a prefix of it. The arrays double; a larger
- * one is published by a volatile write after its content was copied, so a reader who knows how many
- * rows there are finds at least these in whatever array he loads. Rows are never changed.
+ * one is published with release semantics after its content was copied, so a reader who knows how
+ * many rows there are finds at least these in whatever array he loads. Rows are never changed.
  */
 final class GrowingColumn {
   private static final int MIN_ROWS = 16;
@@ -32,12 +33,14 @@ final class GrowingColumn {
   private final DataType type;
   private final Layout layout;
   private final int minRows;
-  private volatile long[] longs = NO_LONGS;
-  private volatile double[] doubles = NO_DOUBLES;
-  private volatile float[] floats = NO_FLOATS;
-  private volatile byte[] bytes = NO_BYTES;
-  private volatile int[] offsets = NO_OFFSETS;
-  private volatile long @Nullable [] nulls;
+
+  // Not volatile: a transaction that writes one row would pay for six full fences a column.
+  private long[] longs = NO_LONGS;
+  private double[] doubles = NO_DOUBLES;
+  private float[] floats = NO_FLOATS;
+  private byte[] bytes = NO_BYTES;
+  private int[] offsets = NO_OFFSETS;
+  private long @Nullable [] nulls;
   private final @Nullable GrowingColumn elements;
   private int size;
 
@@ -87,6 +90,18 @@ final class GrowingColumn {
     return column;
   }
 
+  /** An array whose content readers see once it is stored in a field. */
+  private static <T> T released(T array) {
+    VarHandle.releaseFence();
+    return array;
+  }
+
+  /** An array from a field, with the content that it had when it was stored there. */
+  private static <T extends @Nullable Object> T acquired(T array) {
+    VarHandle.acquireFence();
+    return array;
+  }
+
   DataType type() {
     return type;
   }
@@ -94,7 +109,7 @@ final class GrowingColumn {
   /** Gives back room for bytes that will not come, because no row will. Writer only. */
   void trim() {
     if (layout == Layout.BYTES) {
-      bytes = trimmed(bytes, offsets[size]);
+      bytes = released(trimmed(bytes, offsets[size]));
     }
   }
 
@@ -125,7 +140,7 @@ final class GrowingColumn {
       bits = new long[NullBits.words(roomFor(Math.max(size, row + 1)))];
     }
     NullBits.set(bits, row);
-    nulls = bits;
+    nulls = released(bits);
   }
 
   /** The power of two that room is made for. */
@@ -144,28 +159,28 @@ final class GrowingColumn {
     switch (layout) {
       case LONG -> {
         if (longs.length < rows) {
-          longs = Arrays.copyOf(longs, capacity);
+          longs = released(Arrays.copyOf(longs, capacity));
         }
       }
       case DOUBLE -> {
         if (doubles.length < rows) {
-          doubles = Arrays.copyOf(doubles, capacity);
+          doubles = released(Arrays.copyOf(doubles, capacity));
         }
       }
       case VECTOR -> {
         if (floats.length < rows * type.precision()) {
-          floats = Arrays.copyOf(floats, Math.multiplyExact(capacity, type.precision()));
+          floats = released(Arrays.copyOf(floats, Math.multiplyExact(capacity, type.precision())));
         }
       }
       case BYTES, ARRAY -> {
         if (offsets.length < rows + 1) {
-          offsets = Arrays.copyOf(offsets, capacity + 1);
+          offsets = released(Arrays.copyOf(offsets, capacity + 1));
         }
       }
     }
     long[] bits = nulls;
     if (bits != null && bits.length < NullBits.words(rows)) {
-      nulls = Arrays.copyOf(bits, NullBits.words(capacity));
+      nulls = released(Arrays.copyOf(bits, NullBits.words(capacity)));
     }
   }
 
@@ -206,7 +221,7 @@ final class GrowingColumn {
     int needed = Math.addExact(end, length);
     if (needed > bytes.length) {
       long wanted = Math.max(needed, Math.min(Integer.MAX_VALUE - 8L, bytes.length * 2L));
-      bytes = Arrays.copyOf(bytes, (int) Math.max(64, wanted));
+      bytes = released(Arrays.copyOf(bytes, (int) Math.max(64, wanted)));
     }
     System.arraycopy(column.bytes(), start, bytes, end, length);
     shiftOffsets(column.offsets(), from, count, at);
@@ -228,18 +243,18 @@ final class GrowingColumn {
    */
   ColumnVector view(DataType as, int rows) {
     return switch (layout) {
-      case LONG -> new LongColumn(as, longs, nulls, rows);
-      case DOUBLE -> new DoubleColumn(as, doubles, nulls, rows);
-      case VECTOR -> new VectorColumn(as, floats, nulls, rows);
+      case LONG -> new LongColumn(as, acquired(longs), acquired(nulls), rows);
+      case DOUBLE -> new DoubleColumn(as, acquired(doubles), acquired(nulls), rows);
+      case VECTOR -> new VectorColumn(as, acquired(floats), acquired(nulls), rows);
       case BYTES -> {
-        int[] ends = offsets;
-        yield new BytesColumn(as, bytes, ends, nulls, rows);
+        int[] ends = acquired(offsets);
+        yield new BytesColumn(as, acquired(bytes), ends, acquired(nulls), rows);
       }
       case ARRAY -> {
-        int[] ends = offsets;
+        int[] ends = acquired(offsets);
         GrowingColumn child = Objects.requireNonNull(elements);
         DataType component = Objects.requireNonNull(as.component());
-        yield new ArrayColumn(as, child.view(component, ends[rows]), ends, nulls, rows);
+        yield new ArrayColumn(as, child.view(component, ends[rows]), ends, acquired(nulls), rows);
       }
     };
   }

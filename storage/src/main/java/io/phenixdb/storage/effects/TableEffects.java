@@ -24,9 +24,7 @@ public record TableEffects(
   /** Number of new row versions. */
   public long insertedCount() {
     long sum = 0;
-    for (InsertedRows rows : inserted) {
-      sum += rows.count();
-    }
+    for (int i = 0; i < inserted.size(); i++) { sum += inserted.get(i).count(); }
     return sum;
   }
 

@@ -139,6 +139,8 @@ public record ColumnSelection(
     }
     ScatteredRows scattered =
         single && count > 0 ? null : new ScatteredRows(blocks, offsets, count);
+    @Nullable ColumnVector @Nullable [] ready =
+        count == 1 ? SingleRow.ofResidentColumns(this, blocks[0], offsets[0]) : null;
     ColumnVector[] columns = new ColumnVector[ids.length];
     for (int i = 0; i < columns.length; i++) {
       columns[i] =
@@ -154,10 +156,11 @@ public record ColumnSelection(
             }
             case ScanRequest.WRITTEN, ScanRequest.LAST_READ ->
                 RowUse.column(ids[i], blocks, offsets, count);
-            default ->
-                scattered == null
-                    ? values(i, blocks[0], offsets, count)
-                    : scattered.column(this, i);
+            default -> {
+  ColumnVector value = ready == null ? null : ready[i];
+  if (value != null) { yield value; }
+  yield scattered == null ? values(i, blocks[0], offsets, count) : scattered.column(this, i);
+}
           };
     }
     return Batch.of(count, columns);

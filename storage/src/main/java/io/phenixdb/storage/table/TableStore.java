@@ -414,21 +414,6 @@ public final class TableStore {
     return usage.values().stream().filter(one -> one.rows() > 0 || one.segments() > 0).toList();
   }
 
-  /** The rows that have not ended. */
-  public long rowCount() {
-    TableContents now = contents;
-    long rows = 0;
-    for (RowPage page : now.pages()) {
-      if (page instanceof DeltaPage delta) {
-        rows += delta.chunk().count() - delta.chunk().endedCount();
-      }
-    }
-    for (SegmentPlace place : now.segments()) {
-      rows += place.segment().rows() - place.segment().ends().count();
-    }
-    return rows;
-  }
-
   /** The segments, by ascending smallest row id. */
   public List<Segment> segments() {
     return contents.segments().stream().map(SegmentPlace::segment).toList();

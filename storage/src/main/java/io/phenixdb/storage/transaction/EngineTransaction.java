@@ -11,7 +11,6 @@ import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
-import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
@@ -24,7 +23,6 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.indexing.GraphIndex;
-import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
@@ -38,7 +36,6 @@ import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.ColumnSelection;
-import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
@@ -66,8 +63,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private final TransactionLocks locks;
   private final RowChanges changes;
   private final PrivateIndexes privateIndexes;
-  private final @Nullable AccessTrace trace;
-  private final @Nullable AccessTrace learning;
+  private final ReadTraces traces;
   private long firstSnapshot;
   private Durability durability;
   private boolean foreignKeys = true;
@@ -97,11 +93,7 @@ final class EngineTransaction implements Transaction, RowSource {
     this.changes = new RowChanges(this, system, writes, locks);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
-    AccessRecorder recorder = recorded ? system.recorder() : null;
-    this.trace = recorder == null ? null : new AccessTrace(recorder, id);
-    AccessRecorder reads =
-        recorded && writes.catalog().learnsFromReads() ? system.learning() : null;
-    this.learning = reads == null ? null : new AccessTrace(reads, id);
+    this.traces = new ReadTraces(id, recorded, system, writes);
   }
 
   @Override
@@ -191,39 +183,16 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void setSession(long sessionId) {
-    if (trace != null) {
-      trace.setSession(sessionId);
-    }
-    if (learning != null) {
-      learning.setSession(sessionId);
-    }
+    traces.setSession(sessionId);
   }
 
-  /** Gathers what is read, or null. */
-  @Nullable AccessTrace trace() {
-    return trace;
+  ReadTraces traces() {
+    return traces;
   }
 
   /** Whether what it reads counts; not for work of the engine itself. */
   boolean recorded() {
     return recorded;
-  }
-
-  /** Notes committed rows that were fetched one by one, where anybody wants to know. */
-  void fetched(long tableId, long[] rowIds, RowBlock[] blocks, int count) {
-    if (trace != null) {
-      trace.fetched(tableId, rowIds, blocks, count);
-    }
-    if (learning != null && writes.catalog().isLearnedFrom(tableId)) {
-      learning.fetched(tableId, rowIds, blocks, count);
-    }
-  }
-
-  /** Notes a committed row that was looked up, if it is learned from such rows. */
-  void learnFrom(long tableId, long rowId, Tier tier) {
-    if (learning != null) {
-      learning.fetched(tableId, rowId, tier);
-    }
   }
 
   /** The snapshot of the first statement: whatever was committed later may be in conflict. */
@@ -286,9 +255,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void startStatement() {
     checkActive();
-    if (learning != null) {
-      learning.endStatement();
-    }
+    traces.endStatement();
     if (isolation == IsolationLevel.READ_COMMITTED) {
       DatabaseState.Published newest = state.published();
       // First, so that a transaction which has lost a row cannot go on by asking once more.
@@ -598,12 +565,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private void end() {
     ended = true;
     locks.release();
-    if (trace != null) {
-      trace.end();
-    }
-    if (learning != null) {
-      learning.endStatement();
-    }
+    traces.end();
     writes.releaseMemory();
     privateIndexes.close();
     state.snapshots().unpin(pin);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Makes sure, before a commit is logged, that the heap has what applying it will take: a commit
  * that is in the log can no longer be refused. Where memory is short the room is held until then.
  * Others may still be quicker in the moment when it is let go, so this makes a commit that cannot
- * be applied rare, not impossible. Stateless.
+ * be applied rare, not impossible. Used under the sequencer's lock.
  */
 final class HeapRoom {
   /** Beside the rows themselves: arrays that grow, an index that splits. */
@@ -24,6 +24,11 @@ final class HeapRoom {
 
   /** With so much free beyond what is needed, nothing is tried. */
   private static final long PLENTY_BYTES = 32L << 20;
+
+  /** With so much free, the next small commits do not ask, because asking locks the heap. */
+  private static final long AMPLE_BYTES = 8 * PLENTY_BYTES;
+
+  private static final int MAX_UNCHECKED_COMMITS = 15;
 
   private static final int PIECE_BYTES = 256 << 10;
 
@@ -34,6 +39,7 @@ final class HeapRoom {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private final LongSupplier freeBytes;
+  private int uncheckedCommits;
 
   /** The room in this JVM. */
   HeapRoom() {
@@ -75,7 +81,13 @@ final class HeapRoom {
   }
 
   byte[][] require(long bytes) {
-    if (freeBytes.getAsLong() - bytes > PLENTY_BYTES) {
+    if (bytes < 2 * BESIDE_BYTES && uncheckedCommits > 0) {
+      uncheckedCommits--;
+      return NOTHING;
+    }
+    long spare = freeBytes.getAsLong() - bytes;
+    uncheckedCommits = spare > AMPLE_BYTES ? MAX_UNCHECKED_COMMITS : 0;
+    if (spare > PLENTY_BYTES) {
       return NOTHING;
     }
     try {

@@ -22,7 +22,6 @@ final class KeyLocks {
   private static final int MAX_ROWS = 16;
 
   private final TransactionLocks locks;
-  private final KeyEncoder encoder = new KeyEncoder();
 
   KeyLocks(TransactionLocks locks) {
     this.locks = locks;
@@ -42,6 +41,7 @@ final class KeyLocks {
       if (UniqueKeys.mayBeNew(key, changed)) {
         ColumnVector[] values = UniqueKeys.keyColumns(columns, key.columns());
         List<DataType> types = new IndexColumns(table, key.columns()).types();
+        KeyEncoder encoder = new KeyEncoder();
         for (int row = 0; row < rows; row++) {
           if (encoder.encode(types, values, row)) {
             locks.takeKey(Claim.ofKey(table.id(), encoder.hash() * 31 + i));

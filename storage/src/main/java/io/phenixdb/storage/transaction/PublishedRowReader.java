@@ -101,7 +101,9 @@ final class PublishedRowReader implements PointReader {
   /** Lets the transaction's statement know of a row, where it is learned from what is read. */
   private int learnedFrom(Transaction transaction, int row) {
     if (learnedFrom && row >= 0) {
-      ((EngineTransaction) transaction).learnFrom(tableId, rows.foundRowId(), rows.foundTier());
+      ((EngineTransaction) transaction)
+          .traces()
+          .learnFrom(tableId, rows.foundRowId(), rows.foundTier());
     }
     return row;
   }

@@ -58,8 +58,7 @@ final class TableWriteSet {
   private final List<RowBlock> blocks = new ArrayList<>();
   private final List<UncommittedKeys> indexes = new ArrayList<>();
   private final PendingTombstones ended = new PendingTombstones();
-  private final KeyEncoder encoder = new KeyEncoder();
-  private final Twin twin = new Twin();
+
   private int nextOrdinal;
   private int appendedFrom;
   private long chunkBytes;
@@ -374,6 +373,8 @@ final class TableWriteSet {
       return -1;
     }
     KeyIndex index = index(columns);
+    KeyEncoder encoder = new KeyEncoder();
+    Twin twin = new Twin();
     for (int row = 0; row < rowIds.length; row++) {
       twin.ordinal = ordinal(rowIds[row]);
       if (index.find(key, row, encoder, twin) != 0) {

@@ -122,7 +122,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     requireNotDropped();
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
     TableWriteSet own = own();
-    AccessTrace trace = transaction.trace();
+    AccessTrace trace = transaction.traces().accesses();
     // Counted apart, for the given counts may be of several scans.
     ScanStatistics counted = trace == null ? statistics : new ScanStatistics();
     TableScan committed =
@@ -445,7 +445,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     }
     countTiers(blocks, count, statistics);
     if (recorded) {
-      transaction.fetched(table.id(), rowIds, blocks, count);
+      transaction.traces().fetched(table.id(), rowIds, blocks, count);
     }
     ColumnSelection selection = ColumnSelection.of(table, columns);
     if (recorded && transaction.recorded()) {

@@ -1,0 +1,53 @@
+package io.phenixdb.storage.table;
+
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.batch.LongColumn;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies one row out of a block. Each column is likely to miss the processor's cache, so all values
+ * are loaded in one short loop, where the misses overlap.
+ */
+final class SingleRow {
+  private SingleRow() {}
+
+  /**
+   * The selected columns of a row, with one value each. An element is null for a pseudo-column and
+   * for a column that is not in memory.
+   */
+  static @Nullable ColumnVector[] ofResidentColumns(
+      ColumnSelection selection, RowBlock block, int offset) {
+    int[] ids = selection.ids();
+    @Nullable ColumnVector[] columns = new ColumnVector[ids.length];
+    for (int i = 0; i < ids.length; i++) {
+      columns[i] = ids[i] < 0 ? null : selection.resident(i, block);
+    }
+    long[] loaded = new long[ids.length];
+    for (int i = 0; i < ids.length; i++) {
+      loaded[i] = load(columns[i], offset);
+    }
+    int[] position = {offset};
+    for (int i = 0; i < ids.length; i++) {
+      ColumnVector whole = columns[i];
+      columns[i] = whole == null ? null : whole.gather(position, 1);
+    }
+    return columns;
+  }
+
+  /** Brings a value into the cache. Storing the result keeps the compiler from dropping the load. */
+  private static long load(@Nullable ColumnVector column, int offset) {
+    if (column instanceof LongColumn longs) {
+      return longs.get(offset);
+    }
+    if (column instanceof DoubleColumn doubles) {
+      return Double.doubleToRawLongBits(doubles.get(offset));
+    }
+    if (column instanceof BytesColumn texts && texts.dictionary() == null) {
+      int start = texts.start(offset);
+      return start < texts.bytes().length ? texts.bytes()[start] : 0;
+    }
+    return 0;
+  }
+}
