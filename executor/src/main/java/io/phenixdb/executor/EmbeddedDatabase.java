@@ -68,6 +68,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -335,6 +336,15 @@ public final class EmbeddedDatabase implements Database {
   @Override
   public boolean cancel(long sessionId) {
     return services.registry().cancel(sessionId);
+  }
+
+  @Override
+  public int sessionCount() {
+    SessionRegistry own = services.registry();
+    return Stream.concat(Stream.of(own), own.ofDatabases().values().stream())
+        .distinct()
+        .mapToInt(SessionRegistry::size)
+        .sum();
   }
 
   @Override

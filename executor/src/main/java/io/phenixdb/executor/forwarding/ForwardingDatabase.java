@@ -53,6 +53,11 @@ public record ForwardingDatabase(Database node) implements Database {
   }
 
   @Override
+  public int sessionCount() {
+    return node.sessionCount();
+  }
+
+  @Override
   public void onNotedStatement(Consumer<PastStatement> listener) {
     node.onNotedStatement(listener);
   }

@@ -51,6 +51,9 @@ public interface Database extends AutoCloseable {
   /** Cancels the running statement of a session; false when there is no such session. */
   boolean cancel(long sessionId);
 
+  /** The open sessions of this database and its siblings. */
+  int sessionCount();
+
   /**
    * Tells a listener of statements that were slow or have failed, as they end and on their thread;
    * it must be quick. Listeners before it are told as well.

@@ -226,7 +226,8 @@ public final class PhenixServer implements AutoCloseable {
     return options.limits().requests() + OTHER_THREADS;
   }
 
-  private long drainMillis() {
+  /** How long running statements may take at shutdown, by the current settings. */
+  long drainMillis() {
     return settings.options().drain().toMillis();
   }
 

@@ -266,6 +266,8 @@ public final class ServerCommand implements Callable<Integer> {
       out.flush();
       stop.await();
       LOG.info("stopping: running statements have " + drainSeconds + " s to end");
+      new ShutdownLimit(database::sessionCount, Runtime.getRuntime()::halt)
+          .start(Duration.ofMillis(server.drainMillis()));
     } finally {
       stopped.countDown();
     }

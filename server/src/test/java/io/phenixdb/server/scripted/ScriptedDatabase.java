@@ -146,6 +146,11 @@ public final class ScriptedDatabase implements Database {
   }
 
   @Override
+  public int sessionCount() {
+    return 0;
+  }
+
+  @Override
   public void onNotedStatement(Consumer<PastStatement> listener) {
     // The script notes no statements.
   }

@@ -32,7 +32,7 @@ public final class DeltaChunk {
 
   // Rows of one commit share their begin, and most rows have no end: the arrays come when needed.
   private long firstBegin;
-private long lastBegin;
+  private long lastBegin;
   private volatile long @Nullable [] begins;
   private volatile @Nullable BlockTombstones ends;
   private volatile int count;
@@ -64,8 +64,8 @@ private long lastBegin;
     }
     chunk.columns = new Columns(columnIds.clone(), adopted);
     chunk.firstBegin = begin;
-chunk.lastBegin = begin;
-chunk.count = ROWS;
+    chunk.lastBegin = begin;
+    chunk.count = ROWS;
     return chunk;
   }
 
@@ -87,8 +87,8 @@ chunk.count = ROWS;
     DeltaChunk chunk = new DeltaChunk(true);
     chunk.stored = source;
     chunk.firstBegin = begin;
-chunk.lastBegin = begin;
-chunk.count = source.rows();
+    chunk.lastBegin = begin;
+    chunk.count = source.rows();
     return chunk;
   }
 
@@ -138,7 +138,7 @@ chunk.count = source.rows();
 
   private void setBegins(long begin, int from, int to) {
     lastBegin = begin;
-long[] all = begins;
+    long[] all = begins;
     if (from == 0) {
       firstBegin = begin;
     } else if (all != null || begin != firstBegin) {
@@ -275,7 +275,8 @@ long[] all = begins;
    * row has not begun: each look at a row is likely to miss the processor's caches.
    */
   public boolean visible(int position, long snapshot) {
-    return position < count && (lastBegin <= snapshot || begin(position) <= snapshot)
+    return position < count
+        && (lastBegin <= snapshot || begin(position) <= snapshot)
         && snapshot < end(position);
   }
 

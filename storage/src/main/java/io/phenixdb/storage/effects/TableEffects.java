@@ -24,7 +24,9 @@ public record TableEffects(
   /** Number of new row versions. */
   public long insertedCount() {
     long sum = 0;
-    for (int i = 0; i < inserted.size(); i++) { sum += inserted.get(i).count(); }
+    for (int i = 0; i < inserted.size(); i++) {
+      sum += inserted.get(i).count();
+    }
     return sum;
   }
 

@@ -157,10 +157,14 @@ public record ColumnSelection(
             case ScanRequest.WRITTEN, ScanRequest.LAST_READ ->
                 RowUse.column(ids[i], blocks, offsets, count);
             default -> {
-  ColumnVector value = ready == null ? null : ready[i];
-  if (value != null) { yield value; }
-  yield scattered == null ? values(i, blocks[0], offsets, count) : scattered.column(this, i);
-}
+              ColumnVector value = ready == null ? null : ready[i];
+              if (value != null) {
+                yield value;
+              }
+              yield scattered == null
+                  ? values(i, blocks[0], offsets, count)
+                  : scattered.column(this, i);
+            }
           };
     }
     return Batch.of(count, columns);

@@ -36,7 +36,9 @@ final class SingleRow {
     return columns;
   }
 
-  /** Brings a value into the cache. Storing the result keeps the compiler from dropping the load. */
+  /**
+   * Brings a value into the cache. Storing the result keeps the compiler from dropping the load.
+   */
   private static long load(@Nullable ColumnVector column, int offset) {
     if (column instanceof LongColumn longs) {
       return longs.get(offset);
