@@ -21,7 +21,7 @@ class YcsbSuiteTest {
     assertTrue(
         run.engines().containsAll(Set.of("PhenixDB", "H2 server (unsynced)")),
         run.engines()::toString);
-    int ratios = run.engines().contains("PostgreSQL") ? 12 : 0;
+    int ratios = run.engines().contains("PostgreSQL") ? 24 : 0;
     assertEquals(12 * run.engines().size() + ratios, run.measurements().size());
   }
 }

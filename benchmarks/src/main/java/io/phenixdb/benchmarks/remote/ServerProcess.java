@@ -24,7 +24,8 @@ public final class ServerProcess {
   /** How H2 is called in tables: it writes each commit to its file, but does not sync it. */
   public static final String H2 = "H2 server (unsynced)";
 
-  private static final String POSTGRES_PORT = "PhenixDB for PostgreSQL";
+  /** The name in tables of PhenixDB behind PostgreSQL's driver. */
+public static final String POSTGRES_PORT = "PhenixDB for PostgreSQL";
   private static final String READY = "listening: ";
 
   private ServerProcess() {}

@@ -53,6 +53,11 @@ public final class YcsbBenchmark implements Benchmark {
         measurements.addAll(measure(server, bench));
       }
     }
+    if (bench.wants(ServerProcess.POSTGRES_PORT)) {
+      try (DatabaseServer server = ServerProcess.phenixForPostgres(bench.newDirectory("ycsb"), flags)) {
+        measurements.addAll(measure(server, bench));
+      }
+    }
     if (bench.peers() && bench.wants("H2")) {
       try (DatabaseServer server = ServerProcess.h2(bench.newDirectory("ycsb"), flags)) {
         measurements.addAll(measure(server, bench));
@@ -67,7 +72,7 @@ public final class YcsbBenchmark implements Benchmark {
         }
       }
     }
-    measurements.addAll(Ratios.of(measurements, SqlEngines.PHENIX, POSTGRES, Ratios::noLowerRate));
+    for (String own : List.of(SqlEngines.PHENIX, ServerProcess.POSTGRES_PORT)) { measurements.addAll(Ratios.of(measurements, own, POSTGRES, Ratios::noLowerRate)); }
     measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
