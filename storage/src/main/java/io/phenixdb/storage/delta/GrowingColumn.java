@@ -97,7 +97,7 @@ final class GrowingColumn {
   }
 
   /** An array from a field, with the content that it had when it was stored there. */
-  private static <T extends @Nullable Object> T acquired(T array) {
+  private static <T> T acquired(T array) {
     VarHandle.acquireFence();
     return array;
   }
@@ -242,19 +242,20 @@ final class GrowingColumn {
    * @param rows a count that the reader has learnt from the writer by a volatile read
    */
   ColumnVector view(DataType as, int rows) {
+    long[] bits = nulls; // Each case has an acquire fence behind this load.
     return switch (layout) {
-      case LONG -> new LongColumn(as, acquired(longs), acquired(nulls), rows);
-      case DOUBLE -> new DoubleColumn(as, acquired(doubles), acquired(nulls), rows);
-      case VECTOR -> new VectorColumn(as, acquired(floats), acquired(nulls), rows);
+      case LONG -> new LongColumn(as, acquired(longs), bits, rows);
+      case DOUBLE -> new DoubleColumn(as, acquired(doubles), bits, rows);
+      case VECTOR -> new VectorColumn(as, acquired(floats), bits, rows);
       case BYTES -> {
         int[] ends = acquired(offsets);
-        yield new BytesColumn(as, acquired(bytes), ends, acquired(nulls), rows);
+        yield new BytesColumn(as, acquired(bytes), ends, bits, rows);
       }
       case ARRAY -> {
         int[] ends = acquired(offsets);
         GrowingColumn child = Objects.requireNonNull(elements);
         DataType component = Objects.requireNonNull(as.component());
-        yield new ArrayColumn(as, child.view(component, ends[rows]), ends, acquired(nulls), rows);
+        yield new ArrayColumn(as, child.view(component, ends[rows]), ends, bits, rows);
       }
     };
   }
