@@ -25,7 +25,8 @@ public final class ServerProcess {
   public static final String H2 = "H2 server (unsynced)";
 
   /** The name in tables of PhenixDB behind PostgreSQL's driver. */
-public static final String POSTGRES_PORT = "PhenixDB for PostgreSQL";
+  public static final String POSTGRES_PORT = "PhenixDB for PostgreSQL";
+
   private static final String READY = "listening: ";
 
   private ServerProcess() {}

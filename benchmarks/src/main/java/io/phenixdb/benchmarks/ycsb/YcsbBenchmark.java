@@ -54,7 +54,8 @@ public final class YcsbBenchmark implements Benchmark {
       }
     }
     if (bench.wants(ServerProcess.POSTGRES_PORT)) {
-      try (DatabaseServer server = ServerProcess.phenixForPostgres(bench.newDirectory("ycsb"), flags)) {
+      try (DatabaseServer server =
+          ServerProcess.phenixForPostgres(bench.newDirectory("ycsb"), flags)) {
         measurements.addAll(measure(server, bench));
       }
     }
@@ -72,7 +73,9 @@ public final class YcsbBenchmark implements Benchmark {
         }
       }
     }
-    for (String own : List.of(SqlEngines.PHENIX, ServerProcess.POSTGRES_PORT)) { measurements.addAll(Ratios.of(measurements, own, POSTGRES, Ratios::noLowerRate)); }
+    for (String own : List.of(SqlEngines.PHENIX, ServerProcess.POSTGRES_PORT)) {
+      measurements.addAll(Ratios.of(measurements, own, POSTGRES, Ratios::noLowerRate));
+    }
     measurements.sort(Comparator.comparing(Measurement::name));
     return measurements;
   }
