@@ -1128,6 +1128,87 @@
         matchedToken.image = IntegerSpellings.decimal(matchedToken.image);
     }]]></replacevalue>
     </change-template>
+
+    <change-template why="SUBSTRING(text FOR length [FROM start]).">
+      <replacetoken><![CDATA[        ( <FROM> | <COMMA>)
+        AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+        [
+            (<FOR> | <COMMA>)]]></replacetoken>
+      <replacevalue><![CDATA[        [
+            <FOR> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+            ( <FROM> e = Expression(ExprContext.ACCEPT_SUB_QUERY) | { e = SqlLiteral.createExactNumeric("1", getPos()); } )
+            <RPAREN> { args.add(1, e); return SqlStdOperatorTable.SUBSTRING.createCall(s.end(this), args); }
+        ]
+        ( <FROM> | <COMMA>)
+        AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
+        [
+            (<FOR> | <COMMA>)]]></replacevalue>
+    </change-template>
+
+    <change-template why="TRIM(FROM text) and TRIM(text, characters).">
+      <replacetoken><![CDATA[            (
+                e = Expression(ExprContext.ACCEPT_SUB_QUERY)
+                [
+                    <FROM> { trimChars = e; fromPos = getPos(); }
+                    e = Expression(ExprContext.ACCEPT_SUB_QUERY)
+                ]
+            )
+        )
+]]></replacetoken>
+      <replacevalue><![CDATA[            (
+                [ <FROM> ] e = Expression(ExprContext.ACCEPT_SUB_QUERY)
+                [
+                    <FROM> { trimChars = e; fromPos = getPos(); }
+                    e = Expression(ExprContext.ACCEPT_SUB_QUERY)
+                ]
+            )
+        )
+        [ LOOKAHEAD({ trimChars == null && getToken(1).kind == COMMA }) <COMMA> trimChars = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
+]]></replacevalue>
+    </change-template>
+
+    <change-template why="JSON_OBJECT(array) of PostgreSQL.">
+      <replacetoken><![CDATA[    e = JsonName() {
+        list.add(e);
+    }
+    (
+        <VALUE>]]></replacetoken>
+      <replacevalue><![CDATA[    e = JsonName() {
+        list.add(e);
+        if (getToken(1).kind == RPAREN && !kvMode) return list;
+    }
+    (
+        <VALUE>]]></replacevalue>
+    </change-template>
+
+    <change-template why="JSON_OBJECT(array) of PostgreSQL.">
+      <replacetoken><![CDATA[        final List<SqlNode> args = new ArrayList();
+        args.addAll(Arrays.asList(otherArgs));
+        args.addAll(nvArgs);
+]]></replacetoken>
+      <replacevalue><![CDATA[        if (nvArgs.size() % 2 == 1) return objectOfArray(nvArgs, span.end(this));
+        final List<SqlNode> args = new ArrayList();
+        args.addAll(Arrays.asList(otherArgs));
+        args.addAll(nvArgs);
+]]></replacevalue>
+    </change-template>
+
+    <change-template why="(row).* has all fields.">
+      <replacetoken><![CDATA[    final SqlLiteral quantifier;
+}
+{
+    p = SimpleIdentifier()
+    (
+        LOOKAHEAD( <LPAREN> ) { s = span(); }]]></replacetoken>
+      <replacevalue><![CDATA[    final SqlLiteral quantifier;
+}
+{
+    <STAR> { return SqlIdentifier.star(getPos()); }
+|
+    p = SimpleIdentifier()
+    (
+        LOOKAHEAD( <LPAREN> ) { s = span(); }]]></replacevalue>
+    </change-template>
   </target>
 
   <target name="keep">

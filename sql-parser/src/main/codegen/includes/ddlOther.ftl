@@ -105,15 +105,17 @@ Statement CreateViewStatement(Span s, boolean replace, boolean temporary) :
     final SqlIdentifier name;
     SqlNodeList columns = null;
     final SqlNodeList options;
-    final SqlNode query;
+    boolean recursive = false;
+    SqlNode query;
     final CreateView.CheckOption check;
 }
 {
-    <VIEW> ifNotExists = IfNotExists()
+    [ <RECURSIVE> { recursive = true; } ] <VIEW> ifNotExists = IfNotExists()
     name = CompoundIdentifier()
     [ columns = ParenthesizedSimpleIdentifierList() ]
     options = WithOptions()
     <AS> query = QueryOnly()
+    { query = recursive ? recursiveView(name, columns, query) : query; }
     check = ViewCheckOption()
     {
         return new CreateView(s.end(this),

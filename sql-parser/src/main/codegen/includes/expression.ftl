@@ -30,10 +30,12 @@ FunctionOperator FunctionOperatorSymbol() :
 /** a -> b and other operators that are calls of functions. */
 void FunctionOperation(List<Object> list, ExprContext exprContext, Span s) :
 {
-    final SqlOperator op;
+    SqlOperator op;
 }
 {
-    op = FunctionOperatorSymbol() {
+    op = FunctionOperatorSymbol()
+    [ ( <ANY> | <SOME> | <ALL> ) { op = new QuantifiedOperator(op, getToken(0).kind == ALL); } ]
+    {
         checkNonQueryExpression(exprContext);
         list.add(new SqlParserUtil.ToTreeListItem(op, getPos()));
     }

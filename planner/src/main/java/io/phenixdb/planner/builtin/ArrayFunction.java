@@ -22,7 +22,14 @@ public enum ArrayFunction implements ScalarFunction {
   /** Arguments: array, position from 1; NULL outside. */
   ARRAY_ELEMENT(operator()),
   /** Arguments: array, first and last position from 1; what lies between them. */
-  ARRAY_SLICE(takes(ANY_ARRAY, INTEGER, INTEGER).gives(typeOf(0)).nullable().hidden()),
+  ARRAY_SLICE(
+      takes(ANY_ARRAY, INTEGER, INTEGER, INTEGER)
+          .requiring(3)
+          .gives(typeOf(0))
+          .nullable()
+          .hidden()),
+  /** The elements of the last dimension, as one array. */
+  ARRAY_FLATTENED(Declaration.operator()),
   CARDINALITY(takes(ANY_ARRAY).gives(INTEGER).or(takes(ANY_VECTOR).gives(INTEGER))),
   ARRAY_CONTAINS(takes(ELEMENTS, ELEMENT).gives(BOOLEAN).nullable().seesNulls()),
   /**

@@ -259,10 +259,6 @@ public final class StatementScope implements QueryPlanning {
               ResultColumns.shown(
                   relations.collecting(before, () -> binding.apply(withNames(body))),
                   binder.expressions());
-          if (bound.columns().isEmpty()) {
-            throw StatementErrors.unsupported(
-                body, "only a subquery can have an empty select list", "write SELECT 1");
-          }
           PhysicalPlan plan = plan(before, bound.rel());
           return new PlannedStatement.Query(
               plan, ResultColumns.of(bound, plan, context.catalog()), parameters());

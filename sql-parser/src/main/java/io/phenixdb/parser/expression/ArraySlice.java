@@ -1,5 +1,6 @@
 package io.phenixdb.parser.expression;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
@@ -22,11 +23,12 @@ public final class ArraySlice extends SqlBinaryOperator {
   /** As tight as the brackets around one position. */
   private static final int PRECEDENCE = 100;
 
-  /** The operator. */
-  public static final ArraySlice INSTANCE = new ArraySlice();
+  private final int dimension;
 
-  private ArraySlice() {
+  /** The brackets for a dimension, counted from 1. A single position in them is the last one. */
+  public ArraySlice(int dimension) {
     super("[:]", SqlKind.OTHER, PRECEDENCE, true, null, InferTypes.FIRST_KNOWN, null);
+    this.dimension = dimension;
   }
 
   /** Both positions; one that is left out is that of the array's end. */
@@ -47,8 +49,12 @@ public final class ArraySlice extends SqlBinaryOperator {
       @Nullable SqlLiteral functionQualifier,
       SqlParserPos position,
       @Nullable SqlNode... operands) {
-    SqlNodeList bounds = (SqlNodeList) operands[1];
-    return FunctionOperator.call(
-        FUNCTION, position, List.of(operands[0], bounds.get(0), bounds.get(1)));
+    List<SqlNode> arguments = new ArrayList<>(List.of(operands[0]));
+    arguments.addAll(
+        operands[1] instanceof SqlNodeList range ? range : bounds(position, null, operands[1]));
+    if (dimension > 1) {
+      arguments.add(SqlLiteral.createExactNumeric(Integer.toString(dimension), position));
+    }
+    return FunctionOperator.call(FUNCTION, position, arguments);
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.parser.grammar;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.expression.ArraySlice;
+import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MergedAlias;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -140,18 +142,45 @@ abstract class GrammarSupport extends Lookahead {
 
   /** Returns the operator of the brackets that follow the operand at the end of a list. */
   static SqlOperator subscription(List<Object> list, SqlNode subscript) {
+    int first = list.size();
     boolean slice = subscript instanceof SqlNodeList;
-    SqlOperator before =
-        list.size() > 2 && list.get(list.size() - 2) instanceof ToTreeListItem item
-            ? item.getOperator()
-            : null;
-    if (before == ArraySlice.INSTANCE || (slice && before == SqlStdOperatorTable.ITEM)) {
-      throw ParseError.unsupported(
-          subscript.getParserPosition(),
-          "parts of arrays in several dimensions at once are not supported",
-          "take one after the other, with parentheses: (a[1:2])[1]");
+    while (first > 2
+        && list.get(first - 2) instanceof ToTreeListItem item
+        && (item.getOperator() instanceof ArraySlice
+            || item.getOperator() == SqlStdOperatorTable.ITEM)) {
+      slice |= item.getOperator() instanceof ArraySlice;
+      first -= 2;
     }
-    return slice ? ArraySlice.INSTANCE : SqlStdOperatorTable.ITEM;
+    if (!slice) {
+      return SqlStdOperatorTable.ITEM;
+    }
+    // If any dimension has a range, then all are slices.
+    for (int at = first; at < list.size(); at += 2) {
+      list.set(
+          at,
+          new ToTreeListItem(new ArraySlice((at - first) / 2 + 1), subscript.getParserPosition()));
+    }
+    return new ArraySlice((list.size() - first) / 2 + 1);
+  }
+
+  /** Returns PostgreSQL's {@code JSON_OBJECT(array)}; 42601 for a name without a value. */
+  static SqlCall objectOfArray(List<SqlNode> arguments, SqlParserPos position) {
+    if (arguments.size() > 1) {
+      throw ParseError.syntax(position, "the last name in JSON_OBJECT has no value", null);
+    }
+    return FunctionOperator.call("$json_object", position, arguments);
+  }
+
+  /** Returns the query of a recursive view, which reads itself by the view's name. */
+  static SqlNode recursiveView(SqlIdentifier view, @Nullable SqlNodeList columns, SqlNode query) {
+    SqlParserPos position = view.getParserPosition();
+    if (columns == null) {
+      throw ParseError.syntax(position, "a recursive view needs a list of its columns", null);
+    }
+    SqlIdentifier name = new SqlIdentifier(view.names.getLast(), position);
+    SqlNode item =
+        new SqlWithItem(position, name, columns, query, SqlLiteral.createBoolean(true, position));
+    return new SqlWith(position, SqlNodeList.of(item), everythingFrom(name, position));
   }
 
   /** Returns the rows of a function in FROM with their numbers. */

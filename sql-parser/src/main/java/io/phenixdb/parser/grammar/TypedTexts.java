@@ -37,6 +37,13 @@ final class TypedTexts implements GeneratedParserConstants {
         skipDigits();
         skipZone();
       }
+      case INTERVAL -> {
+        next++;
+        if (kind() != LPAREN) {
+          return false;
+        }
+        skipDigits();
+      }
       case QUOTED_IDENTIFIER -> {
         return false;
       }
@@ -84,7 +91,7 @@ final class TypedTexts implements GeneratedParserConstants {
     }
   }
 
-  /** INTERVAL and VECTOR have literals of their own. */
+  /** VECTOR has literals of its own. */
   private static boolean isType(String word) {
     return switch (word.toLowerCase(Locale.ROOT)) {
       case "json", "jsonb", "uuid", "timestamptz", "timetz", "datetime" -> true;

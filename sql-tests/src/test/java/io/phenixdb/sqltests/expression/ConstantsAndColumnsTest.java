@@ -14,13 +14,18 @@ import org.junit.jupiter.api.Test;
 
 /** A folded constant is what the same expression gives over columns. */
 class ConstantsAndColumnsTest {
-  /**
-   * Constant digits decide the scale of a rounded DECIMAL, and a literal interval carries whole
-   * days, as in earlier releases.
-   */
+  /** The differences that docs/reference/postgresql-compatibility.md lists. */
   private static final Pattern KNOWN =
       Pattern.compile(
-          "^(ROUND|TRUNC|TRUNCATE)\\(.*\\(DECIMAL\\), not .*\\(DECIMAL\\)|^(EXTRACT|DATE_TRUNC|JUSTIFY|TO_CHAR).*'25 hours'");
+          String.join(
+              "|",
+              // Constant digits decide the scale of a rounded DECIMAL.
+              "^(ROUND|TRUNC|TRUNCATE)\\(.*\\(DECIMAL\\), not .*\\(DECIMAL\\)",
+              // A literal interval carries whole days.
+              "^(EXTRACT|DATE_TRUNC|JUSTIFY|TO_CHAR|ROW).*'25 hours'",
+              // Only a column keeps the padding of CHAR.
+              "char\\(.* gave (.*) \\(VARCHAR\\), not \\1 +\\(",
+              "^PG_TYPEOF.* char\\("));
 
   @Test
   void constantsGiveWhatColumnsGive() throws SQLException {

@@ -21,6 +21,11 @@ public record Snippet(String start, String stop, int mostWords) {
 
   /** The piece around the first word that is found, or the beginning where there is none. */
   public String of(TextQuery query, TextAnalyzer analyzer, String text) {
+    return pieces(query, analyzer, text, 1).getFirst();
+  }
+
+  /** That piece and further ones around the words that are found later, up to a number. */
+  public List<String> pieces(TextQuery query, TextAnalyzer analyzer, String text, int most) {
     QueryWeights words = QueryWeights.of(query, 0, 0, word -> 0);
     List<String> prefixes = new ArrayList<>();
     TextScorer.addPrefixes(query, prefixes);
@@ -31,13 +36,22 @@ public record Snippet(String start, String stop, int mostWords) {
             places.add(
                 new Place(
                     from, to, words.has(word) || prefixes.stream().anyMatch(word::startsWith))));
-    int first = 0;
-    while (first < places.size() && !places.get(first).found()) {
-      first++;
-    }
-    int from = first == places.size() || places.size() <= mostWords ? 0 : Math.max(0, first - LEAD);
-    int to = Math.min(places.size(), from + mostWords);
-    return marked(text, places.subList(from, to), from == 0, to == places.size());
+    List<String> pieces = new ArrayList<>();
+    int to = 0;
+    do {
+      int first = to;
+      while (first < places.size() && !places.get(first).found()) {
+        first++;
+      }
+      if (first == places.size() && !pieces.isEmpty()) {
+        break;
+      }
+      boolean whole = first == places.size() || places.size() <= mostWords;
+      int from = whole ? 0 : Math.max(to, first - Math.min(LEAD, mostWords - 1));
+      to = (int) Math.min(places.size(), (long) from + mostWords);
+      pieces.add(marked(text, places.subList(from, to), from == 0, to == places.size()));
+    } while (pieces.size() < most);
+    return pieces;
   }
 
   private String marked(String text, List<Place> places, boolean fromStart, boolean toEnd) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -142,5 +143,57 @@ final class ArrayDimensions {
     }
     HeapLimits.requireFew(length, "elements in the array");
     return (int) length;
+  }
+
+  /** Arguments: array, first position, last position [, dimension]. */
+  static RowFunction slice(Arguments args) {
+    return (row, out) -> {
+      Slice slice =
+          new Slice(
+              args.longAt(1, row), args.longAt(2, row), args.count() > 3 ? args.intAt(3, row) : 1);
+      List<Integer> lengths = lengths(args, row);
+      if (slice.dimension() > lengths.size()
+          || Math.max(slice.first(), 1)
+              > Math.min(slice.last(), lengths.get(slice.dimension() - 1))) {
+        out.endArray();
+      } else {
+        slice.append(args.arrays(0), args.position(0, row), 1, out);
+      }
+    };
+  }
+
+  private record Slice(long first, long last, int dimension) {
+
+    void append(ArrayColumn arrays, int array, int level, ColumnBuilder out) {
+      int start = arrays.offsets()[array];
+      int length = arrays.offsets()[array + 1] - start;
+      long end = level == dimension ? Math.min(last, length) : length;
+      for (long i = level == dimension ? Math.max(first, 1) : 1; i <= end; i++) {
+        int element = start + (int) i - 1;
+        if (level < dimension && !arrays.elements().isNull(element)) {
+          append((ArrayColumn) arrays.elements(), element, level + 1, out.elements());
+        } else {
+          out.elements().appendFrom(arrays.elements(), element);
+        }
+      }
+      out.endArray();
+    }
+  }
+
+  static RowFunction flattened(Arguments args) {
+    return (row, out) -> {
+      appendLeaves(args.arrays(0), args.position(0, row), out.elements());
+      out.endArray();
+    };
+  }
+
+  private static void appendLeaves(ArrayColumn arrays, int array, ColumnBuilder out) {
+    for (int i = arrays.offsets()[array]; i < arrays.offsets()[array + 1]; i++) {
+      if (!(arrays.elements() instanceof ArrayColumn inner)) {
+        out.appendFrom(arrays.elements(), i);
+      } else if (!inner.isNull(i)) {
+        appendLeaves(inner, i, out);
+      }
+    }
   }
 }

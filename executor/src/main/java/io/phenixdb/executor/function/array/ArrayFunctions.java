@@ -18,7 +18,8 @@ public final class ArrayFunctions {
     return switch (function) {
       case ARRAY -> ArrayFunctions::array;
       case ARRAY_ELEMENT -> ArrayFunctions::element;
-      case ARRAY_SLICE -> ArrayFunctions::slice;
+      case ARRAY_SLICE -> ArrayDimensions::slice;
+      case ARRAY_FLATTENED -> ArrayDimensions::flattened;
       case CARDINALITY ->
           args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
       case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
@@ -89,19 +90,6 @@ public final class ArrayFunctions {
       } else {
         out.appendFrom(arrays.elements(), start + (int) position - 1);
       }
-    };
-  }
-
-  private static RowFunction slice(Arguments args) {
-    ColumnVector elements = args.arrays(0).elements();
-    return (row, out) -> {
-      int start = start(args, 0, row);
-      long first = Math.max(args.longAt(1, row), 1);
-      long last = Math.min(args.longAt(2, row), end(args, 0, row) - start);
-      for (long i = first; i <= last; i++) {
-        out.elements().appendFrom(elements, start + (int) i - 1);
-      }
-      out.endArray();
     };
   }
 

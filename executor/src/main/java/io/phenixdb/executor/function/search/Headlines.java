@@ -11,7 +11,11 @@ import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.text.TextQuery;
 import io.phenixdb.storage.text.TsQueries;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,61 +24,78 @@ final class Headlines {
   private static final Pattern OPTION =
       Pattern.compile("\\s*(\\w+)\\s*=\\s*(?:\"([^\"]*)\"|([^,]*?))\\s*(?:,|$)");
 
+  /** MinWords and ShortWord have no effect, since a piece is as long as it may be. */
+  private static final Set<String> NAMES =
+      Set.of(
+          "startsel",
+          "stopsel",
+          "maxwords",
+          "minwords",
+          "shortword",
+          "highlightall",
+          "maxfragments",
+          "fragmentdelimiter");
+
   private Headlines() {}
+
+  /** The options of a call. */
+  private record Options(Snippet snippet, int fragments, String delimiter) {}
 
   static RowFunction of(Arguments args) {
     LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
     LastValue<String, TextQuery> queries =
         new LastValue<>(text -> IndexQueries.of(TsQueries.read(text)));
-    LastValue<String, Snippet> snippets = new LastValue<>(Headlines::snippet);
+    LastValue<String, Options> parsed = new LastValue<>(Headlines::options);
     return (row, out) -> {
       boolean named =
           args.count() == 4 || (args.count() == 3 && TextLanguage.isOne(args.string(0, row)));
       int text = named ? 1 : 0;
-      String options = args.count() > text + 2 ? args.string(text + 2, row) : "";
-      out.appendString(
-          snippets
-              .of(options)
-              .of(
+      Options options = parsed.of(args.count() > text + 2 ? args.string(text + 2, row) : "");
+      List<String> pieces =
+          options
+              .snippet()
+              .pieces(
                   queries.of(args.string(text + 1, row)),
                   analyzers.of(named ? args.string(0, row) : ""),
-                  args.string(text, row)));
+                  args.string(text, row),
+                  options.fragments());
+      out.appendString(String.join(options.delimiter(), pieces));
     };
   }
 
   /** {@code StartSel=<i>, StopSel=</i>, MaxWords=20}. */
-  private static Snippet snippet(String options) {
-    Snippet snippet = Snippet.DEFAULT;
-    Matcher option = OPTION.matcher(options);
-    int at = 0;
-    while (at < options.length() && option.region(at, options.length()).lookingAt()) {
-      String value = option.group(2) == null ? option.group(3) : option.group(2);
-      snippet = with(snippet, option.group(1), value);
-      at = option.end();
+  private static Options options(String text) {
+    Map<String, String> given = new HashMap<>();
+    Matcher option = OPTION.matcher(text);
+    for (int at = 0; at < text.length(); at = option.end()) {
+      if (!option.region(at, text.length()).lookingAt()) {
+        throw unknown(text.substring(at));
+      }
+      if (!NAMES.contains(option.group(1).toLowerCase(Locale.ROOT))) {
+        throw unknown(option.group(1));
+      }
+      given.put(
+          option.group(1).toLowerCase(Locale.ROOT),
+          option.group(2) == null ? option.group(3) : option.group(2));
     }
-    if (at < options.length()) {
-      throw unknown(options.substring(at));
-    }
-    return snippet;
+    boolean all = given.getOrDefault("highlightall", "").matches("(?i)true|on|1|yes");
+    Snippet usual = Snippet.DEFAULT;
+    int words = number(given, "maxwords", usual.mostWords(), 1);
+    return new Options(
+        new Snippet(
+            given.getOrDefault("startsel", usual.start()),
+            given.getOrDefault("stopsel", usual.stop()),
+            all ? Integer.MAX_VALUE : words),
+        number(given, "maxfragments", 0, 0),
+        given.getOrDefault("fragmentdelimiter", " ... "));
   }
 
-  private static Snippet with(Snippet snippet, String name, String value) {
-    return switch (name.toLowerCase(Locale.ROOT)) {
-      case "startsel" -> new Snippet(value, snippet.stop(), snippet.mostWords());
-      case "stopsel" -> new Snippet(snippet.start(), value, snippet.mostWords());
-      case "maxwords" -> {
-        if (!value.matches("[1-9][0-9]{0,8}")) {
-          throw unknown(name + "=" + value);
-        }
-        yield new Snippet(snippet.start(), snippet.stop(), Integer.parseInt(value));
-      }
-      case "minwords", "shortword" -> snippet; // a piece is as long as it may be
-      case "highlightall" ->
-          value.matches("(?i)true|on|1|yes")
-              ? new Snippet(snippet.start(), snippet.stop(), Integer.MAX_VALUE)
-              : snippet;
-      default -> throw unknown(name);
-    };
+  private static int number(Map<String, String> given, String name, int otherwise, int least) {
+    String value = given.getOrDefault(name, Integer.toString(otherwise));
+    if (!value.matches("[0-9]{1,9}") || Integer.parseInt(value) < least) {
+      throw unknown(name + "=" + value);
+    }
+    return Integer.parseInt(value);
   }
 
   private static DatabaseException unknown(String option) {
@@ -82,6 +103,6 @@ final class Headlines {
         SqlState.INVALID_ARGUMENT,
         "ts_headline does not take \""
             + option
-            + "\"; it takes StartSel, StopSel, MaxWords and HighlightAll");
+            + "\"; it takes StartSel, StopSel, MaxWords, MaxFragments, FragmentDelimiter and HighlightAll");
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.search;
 
 import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.json.JsonFunctions;
 import io.phenixdb.executor.value.Errors;
@@ -21,9 +22,13 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Functions that make a {@code tsquery}, and that match and rank a {@code tsvector} by one. */
 final class TsQueryFunctions {
+  /** A first word with a position. */
+  private static final Pattern POSITION = Pattern.compile("[^\\s:]*+:\\d");
+
   private TsQueryFunctions() {}
 
   /** Arguments: a language, which may be missing; a text. */
@@ -62,30 +67,40 @@ final class TsQueryFunctions {
 
   static RowFunction matches(Arguments args) {
     IntFunction<TsQuery> queries = args.meaning(1, TsQueries::read);
+    LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
     return (row, out) ->
         out.appendLong(
-            TsMatcher.matches(queries.apply(row), WordList.read(args.string(0, row))) ? 1 : 0);
+            TsMatcher.matches(queries.apply(row), words(args.string(0, row), analyzers)) ? 1 : 0);
+  }
+
+  /** A {@code tsvector} column of an earlier release is a string, so its values tell what it is. */
+  private static boolean isWordList(String document) {
+    return document.isEmpty() || document.startsWith("'") || POSITION.matcher(document).lookingAt();
+  }
+
+  private static WordList words(String document, LastValue<String, TextAnalyzer> analyzers) {
+    return isWordList(document) ? WordList.read(document) : WordList.of(analyzers.of(""), document);
   }
 
   /**
-   * {@code @@} of two strings. Columns of {@code tsvector} are strings, so the values have to tell
-   * what is meant: lexemes are quoted, a path has a {@code $}, and a query has operators.
+   * {@code @@} of two strings. Their values tell what is meant: a JSON path has a {@code $}, and a
+   * query has operators or follows a word list. Otherwise the text must have all of the words.
    */
   static RowFunction untypedMatches(Arguments args) {
-    RowFunction words = matches(args);
+    RowFunction query = matches(args);
     RowFunction path = JsonFunctions.of(JsonFunction.JSON_PATH_MATCHED).open(args);
+    LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
     return (row, out) -> {
       String document = args.string(0, row);
-      String query = args.string(1, row);
-      boolean lexemes = document.isEmpty() || document.startsWith("'");
-      if (!lexemes && query.contains("$")) {
+      String wanted = args.string(1, row);
+      if (!isWordList(document) && wanted.contains("$")) {
         JsonText.validate(document);
         path.apply(row, out);
-      } else if (lexemes || query.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
-        words.apply(row, out);
+      } else if (isWordList(document) || wanted.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
+        query.apply(row, out);
       } else {
-        throw Errors.notSupported(
-            "@@ of two plain texts is not supported; write to_tsvector(text) @@ plainto_tsquery(words), or cast the query to tsquery");
+        TsQuery all = TsQueries.plain(wanted, analyzers.of(""));
+        out.appendLong(TsMatcher.matches(all, words(document, analyzers)) ? 1 : 0);
       }
     };
   }

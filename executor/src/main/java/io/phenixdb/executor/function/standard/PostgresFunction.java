@@ -14,9 +14,12 @@ import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.text.WordList;
 import io.phenixdb.storage.type.DataType;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +32,11 @@ public enum PostgresFunction implements ComputedFunction {
   INT8SEND(takes(BIGINT).gives(VARBINARY)),
   FLOAT4SEND(takes(REAL).gives(VARBINARY)),
   FLOAT8SEND(takes(DOUBLE).gives(VARBINARY)),
+  HASHTEXT(takes(VARCHAR).gives(INTEGER)),
+  /** Arguments: text, seed. */
+  HASHTEXTEXTENDED(takes(VARCHAR, BIGINT).gives(BIGINT)),
+  /** The cast of up to eight bytes to an integer, most significant first. */
+  INTEGER_OF_BYTES(takes(VARBINARY, INTEGER).gives(BIGINT).named("$INTEGER_OF_BYTES").hidden()),
   /** Arguments: a dictionary such as english_stem, a word. Empty for a stop word. */
   TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS));
 
@@ -58,6 +66,10 @@ public enum PostgresFunction implements ComputedFunction {
           case FLOAT8SEND ->
               (args, row) ->
                   bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
+          case HASHTEXT -> (args, row) -> (int) Lookup3.hash(args.value(0, row), 0);
+          case HASHTEXTEXTENDED ->
+              (args, row) -> Lookup3.hash(args.value(0, row), args.longAt(1, row));
+          case INTEGER_OF_BYTES -> (args, row) -> integer(args.value(0, row), args.intAt(1, row));
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();
@@ -66,6 +78,16 @@ public enum PostgresFunction implements ComputedFunction {
   private static byte[] bigEndian(long bits, int length) {
     byte[] all = ByteBuffer.allocate(Long.BYTES).putLong(bits).array();
     return Arrays.copyOfRange(all, Long.BYTES - length, Long.BYTES);
+  }
+
+  /** Bytes that fill the type are in two's complement. */
+  private static long integer(byte[] bytes, int width) {
+    if (bytes.length > width) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          bytes.length + " bytes are too many for an integer of " + width);
+    }
+    return (bytes.length == width ? new BigInteger(bytes) : new BigInteger(1, bytes)).longValue();
   }
 
   private static List<String> lexemes(String dictionary, String word) {

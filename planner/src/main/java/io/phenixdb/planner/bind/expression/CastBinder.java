@@ -12,6 +12,7 @@ import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Coercion;
 import io.phenixdb.planner.bind.value.CommonTypes;
 import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.bind.value.Literals;
 import io.phenixdb.planner.bind.value.Untyped;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.lowering.ConstantFolder;
@@ -215,6 +216,10 @@ final class CastBinder {
    */
   private @Nullable RexNode bits(RexNode value, DataType to, SqlNode place) {
     DataType from = typeOf(value);
+    if (from.kind() == TypeKind.VARBINARY && Casts.isInteger(to)) {
+      RexNode width = make.integer(Literals.bits(to) / Byte.SIZE);
+      return coercion.convert(binder.call("$INTEGER_OF_BYTES", place, value, width), to);
+    }
     boolean ofBits = from.element() == VectorElement.BINARY || from.is(ExtendedKind.VARBIT);
     if (ofBits && Casts.isInteger(to)) {
       return coercion.cast(

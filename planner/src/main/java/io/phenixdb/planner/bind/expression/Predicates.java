@@ -7,6 +7,7 @@ import io.phenixdb.planner.bind.value.Call;
 import io.phenixdb.planner.bind.value.CommonTypes;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.Untyped;
+import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
@@ -222,7 +223,8 @@ final class Predicates {
   }
 
   private RexNode inArray(
-      RexNode value, SqlKind comparison, boolean all, RexNode array, SqlNode place) {
+      RexNode value, SqlKind comparison, boolean all, RexNode given, SqlNode place) {
+    RexNode array = typeOf(value).component() == null ? flattened(given) : given;
     if (!Expressions.isFlexible(array) && array.getType().getComponentType() == null) {
       throw StatementErrors.at(
           place,
@@ -235,6 +237,18 @@ final class Predicates {
     }
     RexNode contains = binder.call("ARRAY_CONTAINS", place, array, value);
     return all ? make.not(contains) : contains;
+  }
+
+  /** A scalar is compared with the elements of all dimensions. */
+  private RexNode flattened(RexNode array) {
+    DataType element = typeOf(array).component();
+    if (element == null || element.component() == null) {
+      return array;
+    }
+    while (element.component() != null) {
+      element = element.component();
+    }
+    return make.call(ArrayFunction.ARRAY_FLATTENED, DataType.array(element), array);
   }
 
   private RexNode like(SqlCall call, Scope scope) {

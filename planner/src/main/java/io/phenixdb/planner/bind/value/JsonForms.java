@@ -32,6 +32,12 @@ final class JsonForms {
           type + "_EXTRACT_PATH_TEXT",
           (functions, call) -> path(functions, call, "JSON_PATH_TEXT"));
     }
+    forms.put(
+        "$JSON_OBJECT",
+        (functions, call) ->
+            functions
+                .coercion()
+                .convert(functions.call(call.renamed("JSONB_OBJECT")), DataType.JSON));
     forms.put("TO_JSON", Form.of(1, JsonForms::ofRow));
     forms.put(
         "ROW_TO_JSON", Form.of(1, (functions, call) -> functions.call(call.renamed("TO_JSON"))));

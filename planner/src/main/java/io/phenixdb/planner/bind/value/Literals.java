@@ -102,7 +102,8 @@ public final class Literals {
     return make.literal(make.text(text), make.type(type, false));
   }
 
-  private static int bits(DataType integer) {
+  /** The width of an integer type. */
+  public static int bits(DataType integer) {
     return switch (integer.kind()) {
       case TINYINT -> Byte.SIZE;
       case SMALLINT -> Short.SIZE;

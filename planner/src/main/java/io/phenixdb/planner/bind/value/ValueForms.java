@@ -73,6 +73,9 @@ final class ValueForms {
                         call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
                     : null));
     forms.put("SERIES", ValueForms::series);
+    forms.put("ARRAY_FILL", ValueForms::filled);
+    forms.put("QUOTE_LITERAL", Form.of(1, ValueForms::quoted));
+    forms.put("TIMEOFDAY", Form.of(0, ValueForms::timeOfDay));
     forms.put(
         "DIV",
         Form.of(
@@ -120,6 +123,33 @@ final class ValueForms {
                           false,
                           call.place())));
     }
+  }
+
+  /** Arguments: value, lengths. Several dimensions are calls within each other. */
+  private static @Nullable RexNode filled(Functions functions, Call call) {
+    List<RexNode> lengths = call.size() == 2 ? functions.make().elements(call.get(1)) : null;
+    if (lengths == null || lengths.size() < 2) {
+      return null;
+    }
+    RexNode array = call.get(0);
+    for (RexNode length : lengths.reversed()) {
+      array =
+          functions.declared(
+              call.to(
+                  call.name(), array, functions.make().array(length.getType(), List.of(length))));
+    }
+    return array;
+  }
+
+  /** A value of any type is quoted as its text. */
+  private static RexNode quoted(Functions functions, Call call) {
+    return functions.declared(
+        call.to(call.name(), functions.coercion().convert(call.get(0), DataType.VARCHAR)));
+  }
+
+  private static RexNode timeOfDay(Functions functions, Call call) {
+    RexNode format = functions.make().text("Dy Mon DD HH24:MI:SS.US YYYY TZ");
+    return functions.call(call.to("TO_CHAR", functions.call(call.to("CLOCK_TIMESTAMP")), format));
   }
 
   /** For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC. */
