@@ -67,7 +67,7 @@ TransactionMode TransactionModes() :
             <READ> <WRITE> { mode = mode.withReadOnly(false); }
         |
             // A read-only transaction never fails to serialize, which is what DEFERRABLE asks for.
-            [ <NOT> ] <DEFERRABLE>
+            ( <NOT> <DEFERRABLE> { mode = mode.withDeferrable(false); } | <DEFERRABLE> { mode = mode.withDeferrable(true); } )
         )
     )*
     { return mode; }

@@ -105,7 +105,14 @@ final class PostgresObjects {
     }
     if (cursor.take("ALTER", "SEQUENCE") || cursor.take("ALTER", "INDEX")) {
       String unused = cursor.writtenName();
-      return cursor.takeAny("SET LOGGED", "SET UNLOGGED", "SET TABLESPACE") == null
+      return cursor.takeAny(
+                  "SET LOGGED",
+                  "SET UNLOGGED",
+                  "SET TABLESPACE",
+                  "ALTER COLUMN",
+                  "SET (",
+                  "RESET (")
+              == null
           ? null
           : unusedProperty();
     }

@@ -142,7 +142,7 @@ public final class Commands implements CommandRunner {
       }
       case Command.Truncate truncate -> definitions.truncate(truncate, context);
       case Command.RestartSequence restart -> definitions.restart(restart, context);
-      case Command.Begin begin -> context.begin(begin.isolation(), begin.readOnly());
+      case Command.Begin begin -> TransactionCommands.begin(begin, context);
       case Command.Commit commit -> transactions.commit(commit, context);
       case Command.Rollback rollback -> transactions.rollback(rollback, context);
       case Command.LockTables lock -> transactions.lock(lock, context);

@@ -3,6 +3,7 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -10,8 +11,18 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
-/** COMMIT, ROLLBACK and LOCK TABLE. */
+/** BEGIN, COMMIT, ROLLBACK and LOCK TABLE. */
 final class TransactionCommands {
+
+  static Outcome begin(Command.Begin begin, CommandContext context) {
+    Outcome outcome = context.begin(begin.isolation(), begin.readOnly());
+    if (begin.deferrable()) {
+      String name = SettingDefinition.TRANSACTION_DEFERRABLE;
+      context.changeLocally(
+          name, () -> SettingCommands.change(new Command.SetOption(name, "on"), context));
+    }
+    return outcome;
+  }
 
   Outcome commit(Command.Commit commit, CommandContext context) {
     return end("COMMIT", commit.chain(), context, context.session()::commit);
@@ -29,9 +40,11 @@ final class TransactionCommands {
     }
     IsolationLevel isolation = session.isolation();
     boolean readOnly = session.readOnly();
+    boolean deferrable =
+        chain && session.option(SettingDefinition.TRANSACTION_DEFERRABLE).equals("on");
     end.run();
     if (chain) {
-      return context.begin(isolation, readOnly);
+      return begin(new Command.Begin(isolation, readOnly, deferrable), context);
     }
     return open
         ? Outcome.DONE

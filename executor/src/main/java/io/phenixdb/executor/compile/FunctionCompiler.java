@@ -108,6 +108,11 @@ final class FunctionCompiler {
       case PatternFunction pattern -> call(pattern, PatternFunctions.of(pattern), arguments, type);
       case EncodingFunction encoding ->
           call(encoding, EncodingFunctions.of(encoding), arguments, type);
+      case ValueFunction.PER_ROW ->
+          new SubqueryEvaluators.PerRow(
+              (SubqueryEvaluators.Scalar) arguments.get(0),
+              arguments.get(1),
+              arguments.subList(2, arguments.size()));
       case ValueFunction.PART -> new ColumnEvaluator(0, type);
       case ValueFunction.CHECKED_PARTS ->
           new CheckedPartsEvaluator(arguments.get(0), arguments.get(1));

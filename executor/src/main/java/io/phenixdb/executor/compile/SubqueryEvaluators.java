@@ -4,16 +4,22 @@ import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.MaterializedRows;
+import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 
-/** Uncorrelated subqueries as evaluators: run on first use, once a statement. */
+/** Subqueries as evaluators. Uncorrelated ones run on first use, once a statement. */
 final class SubqueryEvaluators {
   private SubqueryEvaluators() {}
 
@@ -56,6 +62,38 @@ final class SubqueryEvaluators {
     @Override
     public int hashCode() {
       return System.identityHashCode(this);
+    }
+  }
+
+  /**
+   * A subquery that runs once for each row, which it reads as a working table. Only modifications
+   * have one, and they evaluate it on one thread.
+   *
+   * @param table gives the name of the working table
+   */
+  record PerRow(Scalar query, Evaluator table, List<Evaluator> columns) implements Evaluator {
+    @Override
+    public DataType type() {
+      return query.type();
+    }
+
+    @Override
+    public ColumnVector evaluate(Batch input, EvaluationContext context) {
+      ExecutionContext execution = (ExecutionContext) context;
+      String name =
+          new String((byte[]) Objects.requireNonNull(table.value(context)), StandardCharsets.UTF_8);
+      Batch rows = ProjectOperator.project(input, columns, execution);
+      ColumnBuilder values = new ColumnBuilder(type(), input.size());
+      for (int row = 0; row < input.size(); row++) {
+        execution.checkCancelled();
+        try (MaterializedRows one =
+            new MaterializedRows(this, columns.stream().map(Evaluator::type).toList(), execution)) {
+          one.add(rows.select(new int[] {row}, 1));
+          execution.setWorkingTable(name, one);
+          values.appendFrom(query.run(execution), 0);
+        }
+      }
+      return values.build();
     }
   }
 

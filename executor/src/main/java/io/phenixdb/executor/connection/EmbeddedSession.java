@@ -762,8 +762,11 @@ public final class EmbeddedSession implements Session, SessionInfo {
       if (closed) {
         return;
       }
-      closed = true;
-      transactions.close();
+      try {
+        transactions.close(); // puts back what SET LOCAL has changed, which takes an open session
+      } finally {
+        closed = true;
+      }
       channels.close();
       locks.releaseAll();
       preparer.clear();

@@ -47,6 +47,10 @@ final class TransactionScope {
   private boolean autoCommit = true;
   private IsolationLevel isolation = IsolationLevel.SNAPSHOT;
   private boolean readOnly;
+
+  /** Whether the open transaction was made read-only after it had been used. */
+  private boolean restricted;
+
   private boolean latest;
   private long staleMillis;
   private boolean foreignKeys = true;
@@ -95,7 +99,7 @@ final class TransactionScope {
 
   boolean readOnly() {
     Transaction transaction = open;
-    return transaction == null ? readOnly : transaction.readOnly();
+    return transaction == null ? readOnly : restricted || transaction.readOnly();
   }
 
   boolean defaultReadOnly() {
@@ -140,7 +144,7 @@ final class TransactionScope {
     if (transaction == null) {
       transaction = openNew(isolation, readOnly);
     }
-    if (writes && transaction.readOnly()) {
+    if (writes && readOnly()) {
       throw readOnlyViolation();
     }
     startStatement(transaction);
@@ -270,10 +274,7 @@ final class TransactionScope {
     }
   }
 
-  /**
-   * Changes whether the open transaction, if it is still unused, may write and, with {@code
-   * ofSession}, those to come.
-   */
+  /** Changes whether the open transaction may write and, with {@code ofSession}, those to come. */
   void setReadOnly(boolean onlyRead, boolean ofSession) {
     Transaction transaction = open;
     if (transaction == null && !ofSession) {
@@ -282,7 +283,11 @@ final class TransactionScope {
       }
       return;
     }
-    if (transaction != null && transaction.readOnly() != onlyRead) {
+    if (transaction != null && onlyRead && !ofSession && steps > 0 && !readOnly()) {
+      restricted = true;
+      onEnd(() -> restricted = false);
+    }
+    if (transaction != null && readOnly() != onlyRead) {
       requireUnused("read only");
       IsolationLevel level = transaction.isolation();
       discard();
@@ -463,6 +468,7 @@ final class TransactionScope {
   private void end() {
     open = null;
     steps = 0;
+    restricted = false;
     savepoints.clear();
     List<TransactionBound> ending = List.copyOf(bound);
     bound.clear();

@@ -143,7 +143,7 @@ public abstract sealed class Modification implements CompiledModification
       return false;
     }
     List<Triggers.Change> changes = changes(plan);
-    changes.forEach(triggers::begin);
+    changes.forEach(change -> triggers.begin(change.through(plan.partitionId())));
     return !changes.isEmpty();
   }
 

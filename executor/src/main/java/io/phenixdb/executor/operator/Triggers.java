@@ -20,8 +20,23 @@ public interface Triggers extends AutoCloseable {
    * One kind of change of a table.
    *
    * @param assigned ordinals of the columns that an UPDATE sets
+   * @param partitionId id of the view of the partition that the statement names, or 0
    */
-  record Change(TableDefinition table, TriggerDefinition.Event event, List<Integer> assigned) {
+  record Change(
+      TableDefinition table,
+      TriggerDefinition.Event event,
+      List<Integer> assigned,
+      long partitionId) {
+    /** A change by a statement that names the table itself. */
+    public Change(TableDefinition table, TriggerDefinition.Event event, List<Integer> assigned) {
+      this(table, event, assigned, 0);
+    }
+
+    /** The same by a statement that names a partition, or none for 0. */
+    public Change through(long otherPartitionId) {
+      return new Change(table, event, assigned, otherPartitionId);
+    }
+
     /** A change that is no UPDATE. */
     public static Change of(TableDefinition table, TriggerDefinition.Event event) {
       return new Change(table, event, List.of());

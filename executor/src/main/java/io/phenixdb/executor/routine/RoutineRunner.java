@@ -15,6 +15,8 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.planner.routine.RowVariables;
+import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -226,11 +228,22 @@ public final class RoutineRunner implements Routines {
     }
   }
 
-  /** Whether the WHEN of a trigger holds. */
+  /** Whether the row is in the trigger's partition, if it has one, and its WHEN holds. */
   boolean applies(TriggerCall call) {
-    if (!(call.trigger().condition() instanceof String condition)) {
-      return true;
+    long partitionId = call.trigger().traits().partitionId();
+    if (partitionId != 0
+        && call.trigger().eachRow()
+        && !holds(
+            call,
+            new PartitionConditions(call.table())
+                .within(
+                    partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD))) {
+      return false;
     }
+    return !(call.trigger().condition() instanceof String condition) || holds(call, condition);
+  }
+
+  private boolean holds(TriggerCall call, String condition) {
     Statements statements = new Statements(this, host, cache, frame(call));
     readers++;
     try {

@@ -117,7 +117,12 @@ final class TriggerQueue implements Triggers {
   }
 
   private static boolean fires(TriggerDefinition trigger, Change change) {
-    return trigger.events().contains(change.event())
+    boolean named =
+        trigger.eachRow()
+            || trigger.traits().partitionId() == 0
+            || trigger.traits().partitionId() == change.partitionId();
+    return named
+        && trigger.events().contains(change.event())
         && (change.event() != Event.UPDATE
             || trigger.columns().isEmpty()
             || trigger.columns().stream()

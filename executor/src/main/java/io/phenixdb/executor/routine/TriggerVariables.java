@@ -20,7 +20,10 @@ final class TriggerVariables {
   static Scope of(
       TriggerCall call, boolean columnsFirst, Map<String, Rows> tables, ExecutionContext context) {
     TriggerDefinition trigger = call.trigger();
-    QualifiedName table = call.table().name();
+    QualifiedName table =
+        trigger.relationId() == call.table().id()
+            ? call.table().name()
+            : context.transaction().catalog().relationOf(trigger);
     Scope scope = new Scope("", columnsFirst, tables);
     DeclaredType.Row type = DeclaredType.Row.of(call.table());
     scope
@@ -35,7 +38,7 @@ final class TriggerVariables {
     scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
     scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
     scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
-    scope.declare("tg_relid", Value.of(ObjectIds.of(call.table().id())));
+    scope.declare("tg_relid", Value.of(ObjectIds.of(trigger.relationId())));
     scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
     scope.declare(
         "tg_argv",

@@ -61,6 +61,7 @@ public record SettingDefinition(
   public static final String APPLICATION_NAME = "application_name";
   public static final String TRANSACTION_ISOLATION = "transaction_isolation";
   public static final String DEFAULT_TRANSACTION_ISOLATION = "default_transaction_isolation";
+  public static final String TRANSACTION_DEFERRABLE = "transaction_deferrable";
   public static final String TRANSACTION_READ_ONLY = "transaction_read_only";
   public static final String DEFAULT_TRANSACTION_READ_ONLY = "default_transaction_read_only";
   public static final String AUTOCOMMIT = "autocommit";
@@ -209,6 +210,11 @@ public record SettingDefinition(
             "off",
             "Whether the current transaction may not write.",
             bool(TRANSACTION_READ_ONLY)),
+        new SettingDefinition(
+            TRANSACTION_DEFERRABLE,
+            "off",
+            "Whether the current transaction began as DEFERRABLE. Read-only transactions never fail to serialize, so it has no effect.",
+            bool(TRANSACTION_DEFERRABLE)),
         new SettingDefinition(
             DEFAULT_TRANSACTION_READ_ONLY,
             "off",

@@ -79,6 +79,7 @@ class ModificationTest {
       PhysicalPlan input, ModifyPlan.@Nullable OnConflict conflict, Expression... returning) {
     return new ModifyPlan.Insert(
         table,
+        0,
         input,
         conflict,
         List.of(),
@@ -91,6 +92,7 @@ class ModificationTest {
   private ModifyPlan update(PhysicalPlan input) {
     return new ModifyPlan.Update(
         table,
+        0,
         input,
         List.of(0, 1, 2),
         List.of(POSITIVE),
@@ -235,7 +237,7 @@ class ModificationTest {
     ModifyResult result =
         database.modify(
             new ModifyPlan.Delete(
-                table, twice, List.of(), List.of(NAME), columns(List.of(TEXT)), NOTES));
+                table, 0, twice, List.of(), List.of(NAME), columns(List.of(TEXT)), NOTES));
     assertEquals(3, result.updateCount());
     assertEquals(3, TestDatabase.returned(result).size());
     assertEquals(List.of(), rows());

@@ -36,6 +36,11 @@ public enum ValueFunction implements ScalarFunction {
    * one.
    */
   CHECKED_PARTS(takes(ANY, ANY).gives(typeOf(0)).seesNulls().named("$CHECKED_PARTS").hidden()),
+  /**
+   * Arguments: a subquery, the name of the working table that it reads, then the columns of that
+   * table's one row; the subquery's value for each row.
+   */
+  PER_ROW(Declaration.operator().seesNulls().varying(Stability.ROW)),
   /** Within {@link #CHECKED_PARTS}: each element of the array, or the row unless it is NULL. */
   PART(Declaration.operator().seesNulls().varying(Stability.ROW));
 

@@ -148,7 +148,8 @@ public sealed interface Command extends PlannedStatement {
   record RestartSequence(SequenceDefinition sequence, long value) implements Command {}
 
   /** BEGIN or START TRANSACTION; null means the session's default. */
-  record Begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) implements Command {}
+  record Begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean deferrable)
+      implements Command {}
 
   /** COMMIT; with {@code chain} a transaction of the same properties follows. */
   record Commit(boolean chain) implements Command {}

@@ -3,6 +3,7 @@ package io.phenixdb.planner.convert;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
 import io.phenixdb.planner.bind.scope.Relations;
@@ -236,7 +237,8 @@ final class CatalogRelations implements Relations {
   BoundQuery view(ViewDefinition view, SqlNode query, ReadGuard guard) {
     guard.read(view);
     BoundQuery rows = user.inside(view, () -> bind(query)).renamed(view.columnNames());
-    return from(view.name(), rows.rel(), rows.names());
+    return from(
+        view.name(), view.barrier() ? new SecurityBarrier(rows.rel()) : rows.rel(), rows.names());
   }
 
   /** A sequence read as a table shows its position, as in PostgreSQL. */

@@ -45,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
@@ -198,10 +199,13 @@ public final class StatementScope implements QueryPlanning {
    * A name for another query that is read as a view is: in the name of its owner.
    *
    * @param checked whether the user needs the privilege to read the view
+   * @param barrier whether the query's conditions come before those of its reader
    */
-  public SqlIdentifier readingAs(ViewDefinition view, SqlNode query, boolean checked) {
+  public SqlIdentifier readingAs(
+      ViewDefinition view, SqlNode query, boolean checked, boolean barrier) {
     ViewDefinition other =
-        new ViewDefinition(view.id(), view.name(), view.sql(), List.of(), view.invoker());
+        new ViewDefinition(
+            view.id(), view.name(), view.sql(), List.of(), view.invoker(), null, barrier);
     return relations.define(
         () -> relations.view(other, query, checked ? user.guard() : user.guardInsideViews()));
   }
@@ -356,6 +360,10 @@ public final class StatementScope implements QueryPlanning {
    *     are those of its row
    */
   public Scalars scalars(List<SqlNode> items, @Nullable SqlNode from) {
+    return scalars(items, from, from != null);
+  }
+
+  private Scalars scalars(List<SqlNode> items, @Nullable SqlNode from, boolean mayCorrelate) {
     SqlNode query =
         relations.prepared(
             withNames(
@@ -368,24 +376,32 @@ public final class StatementScope implements QueryPlanning {
     SubqueryParameters subqueries = new SubqueryParameters();
     List<RexNode> values =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
-    for (RelNode rel = subqueries.extract(ResultColumns.shown(bound, binder.expressions()).rel());
+    RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
+    for (RelNode rel = subqueries.extract(shown);
         rel instanceof Project project;
         rel = project.getInput()) {
       values = RelOptUtil.pushPastProject(values, project);
     }
-    if (RexUtil.SubQueryFinder.find(values) != null) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED, "a correlated subquery is not supported here");
+    List<Expression> expressions = new ArrayList<>();
+    RelLowering lowering = lowering(subqueries);
+    for (RexNode value : values) {
+      boolean correlated = RexUtil.SubQueryFinder.find(value) != null;
+      if (correlated && !mayCorrelate) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED, "this subquery is not supported here");
+      }
+      expressions.add(
+          correlated
+              ? PerRowValues.of(shown, expressions.size(), "row$" + UUID.randomUUID(), this::plan)
+              : lowering.expression(value));
     }
-    return new Scalars(
-        values.stream().map(lowering(subqueries)::expression).toList(),
-        ResultColumns.of(bound, null, context.catalog()));
+    return new Scalars(expressions, ResultColumns.of(bound, null, context.catalog()));
   }
 
   /** The same for the rows of a table that the statement changes, whoever may read it. */
   public Scalars scalarsOf(List<SqlNode> items, SqlNode from, TableDefinition table) {
     int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
-    return user.with(table, scans, () -> scalars(items, from));
+    return user.with(table, scans, () -> scalars(items, from, false));
   }
 
   /** A table under an alias, as a FROM clause. */

@@ -120,6 +120,7 @@ final class ChangePlanner {
     ModifyPlan.Update plan =
         new ModifyPlan.Update(
             target.definition(),
+            target.partitionId(),
             input,
             List.copyOf(affected),
             checks,
@@ -177,6 +178,7 @@ final class ChangePlanner {
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             target.definition(),
+            target.partitionId(),
             input,
             List.of(),
             returning.expressions(),

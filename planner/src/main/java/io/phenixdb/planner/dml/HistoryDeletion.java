@@ -51,6 +51,7 @@ final class HistoryDeletion {
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             Objects.requireNonNull(scope.context().catalog().table(versioning.historyTableId())),
+            0,
             rows.plan(),
             List.of(),
             List.of(),

@@ -53,7 +53,15 @@ final class HistoryInsertion {
             .input();
     ModifyPlan.Insert plan =
         new ModifyPlan.Insert(
-            history, versions, null, List.of(), List.of(), List.of(), List.of(), versions.notes());
+            history,
+            0,
+            versions,
+            null,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            versions.notes());
     scope.authorize(plan);
     return new PlannedStatement.Modification(plan, List.of(), scope.parameters());
   }

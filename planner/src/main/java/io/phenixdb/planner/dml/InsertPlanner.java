@@ -86,6 +86,7 @@ final class InsertPlanner {
     ModifyPlan.Insert plan =
         new ModifyPlan.Insert(
             target.definition(),
+            target.partitionId(),
             input,
             conflict,
             identities,

@@ -138,6 +138,11 @@ record TargetTable(
     return view != null || partition != null || inherited != null;
   }
 
+  /** The id of the view of the partition that the statement names, or 0. */
+  long partitionId() {
+    return partition == null ? 0 : partition.id();
+  }
+
   /** The name of the table, or of the partition that the statement names. */
   QualifiedName name() {
     return partition == null ? definition.name() : partition.name();

@@ -84,9 +84,9 @@ final class ViewReader {
     return new ViewRows(
         rows.table(),
         rows.columns(),
-        scope.readingAs(view, rows.rows(), true),
-        scope.readingAs(view, rows.shown(), true),
-        scope.readingAs(view, rows.checked(), false),
+        scope.readingAs(view, rows.rows(), true, view.barrier()),
+        scope.readingAs(view, rows.shown(), true, false),
+        scope.readingAs(view, rows.checked(), false, false),
         rows.checks());
   }
 

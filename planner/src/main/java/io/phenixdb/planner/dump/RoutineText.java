@@ -113,7 +113,7 @@ public final class RoutineText {
             trigger.events().stream()
                 .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
                 .collect(Collectors.joining(" OR ")),
-            ObjectText.name(requireNonNull(catalog.table(trigger.tableId())).name()),
+            ObjectText.name(catalog.relationOf(trigger)),
             traits(trigger),
             trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")",

@@ -20,6 +20,11 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     /** The table that changes. */
     TableDefinition table();
 
+    /** The id of the view of the partition that the statement names, or 0. */
+    default long partitionId() {
+      return 0;
+    }
+
     PhysicalPlan input();
 
     /**
@@ -109,6 +114,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    */
   record Insert(
       TableDefinition table,
+      long partitionId,
       PhysicalPlan input,
       @Nullable OnConflict onConflict,
       List<Integer> identityColumns,
@@ -143,6 +149,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    */
   record Update(
       TableDefinition table,
+      long partitionId,
       PhysicalPlan input,
       List<Integer> assigned,
       List<Check> checks,
@@ -192,6 +199,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    */
   record Delete(
       TableDefinition table,
+      long partitionId,
       PhysicalPlan input,
       List<Check> checks,
       List<Expression> returning,

@@ -86,6 +86,18 @@ public final class PartitionConditions {
         : "(" + of(first) + ") AND (" + below(first).within(viewId) + ")";
   }
 
+  /** The same for the row in a variable of a routine. */
+  public String within(long viewId, String variable) {
+    return table.visibleColumns().stream()
+        .map(column -> Identifiers.text(column.name()))
+        .map(column -> variable + "." + column + " AS " + column)
+        .collect(
+            Collectors.joining(
+                ", ",
+                "EXISTS (SELECT 1 FROM (SELECT ",
+                ") AS candidate WHERE " + within(viewId) + ")"));
+  }
+
   /** The OID of the lowest partition that a row is in, or that of the object with an id. */
   public String objectId(long otherwise) {
     StringBuilder cases = new StringBuilder();

@@ -22,6 +22,25 @@ public final class RowAssignment {
    * @throws ParseError 42601 when their number is not that of the columns
    */
   public static List<Assignment> of(SqlNodeList columns, SqlNodeList values) {
+    if (values.stream().anyMatch(value -> value instanceof SqlIdentifier name && name.isStar())) {
+      return of(
+          columns,
+          SqlNodeList.of(
+              new SqlSelect(
+                  values.getParserPosition(),
+                  SqlNodeList.EMPTY,
+                  values,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  null,
+                  SqlNodeList.EMPTY)));
+    }
     boolean query = values.size() == 1 && values.get(0).isA(SqlKind.QUERY);
     if (!query && values.size() != columns.size()) {
       throw ParseError.syntax(

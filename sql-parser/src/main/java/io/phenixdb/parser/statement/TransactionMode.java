@@ -1,5 +1,6 @@
 package io.phenixdb.parser.statement;
 
+import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -7,11 +8,13 @@ import org.jspecify.annotations.Nullable;
  * What a statement says of a transaction; null leaves the session's setting.
  *
  * @param readOnly true for READ ONLY, false for READ WRITE
+ * @param deferrable whether DEFERRABLE was written
  */
-public record TransactionMode(@Nullable Isolation isolation, @Nullable Boolean readOnly) {
+public record TransactionMode(
+    @Nullable Isolation isolation, @Nullable Boolean readOnly, boolean deferrable) {
 
   /** Nothing said. */
-  public static final TransactionMode UNSPECIFIED = new TransactionMode(null, null);
+  public static final TransactionMode UNSPECIFIED = new TransactionMode(null, null, false);
 
   /** The isolation levels of the SQL standard, and SNAPSHOT. */
   public enum Isolation {
@@ -29,12 +32,17 @@ public record TransactionMode(@Nullable Isolation isolation, @Nullable Boolean r
 
   /** Returns this mode with an isolation level. */
   public TransactionMode withIsolation(Isolation level) {
-    return new TransactionMode(level, readOnly);
+    return new TransactionMode(level, readOnly, deferrable);
   }
 
   /** Returns this mode with an access mode. */
   public TransactionMode withReadOnly(boolean value) {
-    return new TransactionMode(isolation, value);
+    return new TransactionMode(isolation, value, deferrable);
+  }
+
+  /** Returns this mode with or without DEFERRABLE. */
+  public TransactionMode withDeferrable(boolean value) {
+    return new TransactionMode(isolation, readOnly, value);
   }
 
   void write(SqlWriter writer) {
@@ -48,5 +56,6 @@ public record TransactionMode(@Nullable Isolation isolation, @Nullable Boolean r
     if (readOnly != null) {
       writer.keyword(readOnly ? "READ ONLY" : "READ WRITE");
     }
+    Texts.wordsIf(deferrable, writer, "DEFERRABLE");
   }
 }

@@ -36,6 +36,11 @@ public final class TypeNames {
       return new SqlBasicTypeNameSpec(sized, precision, scale, position);
     }
     if (written
+        && name.getSimple().equals("bpchar")
+        && precision != RelDataType.PRECISION_NOT_SPECIFIED) {
+      return new SqlBasicTypeNameSpec(SqlTypeName.CHAR, precision, scale, position);
+    }
+    if (written
         && (name.getSimple().equals("varbit") || name.getSimple().equals("sparsevec"))
         && scale == RelDataType.SCALE_NOT_SPECIFIED) {
       return new ExtendedTypeNameSpec(name.getSimple(), precision, position);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +126,15 @@ public interface Catalog {
         .filter(trigger -> trigger.tableId() == tableId)
         .sorted(Comparator.comparing(TriggerDefinition::name))
         .toList();
+  }
+
+  /** The name of the table or partition that a trigger is for. */
+  default QualifiedName relationOf(TriggerDefinition trigger) {
+    return views().values().stream()
+        .filter(view -> view.id() == trigger.relationId())
+        .map(ViewDefinition::name)
+        .findFirst()
+        .orElseGet(() -> Objects.requireNonNull(table(trigger.tableId())).name());
   }
 
   /** The table of which a view is a partition; null for other views. Linear in the tables. */

@@ -144,8 +144,8 @@ final class CatalogEditor {
         requireTable(trigger.tableId());
         triggers
             .values()
-            .removeIf(
-                old -> old.tableId() == trigger.tableId() && old.name().equals(trigger.name()));
+            .removeIf(old ->
+                old.relationId() == trigger.relationId() && old.name().equals(trigger.name()));
         triggers.put(trigger.id(), trigger);
       }
       case CatalogChange.DropTrigger drop -> {

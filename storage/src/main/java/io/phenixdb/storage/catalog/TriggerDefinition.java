@@ -42,20 +42,50 @@ public record TriggerDefinition(
    * @param newTable the same for the new rows
    * @param deferrable whether SET CONSTRAINTS may put it off until the commit
    * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
+   * @param partitionId id of the view of the partition that it is for, or 0 for the whole table
    */
   public record Options(
       @Nullable String oldTable,
       @Nullable String newTable,
       boolean deferrable,
       boolean deferred,
-      boolean disabled) {
+      boolean disabled,
+      long partitionId) {
     /** Those of a trigger that declares none. */
-    public static final Options DEFAULT = new Options(null, null, false, false, false);
+    public static final Options DEFAULT = new Options(null, null, false, false, false, 0);
   }
 
   /** Its options. */
   public Options traits() {
     return options == null ? Options.DEFAULT : options;
+  }
+
+  /** The id of its table, or of the view of its partition. */
+  public long relationId() {
+    return traits().partitionId() == 0 ? tableId : traits().partitionId();
+  }
+
+  /** The same for another table, or for a partition of it. */
+  public TriggerDefinition moved(long otherTableId, long partitionId) {
+    Options old = traits();
+    return new TriggerDefinition(
+        id,
+        name,
+        otherTableId,
+        before,
+        events,
+        columns,
+        condition,
+        eachRow,
+        functionId,
+        arguments,
+        new Options(
+            old.oldTable(),
+            old.newTable(),
+            old.deferrable(),
+            old.deferred(),
+            old.disabled(),
+            partitionId));
   }
 
   /** The same under another name. */
@@ -78,7 +108,13 @@ public record TriggerDefinition(
   public TriggerDefinition disabled(boolean wanted) {
     Options old = traits();
     Options other =
-        new Options(old.oldTable(), old.newTable(), old.deferrable(), old.deferred(), wanted);
+        new Options(
+            old.oldTable(),
+            old.newTable(),
+            old.deferrable(),
+            old.deferred(),
+            wanted,
+            old.partitionId());
     return new TriggerDefinition(
         id,
         name,

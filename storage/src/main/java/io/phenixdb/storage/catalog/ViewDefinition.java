@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param columnNames names that replace those of the query, or empty
  * @param invoker whether it reads with the rights of who uses it, not of its owner
  * @param check which rows may be written through it, or null for any
+ * @param barrier whether its own conditions are evaluated before those of a query that reads it
  */
 public record ViewDefinition(
     long id,
@@ -17,7 +18,8 @@ public record ViewDefinition(
     String sql,
     List<String> columnNames,
     boolean invoker,
-    @Nullable CheckOption check) {
+    @Nullable CheckOption check,
+    boolean barrier) {
   public ViewDefinition {
     columnNames = List.copyOf(columnNames);
   }
@@ -33,7 +35,12 @@ public record ViewDefinition(
   /** A view through which any row may be written. */
   public ViewDefinition(
       long id, QualifiedName name, String sql, List<String> columnNames, boolean invoker) {
-    this(id, name, sql, columnNames, invoker, null);
+    this(id, name, sql, columnNames, invoker, null, false);
+  }
+
+  /** The same with another name and text. */
+  public ViewDefinition with(QualifiedName otherName, String otherSql) {
+    return new ViewDefinition(id, otherName, otherSql, columnNames, invoker, check, barrier);
   }
 
   /** A view that reads with the rights of its owner. */

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
@@ -113,6 +114,7 @@ public final class ManifestFile {
         || hasInterpretedRoutine(catalog)
         || hasConstraintMode(catalog)
         || hasNestedDomain(catalog)
+        || catalog.views().stream().anyMatch(ViewDefinition::barrier)
         || catalog.tables().stream().anyMatch(table -> table.lineage() != null)
         || catalog.tables().stream()
             .anyMatch(table -> table.partitioning() != null && !table.partitioning().isPlain())

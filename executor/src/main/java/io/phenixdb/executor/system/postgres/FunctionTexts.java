@@ -112,7 +112,7 @@ final class FunctionTexts {
         + (trigger.before() ? " BEFORE " : " AFTER ")
         + events
         + " ON "
-        + schemas.full(Objects.requireNonNull(objects.catalog().table(trigger.tableId())).name())
+        + schemas.full(objects.catalog().relationOf(trigger))
         + RoutineText.traits(trigger)
         + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")")

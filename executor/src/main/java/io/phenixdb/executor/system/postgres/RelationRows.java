@@ -43,7 +43,7 @@ final class RelationRows {
         .values()
         .forEach(table -> parents.addAll(Lineage.of(table).parentIds()));
     Set<Long> triggered = new HashSet<>();
-    objects.catalog().triggers().forEach(trigger -> triggered.add(trigger.tableId()));
+    objects.catalog().triggers().forEach(trigger -> triggered.add(trigger.relationId()));
     // PostgreSQL keeps foreign keys by triggers: psql looks for keys of such tables alone.
     for (TableDefinition table : objects.catalog().tables().values()) {
       for (ForeignKeyDefinition key : table.foreignKeys()) {
@@ -115,6 +115,9 @@ final class RelationRows {
     List<String> options = new ArrayList<>();
     if (view != null && view.check() != null) {
       options.add("check_option=" + view.check().name().toLowerCase(Locale.ROOT));
+    }
+    if (view != null && view.barrier()) {
+      options.add("security_barrier=true");
     }
     if (view != null && (view.invoker() || objects.catalog().partitioned(view.id()) != null)) {
       options.add("security_invoker=true");
@@ -276,7 +279,7 @@ final class RelationRows {
               case TRUNCATE -> 32;
             };
       }
-      Relation table = Objects.requireNonNull(objects.relation(ObjectIds.of(trigger.tableId())));
+      Relation table = Objects.requireNonNull(objects.relation(ObjectIds.of(trigger.relationId())));
       List<Integer> columns = trigger.columns().stream().map(table::numberOf).toList();
       rows.add(
           "oid",

@@ -108,6 +108,15 @@ public final class AlterTablePlanner {
           "table \"" + CatalogNames.text(statement.table()) + "\" does not exist");
     }
     TableDefinition found = scope.names().table(statement.table());
+    if (statement.actions().size() == 1
+        && statement.actions().getFirst() instanceof NamedAction move
+        && move.action() == NamedAction.Kind.SET_SCHEMA
+        && scope
+            .context()
+            .schemaNamed(CatalogNames.last(move.name()))
+            .equals(found.name().schema())) {
+      return DdlScope.changed(statement.title(), List.of());
+    }
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetTier setTier) {
         if (statement.actions().size() > 1) {

@@ -152,11 +152,7 @@ final class RenamePlanner {
       throw StatementErrors.unsupported(rename, "a partition cannot move to another schema", null);
     }
     List<CatalogChange> changes = new ArrayList<>(renamed(scope.catalog(), view.name(), name));
-    changes.add(
-        new CatalogChange.CreateView(
-            new ViewDefinition(
-                view.id(), name, view.sql(), view.columnNames(), view.invoker(), view.check()),
-            true));
+    changes.add(new CatalogChange.CreateView(view.with(name, view.sql()), true));
     DependentTexts dependents = new DependentTexts(scope);
     dependents.requireValid(
         rename,

@@ -237,11 +237,7 @@ public final class StoredTexts {
                 view.id(),
                 null,
                 null));
-    put(
-        view,
-        new ViewDefinition(
-            view.id(), view.name(), sql, view.columnNames(), view.invoker(), view.check()),
-        changed -> new CatalogChange.CreateView(changed, true));
+    put(view, view.with(view.name(), sql), changed -> new CatalogChange.CreateView(changed, true));
   }
 
   private void policy(RowPolicy policy) {

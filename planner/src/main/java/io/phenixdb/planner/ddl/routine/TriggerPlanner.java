@@ -5,6 +5,7 @@ import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UserFunctionNames;
@@ -30,12 +31,13 @@ public final class TriggerPlanner {
   /** Plans CREATE TRIGGER. */
   public Command create(CreateTrigger statement) {
     CreateTrigger.Clauses clauses = statement.clauses();
+    SqlIdentifier written = new SqlIdentifier(clauses.table(), statement.getParserPosition());
+    PartitionedRelation relation = PartitionedRelation.of(written, scope);
     TableDefinition table =
-        scope
-            .names()
-            .allStored(
-                new SqlIdentifier(clauses.table(), statement.getParserPosition()), "have triggers");
-    TriggerDefinition known = find(table, clauses.name());
+        relation.view() == null
+            ? scope.names().allStored(written, "have triggers")
+            : relation.table();
+    TriggerDefinition known = find(relation, clauses.name());
     if (known != null && !clauses.replace()) {
       throw StatementErrors.at(
           statement,
@@ -65,7 +67,8 @@ public final class TriggerPlanner {
                 options.newTable(),
                 options.deferrable(),
                 options.deferred(),
-                false));
+                false,
+                relation.view() == null ? 0 : relation.id()));
     check(statement, trigger, table);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
   }
@@ -85,6 +88,9 @@ public final class TriggerPlanner {
           place,
           "a TRUNCATE trigger sees no rows",
           "write FOR EACH STATEMENT, without REFERENCING");
+    }
+    if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE) && options.partitionId() != 0) {
+      throw StatementErrors.unsupported(place, "a partition has no TRUNCATE triggers", null);
     }
     if (trigger.condition() instanceof String condition) {
       var unused =
@@ -125,9 +131,9 @@ public final class TriggerPlanner {
     return function;
   }
 
-  private @Nullable TriggerDefinition find(TableDefinition table, String name) {
-    return scope.catalog().triggersOf(table.id()).stream()
-        .filter(trigger -> trigger.name().equals(name))
+  private @Nullable TriggerDefinition find(PartitionedRelation table, String name) {
+    return scope.catalog().triggers().stream()
+        .filter(trigger -> trigger.relationId() == table.id() && trigger.name().equals(name))
         .findFirst()
         .orElse(null);
   }
@@ -135,8 +141,10 @@ public final class TriggerPlanner {
   /** Plans DROP TRIGGER. */
   Command drop(RoutineStatement statement, RoutineStatement.DropTrigger drop) {
     SqlIdentifier written = new SqlIdentifier(drop.table(), statement.getParserPosition());
-    TableDefinition table =
-        drop.ifExists() ? scope.names().findTable(written) : scope.names().table(written);
+    PartitionedRelation table =
+        drop.ifExists() && scope.names().findTable(written) == null
+            ? PartitionedRelation.partition(written, scope)
+            : PartitionedRelation.of(written, scope);
     if (table == null || (drop.ifExists() && find(table, drop.name()) == null)) {
       return DdlScope.skipped(statement.title(), missing(drop.name(), drop.table().getLast()));
     }
@@ -147,8 +155,9 @@ public final class TriggerPlanner {
 
   /** Plans ALTER TRIGGER. */
   Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
-    TableDefinition table =
-        scope.names().table(new SqlIdentifier(rename.table(), statement.getParserPosition()));
+    PartitionedRelation table =
+        PartitionedRelation.of(
+            new SqlIdentifier(rename.table(), statement.getParserPosition()), scope);
     if (find(table, rename.newName()) != null) {
       throw StatementErrors.at(
           statement,
@@ -160,7 +169,7 @@ public final class TriggerPlanner {
   }
 
   /** A trigger of a table; 42704 when there is none of the name. */
-  private TriggerDefinition required(SqlNode place, TableDefinition table, String name) {
+  private TriggerDefinition required(SqlNode place, PartitionedRelation table, String name) {
     TriggerDefinition trigger = find(table, name);
     if (trigger == null) {
       throw StatementErrors.at(

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.LinkedHashMap;
@@ -89,7 +90,12 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
           "a partition cannot be typed, inherit or be inherited");
     }
     refuse(place, table.versioning() != null, "its history", "DROP SYSTEM VERSIONING");
-    refuse(place, !catalog.triggersOf(table.id()).isEmpty(), "its triggers", "DROP TRIGGER");
+    refuse(
+        place,
+        catalog.triggersOf(table.id()).stream()
+            .anyMatch(trigger -> trigger.events().contains(TriggerDefinition.Event.TRUNCATE)),
+        "its TRUNCATE triggers",
+        "DROP TRIGGER");
     refuse(
         place,
         catalog.rowPolicies().security(table.id()).enabled()

@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -78,9 +79,18 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     TableDefinition old = Objects.requireNonNull(catalog.table(partition.table().id()));
     List<CatalogChange> changes =
         Partitions.changes(Partitions.without(old, Set.of(partition.id())), catalog);
-    if (partition.partitioning() != null) {
-      changes.addAll(
-          PartitionViews.changes(Objects.requireNonNull(catalog.table(partition.name())), catalog));
+    TableDefinition table = Objects.requireNonNull(catalog.table(partition.name()));
+    Partitioning own = table.partitioning();
+    if (own != null) {
+      changes.addAll(PartitionViews.changes(table, catalog));
+    }
+    for (TriggerDefinition trigger : catalog.triggersOf(old.id())) {
+      boolean below = own != null && own.ofView(trigger.relationId()) != null;
+      if (below || trigger.relationId() == partition.id()) {
+        changes.add(
+            new CatalogChange.PutTrigger(
+                trigger.moved(table.id(), below ? trigger.relationId() : 0)));
+      }
     }
     return changes;
   }

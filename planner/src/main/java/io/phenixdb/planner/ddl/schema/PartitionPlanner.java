@@ -23,6 +23,7 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,6 +197,15 @@ public final class PartitionPlanner {
           List<CatalogChange> views =
               new ArrayList<>(PartitionViews.changes(with(partition), scope.catalog()));
           views.add(view(partition, other.name()));
+          for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
+            views.add(
+                new CatalogChange.PutTrigger(
+                    trigger.moved(
+                        table.id(),
+                        trigger.relationId() == other.id()
+                            ? partition.viewId()
+                            : trigger.relationId())));
+          }
           return List.of(
               new Command.ChangeAndFill(
                   List.of(new CatalogChange.AlterTable(with(partition))),

@@ -147,6 +147,12 @@ public final class Partitions {
       return drop;
     }
     List<CatalogChange> changes = new ArrayList<>(drop.changes());
+    scope.catalog().triggers().stream()
+        .filter(trigger ->
+            viewIds.contains(trigger.relationId()) && tables.containsKey(trigger.tableId()))
+        .map(trigger -> new CatalogChange.DropTrigger(trigger.id()))
+        .filter(change -> !drop.changes().contains(change))
+        .forEach(changes::add);
     losing.forEach(table -> changes.addAll(changes(without(table, viewIds), scope.catalog())));
     List<Command> steps =
         List.of(

@@ -8,6 +8,7 @@ import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.dml.ChangeableQueries;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -24,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE VIEW. */
 public final class ViewPlanner {
+  private static final String INVOKER = "security_invoker";
+  private static final String BARRIER = "security_barrier";
+  private static final Map<String, Boolean> TRUTHS =
+      Map.of("true", true, "on", true, "1", true, "false", false, "off", false, "0", false);
+
   private final DdlScope scope;
 
   /** Plans with the catalog and the names of a statement. */
@@ -34,8 +41,10 @@ public final class ViewPlanner {
   /** Plans CREATE VIEW. */
   public Command plan(CreateView statement) {
     CreateView.Clauses clauses = statement.clauses();
+    // A view cannot outlive what it reads.
+    boolean temporary = clauses.temporary() || readsTemporary(clauses.query());
     QualifiedName name =
-        clauses.temporary()
+        temporary
             ? scope.names().createdTemporary(clauses.name())
             : scope.names().created(clauses.name());
     boolean replaces = clauses.orReplace() && scope.catalog().view(name) != null;
@@ -56,10 +65,11 @@ public final class ViewPlanner {
             name,
             query.sql(),
             query.names(clauses.columns(), clauses.query()),
-            invoker(clauses.options()),
-            check(clauses));
+            option(clauses.options(), INVOKER),
+            check(clauses),
+            option(clauses.options(), BARRIER));
     List<CatalogChange> changes = new ArrayList<>();
-    if (clauses.temporary() && !scope.names().hasTemporarySchema()) {
+    if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(scope.context().temporarySchema()));
     }
     changes.add(new CatalogChange.CreateView(view, replaces));
@@ -80,22 +90,28 @@ public final class ViewPlanner {
     return ViewDefinition.CheckOption.valueOf(clauses.check().name());
   }
 
-  private static boolean invoker(SqlNodeList options) {
-    boolean invoker = false;
+  private boolean readsTemporary(SqlNode query) {
+    NameQualifier qualifier = new NameQualifier(scope.context());
+    SqlNode unused = qualifier.qualify(query);
+    return qualifier.found().stream()
+        .anyMatch(name -> name.schema().equals(scope.context().temporarySchema()));
+  }
+
+  private static boolean option(SqlNodeList options, String wanted) {
+    boolean set = false;
     for (SqlNode node : options) {
       OptionEntry option = (OptionEntry) node;
-      String value = Options.text(option).toLowerCase(Locale.ROOT);
-      if (!Options.name(option).equals("security_invoker")
-          || !(value.equals("true") || value.equals("false"))) {
+      Boolean value = TRUTHS.get(Options.text(option).toLowerCase(Locale.ROOT));
+      if (value == null || !Set.of(INVOKER, BARRIER).contains(Options.name(option))) {
         throw StatementErrors.at(
             node,
             SqlState.INVALID_ARGUMENT,
             "\"" + node + "\" is no option of a view",
-            "the option is security_invoker = true or false");
+            "the options are " + INVOKER + " and " + BARRIER + ", each true or false");
       }
-      invoker = value.equals("true");
+      set = Options.name(option).equals(wanted) ? value : set;
     }
-    return invoker;
+    return set;
   }
 
   /** Refuses a view that would read itself, directly or not (42P17). */

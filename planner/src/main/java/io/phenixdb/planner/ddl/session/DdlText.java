@@ -290,11 +290,18 @@ public final class DdlText {
             : view.columnNames().stream()
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " (", ")"));
+    List<String> options = new ArrayList<>();
+    if (view.barrier()) {
+      options.add("security_barrier = true");
+    }
+    if (view.invoker()) {
+      options.add("security_invoker = true");
+    }
     String check = view.check() == null ? "" : " WITH " + view.check() + " CHECK OPTION";
     return "CREATE VIEW "
         + ObjectText.name(view.name())
         + columns
-        + (view.invoker() ? " WITH (security_invoker = true)" : "")
+        + (options.isEmpty() ? "" : " WITH (" + String.join(", ", options) + ")")
         + " AS "
         + view.sql()
         + check;

@@ -46,7 +46,7 @@ public final class SessionPlanner {
   /** Plans BEGIN. */
   public static Command begin(BeginTransaction statement) {
     TransactionMode mode = statement.mode();
-    return new Command.Begin(isolation(mode.isolation()), mode.readOnly());
+    return new Command.Begin(isolation(mode.isolation()), mode.readOnly(), mode.deferrable());
   }
 
   /** Plans ROLLBACK. */

@@ -32,7 +32,8 @@ public final class PartitionViews {
         CanonicalText.of(StoredSql.query(query)),
         List.of(),
         false,
-        ViewDefinition.CheckOption.LOCAL);
+        ViewDefinition.CheckOption.LOCAL,
+        false);
   }
 
   /** The changes that bring the views of a table's partitions up to date with the table. */

@@ -43,10 +43,10 @@ final class Cursors {
           }
           case CursorCommand.Fetch fetch -> {
             Portal portal = portals.get(fetch.name());
+            RowWriter writer =
+                fetch.move() ? RowWriter.NOWHERE : runner.writer(portal, formats, described);
             long rows =
-                fetch.move()
-                    ? pass(portal, fetch.rows())
-                    : runner.fetch(portal, fetch.rows(), formats, described);
+                portals.position(fetch.name()).fetch(fetch.direction(), fetch.rows(), writer);
             yield (fetch.move() ? "MOVE " : "FETCH ") + rows;
           }
           case CursorCommand.Close close -> {
@@ -66,13 +66,8 @@ final class Cursors {
               + " HOLD");
     }
     Portal portal = new Portal(query.query(), values, ResultFormats.TEXT, declare.hold());
-    portals.add(declare.name(), portal);
+    portals.declare(declare.name(), portal, declare.scroll());
     runner.open(portal);
-  }
-
-  private static long pass(Portal portal, long rows) {
-    portal.writeBy(RowWriter.NOWHERE);
-    return portal.fetch(rows);
   }
 
   private void close(@Nullable String name) {

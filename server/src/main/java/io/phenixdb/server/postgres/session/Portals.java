@@ -13,6 +13,28 @@ final class Portals {
 
   private final Map<String, Portal> portals = new HashMap<>();
 
+  private final Map<String, CursorPosition> positions = new HashMap<>();
+
+  /**
+   * Adds the portal of a cursor.
+   *
+   * @param scroll true for SCROLL, false for NO SCROLL, null for neither
+   */
+  void declare(String name, Portal portal, @Nullable Boolean scroll) {
+    add(name, portal);
+    positions.put(name, new CursorPosition(portal, scroll, this::keptBytes));
+  }
+
+  /** The position of a cursor. A portal of the protocol goes forward alone. */
+  CursorPosition position(String name) {
+    return positions.computeIfAbsent(
+        name, _ -> new CursorPosition(get(name), false, this::keptBytes));
+  }
+
+  private long keptBytes() {
+    return positions.values().stream().mapToLong(CursorPosition::keptBytes).sum();
+  }
+
   /** Adds a portal; 42P03 when the name is taken, but for none, which the next one takes over. */
   void add(String name, Portal portal) {
     if (!name.isEmpty() && portals.containsKey(name)) {
@@ -40,6 +62,7 @@ final class Portals {
 
   /** Closes a portal; one that is not there is no error. */
   void close(String name) {
+    positions.remove(name);
     Portal old = portals.remove(name);
     if (old != null) {
       old.close();

@@ -49,6 +49,11 @@ final class PreparedText implements AutoCloseable {
     this.pointQuery = statement == null ? null : statement.pointQuery();
   }
 
+  /** The statement's text. */
+  String sql() {
+    return text.sql();
+  }
+
   /** A statement without parameters that runs once. */
   static PreparedText once(StatementText text, PreparedStatement statement) {
     return new PreparedText(text, statement, new int[0]);

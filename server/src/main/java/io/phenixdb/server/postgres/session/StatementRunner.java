@@ -58,7 +58,7 @@ final class StatementRunner {
       runAgain(portal, tag);
       return;
     }
-    if (block.rollsBack(tag)) {
+    if (block.rollsBack(tag, portal.prepared().sql())) {
       complete(StatementTag.ROLLBACK);
       return;
     }
@@ -122,19 +122,16 @@ final class StatementRunner {
   }
 
   /**
-   * Sends the next rows of a cursor.
+   * A writer for the rows that are fetched from a cursor.
    *
-   * @param most how many, 0 for all
    * @param described whether the client knows the columns
-   * @return how many there were
    */
-  long fetch(Portal portal, long most, ResultFormats formats, boolean described) {
+  RowWriter writer(Portal portal, ResultFormats formats, boolean described) {
     List<ResultColumn> columns = portal.columns();
     if (!described) {
       describe(columns, formats);
     }
-    portal.writeBy(new ResultWriter(out, columns, formats, settings.datetimes()));
-    return portal.fetch(most);
+    return new ResultWriter(out, columns, formats, settings.datetimes());
   }
 
   private static String told(String tag, long rows) {

@@ -2,6 +2,7 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -65,9 +66,16 @@ final class TransactionBlock {
   }
 
   /** Whether the statement would commit what has failed: it is rolled back instead. */
-  boolean rollsBack(String tag) {
+  boolean rollsBack(String tag, String sql) {
     if (state != State.FAILED || !tag.equals(StatementTag.COMMIT)) {
       return false;
+    }
+    if (new TokenCursor(sql).skipPast("AND", "CHAIN")) {
+      try (PreparedStatement chain = session.prepare("ROLLBACK AND CHAIN")) {
+        chain.execute(List.of(), 0, 0).close();
+      }
+      state = State.OPEN;
+      return true;
     }
     session.rollback();
     state = State.NONE;
