@@ -32,7 +32,9 @@ public final class HashIndex {
   /** The other bits of a hash select the slot. */
   private static final int MAX_DEPTH = 18;
 
-  private final List<DataType> types;
+  private static final int PREFETCHED_KEYS = 128;
+
+private final List<DataType> types;
   private final boolean longKeys;
   private final LongPredicate dead;
 
@@ -46,6 +48,10 @@ public final class HashIndex {
 
   /** The hash at which the next sweep continues. */
   private int sweepHash;
+
+  /** Keeps the compiler from removing the loads of {@link #prefetch}. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetched;
 
   /** An empty table whose rows never die. */
   public HashIndex(List<DataType> types) {
@@ -123,6 +129,30 @@ public final class HashIndex {
       shard.add(encoder.bytes(), 0, encoder.length(), hash, rowId);
     }
     memoryBytes += shard.memoryBytes() - before;
+  }
+
+  /** Adds the rows from position {@code first} on. Writer only. */
+  void addAll(ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds) {
+    for (int from = first; from < rowIds.length; from += PREFETCHED_KEYS) {
+      int to = Math.min(rowIds.length, from + PREFETCHED_KEYS);
+      if (longKeys && to - from > 1) {
+        prefetch((LongColumn) key[0], from, to);
+      }
+      for (int row = from; row < to; row++) {
+        add(key, row, encoder, rowIds[row]);
+      }
+    }
+  }
+
+  /** Loads the slots of some keys in a short loop, where their cache misses overlap. */
+  private void prefetch(LongColumn keys, int from, int to) {
+    HashShard[] shards = directory;
+    long sum = 0;
+    for (int row = from; row < to; row++) {
+      int hash = HashShard.hash(keys.get(row));
+      sum += shards[place(shards, hash)].homeSlot(hash);
+    }
+    prefetched = sum;
   }
 
   /** The shard of a hash, after making room in it for one more row. */

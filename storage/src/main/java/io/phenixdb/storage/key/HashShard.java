@@ -57,6 +57,11 @@ final class HashShard {
     return (int) (EncodedKey.mix(key) >>> 32);
   }
 
+  /** The content of the slot at which the search for a hash begins. */
+  long homeSlot(int hash) {
+    return slots[(hash << 1) & (slots.length - 2)];
+  }
+
   /** The slot of a long key, or the empty one where it would go. */
   int slot(long key, int hash) {
     int mask = slots.length - 2;

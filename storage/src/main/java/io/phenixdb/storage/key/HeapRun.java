@@ -102,7 +102,8 @@ final class HeapRun extends KeyRun {
       if (((table[at] ^ (int) hash) & ~mask) == 0) {
         int entry = (table[at] & mask) - 1;
         load(entry, scratch);
-        if (scratch.compare(target) == 0) {
+        // No row id is 0. Loading it here lets its cache miss overlap with those of the key.
+        if (rowIds[entry] != 0 && scratch.compare(target) == 0) {
           return entry;
         }
       }

@@ -121,6 +121,13 @@ public final class KeyIndex {
     }
   }
 
+  /** The same for the rows from position {@code first} on. Writer only. */
+  public void addAll(ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds) {
+    if (hash != null) {
+      hash.addAll(key, first, encoder, rowIds);
+    }
+  }
+
   /**
    * Removes dead rows, and those that are in files, from one shard of the hash table. Writer only.
    *

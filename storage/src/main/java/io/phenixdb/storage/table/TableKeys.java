@@ -262,9 +262,7 @@ public final class TableKeys {
       KeyIndex index = stored.index();
       if (index.isHashed()) {
         ColumnVector[] key = stored.columns().pick(columnIds, columns, rowIds.length);
-        for (int row = first; row < rowIds.length; row++) {
-          index.add(key, row, encoder, rowIds[row]);
-        }
+        index.addAll(key, first, encoder, rowIds);
         stored.resized();
       }
     }
