@@ -25,7 +25,7 @@ final class FrameHandler extends AbstractHandler {
       return;
     }
     base.setHandled(true);
-    byte[] message = request.getInputStream().readAllBytes();
+    byte[] message = request.getInputStream().readNBytes(request.getContentLength());
     byte[] answer =
         HttpConnection.getCurrentConnection() instanceof SteadyConnection link
                 && link.isHeldBy(request, message)
