@@ -34,7 +34,7 @@ public final class HashIndex {
 
   private static final int PREFETCHED_KEYS = 128;
 
-private final List<DataType> types;
+  private final List<DataType> types;
   private final boolean longKeys;
   private final LongPredicate dead;
 
