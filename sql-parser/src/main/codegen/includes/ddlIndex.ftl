@@ -9,6 +9,7 @@ Statement CreateIndexStatement(Span s) :
     SqlIdentifier method = null;
     final List<SqlNode> columns = new ArrayList<SqlNode>();
     SqlNodeList include = null;
+    final KeyOptions nulls;
     final SqlNodeList options;
     SqlNode where = null;
 }
@@ -25,20 +26,23 @@ Statement CreateIndexStatement(Span s) :
     ( <COMMA> AddIndexColumn(columns) )*
     <RPAREN>
     [ <INCLUDE> include = ParenthesizedSimpleIdentifierList() ]
+    nulls = NullsDistinct()
     options = WithOptions()
     [ where = Where() ]
     {
         return IndexSpellings.resolve(new CreateIndex(s.end(this), new CreateIndex.Clauses(name, table, unique,
             ifNotExists, method, new SqlNodeList(columns, SqlParserPos.sum(columns)), include,
-            options.isEmpty() ? null : options, where)));
+            options.isEmpty() ? null : options, where, nulls.nullsNotDistinct())));
     }
 }
 
 void AddIndexColumn(List<SqlNode> list) :
 {
-    final SqlNode e;
+    SqlNode e;
+    final SqlIdentifier collation;
     SqlIdentifier operatorClass = null;
     boolean descending = false;
+    boolean nullsFirst = false;
     final Span s;
 }
 {
@@ -50,11 +54,11 @@ void AddIndexColumn(List<SqlNode> list) :
     |
         <LPAREN> { s = span(); } e = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN>
     )
+    [ <COLLATE> collation = CollationName() { e = CollateOperator.of(e, collation); } ]
     [ LOOKAHEAD(1, { operatorClassAhead() }) operatorClass = SimpleIdentifier() ]
-    [ <ASC> | <DESC> { descending = true; } ]
-    /* An index serves both orders, wherever nulls come. */
-    [ <NULLS> ( <FIRST> | <LAST> ) ]
-    { list.add(new IndexColumn(s.end(this), e, operatorClass, descending)); }
+    [ <ASC> | <DESC> { descending = true; nullsFirst = true; } ]
+    [ <NULLS> ( <FIRST> { nullsFirst = true; } | <LAST> { nullsFirst = false; } ) ]
+    { list.add(new IndexColumn(s.end(this), e, operatorClass, descending, nullsFirst)); }
 }
 
 Statement CreateVectorIndexStatement(Span s) :
@@ -62,7 +66,7 @@ Statement CreateVectorIndexStatement(Span s) :
     final boolean ifNotExists;
     SqlIdentifier name = null;
     final SqlIdentifier table;
-    final SqlIdentifier column;
+    final SqlNode column;
     SqlNodeList include = null;
     CreateVectorIndex.Method method = CreateVectorIndex.Method.RPI;
     DistanceMetric metric = null;
@@ -73,7 +77,7 @@ Statement CreateVectorIndexStatement(Span s) :
     <VECTOR> <INDEX> ifNotExists = IfNotExists()
     [ name = SimpleIdentifier() ]
     <ON> table = CompoundIdentifier()
-    <LPAREN> column = SimpleIdentifier() <RPAREN>
+    <LPAREN> column = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN>
     [ <INCLUDE> include = ParenthesizedSimpleIdentifierList() ]
     [ <USING> method = VectorIndexMethod() ]
     [ <DISTANCE> metric = Metric() ]

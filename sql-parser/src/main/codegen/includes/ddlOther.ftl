@@ -83,6 +83,8 @@ Statement CreateOtherStatement(Span s) :
     |
         statement = CreateDomainStatement(s)
     |
+        statement = CreateCollationStatement(s)
+    |
         statement = UnsupportedCreate()
     )
     { return statement; }
@@ -230,6 +232,18 @@ SqlNodeList SchemaElements() :
     { return elements.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(elements, SqlParserPos.sum(elements)); }
 }
 
+Statement CreateCollationStatement(Span s) :
+{
+    final boolean ifNotExists;
+    final SqlIdentifier name;
+    final SqlNode source;
+}
+{
+    <COLLATION> ifNotExists = IfNotExists() name = CompoundIdentifier()
+    ( <FROM> source = CollationName() | source = OptionList() )
+    { return new CreateCollation(s.end(this), name, ifNotExists, source); }
+}
+
 Statement CreateSequenceStatement(Span s, boolean temporary) :
 {
     final boolean ifNotExists;
@@ -364,7 +378,7 @@ boolean AddAttributeAction(List<SqlNode> actions) :
         { actions.add(new DropColumn(getPos(), name, ifExists, false)); }
     |
         <ALTER> <ATTRIBUTE> name = SimpleIdentifier() [ <SET> <DATA> ] <TYPE> type = DataType()
-        { actions.add(new SetColumnType(getPos(), name, type, null)); }
+        { actions.add(new SetColumnType(getPos(), name, type, null, null)); }
     )
     cascade = CascadeOption()
     { return cascade; }
@@ -490,6 +504,7 @@ SchemaObject DroppedObject() :
 |   <TIER> { return SchemaObject.TIER; }
 |   <TYPE> { return SchemaObject.TYPE; }
 |   <DOMAIN> { return SchemaObject.DOMAIN; }
+|   <COLLATION> { return SchemaObject.COLLATION; }
 |   <PROPERTY> <GRAPH> { return SchemaObject.PROPERTY_GRAPH; }
 |   <MATERIALIZED> <VIEW> { return SchemaObject.MATERIALIZED_VIEW; }
 |   ( <FUNCTION> | <PROCEDURE> | <TRIGGER> )
@@ -522,13 +537,23 @@ Statement CommentStatement() :
     final Span s;
     final SchemaObject object;
     final SqlIdentifier name;
+    SqlIdentifier table = null;
     SqlNode text = null;
 }
 {
     <COMMENT> { s = span(); } <ON>
-    ( object = DroppedObject() | <COLUMN> { object = SchemaObject.COLUMN; } )
-    name = CompoundIdentifier()
-    <IS>
-    ( text = StringLiteral() | <NULL> )
-    { return new CommentOn(s.end(this), object, name, text); }
+    (
+        LOOKAHEAD(1)
+        (
+            <CONSTRAINT> { object = SchemaObject.CONSTRAINT; }
+        |   <TRIGGER> { object = SchemaObject.TRIGGER; }
+        |   <POLICY> { object = SchemaObject.POLICY; }
+        )
+        name = SimpleIdentifier() <ON> table = CompoundIdentifier()
+    |
+        ( object = DroppedObject() | <COLUMN> { object = SchemaObject.COLUMN; } )
+        name = CompoundIdentifier()
+    )
+    <IS> ( text = StringLiteral() | <NULL> )
+    { return new CommentOn(s.end(this), object, name, table, text); }
 }

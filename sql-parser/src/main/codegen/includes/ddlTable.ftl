@@ -138,22 +138,18 @@ void AddTableElement(List<SqlNode> list) :
 }
 {
     (
-        LOOKAHEAD({ exclusionAhead() })
-        [ <CONSTRAINT> SimpleIdentifier() ] <EXCLUDE>
-        {
-            throw ParseError.unsupported(getPos(), "exclusion constraints are not supported",
-                "use UNIQUE, or look for a conflict before the change in a transaction that is SERIALIZABLE");
-        }
-    |
         LOOKAHEAD(2)
         element = PeriodDefinition()
-    |
-        element = NamedTableConstraint()
     |
         element = LikeTable()
     |
         LOOKAHEAD({ getToken(2).kind == COMMA || getToken(2).kind == RPAREN })
         element = SimpleIdentifier()
+    |
+        LOOKAHEAD({ excludeColumnAhead() })
+        element = ColumnDefinition()
+    |
+        element = NamedTableConstraint()
     |
         element = ColumnDefinition()
     )
@@ -230,16 +226,83 @@ TableConstraint TableConstraintBody(Span s, SqlIdentifier name) :
     final TableConstraint.Reference reference;
 }
 {
-    <PRIMARY> { s.add(this); } <KEY> key = KeyColumns(s, TableConstraint.Kind.PRIMARY_KEY, name) { return key; }
+    <PRIMARY> { s.add(this); } <KEY>
+    key = KeyTail(s, TableConstraint.Kind.PRIMARY_KEY, name) { return key; }
 |
-    <UNIQUE> { s.add(this); } key = KeyColumns(s, TableConstraint.Kind.UNIQUE, name) { return key; }
+    <UNIQUE> { s.add(this); }
+    key = KeyTail(s, TableConstraint.Kind.UNIQUE, name) { return key; }
+|
+    LOOKAHEAD(2) <EXCLUDE> { s.add(this); }
+    key = ExclusionTail(s, name) { return key; }
 |
     <CHECK> { s.add(this); } condition = ParenthesizedCondition()
     { return TableConstraint.check(s.end(this), name, condition); }
 |
     <FOREIGN> { s.add(this); } <KEY> columns = ParenthesizedSimpleIdentifierList()
-    reference = ForeignKeyReference(columns)
+    reference = ForeignKeyReference()
     { return TableConstraint.foreignKey(s.end(this), name, columns, reference); }
+}
+
+/** What follows PRIMARY KEY or UNIQUE in a constraint of a table. */
+TableConstraint KeyTail(Span s, TableConstraint.Kind kind, SqlIdentifier name) :
+{
+    final SqlIdentifier index;
+    final KeyOptions options;
+    final TableConstraint key;
+}
+{
+    LOOKAHEAD(1) <USING> <INDEX> index = SimpleIdentifier() {
+        return TableConstraint.key(s.end(this), kind, name, SqlNodeList.EMPTY).with(KeyOptions.usingIndex(index));
+    }
+|
+    options = NullsDistinct()
+    key = KeyColumns(s, kind, name)
+    IndexStorage() { return key.with(options); }
+}
+
+/** [NULLS [NOT] DISTINCT]. */
+KeyOptions NullsDistinct() :
+{
+    KeyOptions options = KeyOptions.NONE;
+}
+{
+    [ LOOKAHEAD(1) <NULLS> [ <NOT> { options = KeyOptions.NULLS_NOT_DISTINCT; } ] <DISTINCT> ] { return options; }
+}
+
+/** [INCLUDE (columns)] [WITH (options)] [USING INDEX TABLESPACE name]: how PostgreSQL stores the index of a constraint. */
+void IndexStorage() :
+{
+}
+{
+    [ LOOKAHEAD(1) <INCLUDE> ParenthesizedSimpleIdentifierList() ]
+    WithOptions()
+    [ LOOKAHEAD(2) <USING> <INDEX> SimpleIdentifier() SimpleIdentifier() ]
+}
+
+/** [USING method] (element WITH operator, ...) [WHERE (condition)]. */
+TableConstraint ExclusionTail(Span s, SqlIdentifier name) :
+{
+    SqlIdentifier method = null;
+    final List<SqlNode> elements = new ArrayList<SqlNode>();
+    final List<String> operators = new ArrayList<String>();
+    SqlNode condition = null;
+}
+{
+    [ <USING> method = SimpleIdentifier() ]
+    <LPAREN>
+    AddIndexColumn(elements) <WITH> AddOperatorSymbol(operators)
+    ( <COMMA> AddIndexColumn(elements) <WITH> AddOperatorSymbol(operators) )*
+    <RPAREN>
+    IndexStorage()
+    [ LOOKAHEAD(1) <WHERE> condition = ParenthesizedCondition() ]
+    {
+        return TableConstraint.exclusion(s.end(this), name, new SqlNodeList(elements, SqlParserPos.sum(elements)), condition,
+            new KeyOptions(false, null, method == null ? null : method.getSimple(), operators));
+    }
+}
+
+JAVACODE void AddOperatorSymbol(List<String> operators) {
+    operators.add(getNextToken().image);
 }
 
 SqlNode ParenthesizedCondition() :
@@ -250,16 +313,9 @@ SqlNode ParenthesizedCondition() :
     <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { return e; }
 }
 
-/** Over one column, MATCH FULL is the same as MATCH SIMPLE. */
-JAVACODE void requireOneColumn(SqlNodeList columns) {
-    if (columns.size() > 1) {
-        throw ParseError.unsupported(getPos(), "MATCH FULL over several columns is not supported",
-            "add a CHECK that all of them are NULL or none");
-    }
-}
-
-TableConstraint.Reference ForeignKeyReference(SqlNodeList own) :
+TableConstraint.Reference ForeignKeyReference() :
 {
+    boolean matchFull = false;
     final SqlIdentifier table;
     SqlNodeList columns = null;
     TableConstraint.ReferentialAction onDelete = TableConstraint.ReferentialAction.NO_ACTION;
@@ -268,14 +324,14 @@ TableConstraint.Reference ForeignKeyReference(SqlNodeList own) :
 {
     <REFERENCES> table = CompoundIdentifier()
     [ columns = ParenthesizedSimpleIdentifierList() ]
-    [ LOOKAHEAD(2) <MATCH> ( <SIMPLE> | <FULL> { requireOneColumn(own); } ) ]
+    [ LOOKAHEAD(2) <MATCH> ( <SIMPLE> | <FULL> { matchFull = true; } ) ]
     (
         LOOKAHEAD(2) <ON> <DELETE> onDelete = ReferentialActionWords()
     |
         LOOKAHEAD(2)
         <ON> <UPDATE> onUpdate = ReferentialActionWords()
     )*
-    { return new TableConstraint.Reference(table, columns, onDelete, onUpdate); }
+    { return new TableConstraint.Reference(table, columns, onDelete, onUpdate, matchFull); }
 }
 
 TableConstraint.ReferentialAction ReferentialActionWords() :
@@ -331,7 +387,7 @@ ColumnDefinition.Properties ColumnProperty(SqlIdentifier column, ColumnDefinitio
 |
     properties = GeneratedProperty(properties) { return properties; }
 |
-    <COLLATE> name = CompoundIdentifier() { Collations.check(name); return properties; }
+    <COLLATE> name = CollationName() { return properties.withCollation(name); }
 |
     { s = Span.of(); }
     [ <CONSTRAINT> { s.add(this); } name = SimpleIdentifier() ]
@@ -371,19 +427,20 @@ TableConstraint ColumnConstraint(Span s, SqlIdentifier name, SqlIdentifier colum
 {
     final SqlNode condition;
     final TableConstraint.Reference reference;
+    final KeyOptions options;
     final SqlNodeList columns = new SqlNodeList(Collections.singletonList(column), column.getParserPosition());
 }
 {
     <PRIMARY> { s.add(this); } <KEY>
     { return TableConstraint.key(s.end(this), TableConstraint.Kind.PRIMARY_KEY, name, columns); }
 |
-    <UNIQUE> { s.add(this); }
-    { return TableConstraint.key(s.end(this), TableConstraint.Kind.UNIQUE, name, columns); }
+    <UNIQUE> { s.add(this); } options = NullsDistinct()
+    { return TableConstraint.key(s.end(this), TableConstraint.Kind.UNIQUE, name, columns).with(options); }
 |
     <CHECK> { s.add(this); } condition = ParenthesizedCondition()
     { return TableConstraint.check(s.end(this), name, condition); }
 |
-    { s.add(this); } reference = ForeignKeyReference(columns)
+    { s.add(this); } reference = ForeignKeyReference()
     { return TableConstraint.foreignKey(s.end(this), name, columns, reference); }
 }
 
@@ -573,6 +630,9 @@ SqlNode AddAction() :
         LOOKAHEAD(2)
         period = PeriodDefinition() { return new AddPeriod(s.end(this), period); }
     |
+        LOOKAHEAD({ excludeColumnAhead() })
+        column = ColumnDefinition() { return new AddColumn(s.end(this), column, false); }
+    |
         constraint = NamedTableConstraint() { return new AddConstraint(s.end(this), constraint); }
     |
         [ <COLUMN> ] ifNotExists = IfNotExists()
@@ -660,7 +720,7 @@ SqlNode AlterColumnAction() :
     final SqlDataTypeSpec type;
     SqlNode using = null;
     final boolean ifExists;
-    SqlIdentifier collation;
+    SqlIdentifier collation = null;
 }
 {
     <ALTER> { s = span(); } [ <COLUMN> ] name = SimpleIdentifier()
@@ -689,9 +749,9 @@ SqlNode AlterColumnAction() :
         value = IdentityAction(s, name) { return value; }
     |
         [ <SET> <DATA> ] <TYPE> type = DataType()
-        [ <COLLATE> collation = CompoundIdentifier() { Collations.check(collation); } ]
+        [ <COLLATE> collation = CollationName() ]
         [ <USING> using = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
-        { return new SetColumnType(s.end(this), name, type, using); }
+        { return new SetColumnType(s.end(this), name, type, collation, using); }
     )
 }
 

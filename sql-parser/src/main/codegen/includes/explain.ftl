@@ -77,6 +77,8 @@ ExplainOptions ExplainOption(ExplainOptions options) :
 |
     <VERBOSE> on = OnOff() { return options.withVerbose(on); }
 |
+    LOOKAHEAD({ isExplainDetail(1) }) SimpleIdentifier() on = OnOff() { return options; }
+|
     <FORMAT>
     (
         <JSON> { return options.withFormat(ExplainOptions.Format.JSON); }

@@ -54,13 +54,27 @@ void AtTimeZone(List<Object> list, ExprContext exprContext, Span s) :
     AddExpression2b(list, ExprContext.ACCEPT_SUB_QUERY)
 }
 
-/** text COLLATE "C": the order that texts have anyway. */
-void CollationName(List<Object> list, ExprContext exprContext, Span s) :
+/** text COLLATE name. */
+void Collate(List<Object> list, ExprContext exprContext, Span s) :
 {
     final SqlIdentifier name;
 }
 {
-    <COLLATE> ( <DEFAULT_> | name = CompoundIdentifier() { Collations.check(name); } )
+    <COLLATE> {
+        checkNonQueryExpression(exprContext);
+        list.add(new SqlParserUtil.ToTreeListItem(CollateOperator.INSTANCE, getPos()));
+    }
+    name = CollationName() { list.add(CollateOperator.operand(name)); }
+}
+
+SqlIdentifier CollationName() :
+{
+    final SqlIdentifier name;
+}
+{
+    <DEFAULT_> { return new SqlIdentifier("default", getPos()); }
+|
+    name = CompoundIdentifier() { return name; }
 }
 
 /** A reserved word as the name of a column of a query. */

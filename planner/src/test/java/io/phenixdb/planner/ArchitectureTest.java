@@ -42,6 +42,7 @@ class ArchitectureTest {
           List.of("syntax"),
           List.of("tiering"),
           List.of("function"),
+          List.of("collation"),
           List.of("resolve"),
           List.of("routine"),
           List.of("time"),

@@ -166,7 +166,7 @@ final class PostgresObjects {
     }
     String title = verb + " " + kind;
     if (comment) {
-      return noEffect(title, "comments are kept for tables and columns");
+      return noEffect(title, "comments are not kept for this kind of object");
     }
     boolean conditional = cursor.takeAny("IF EXISTS", "IF NOT EXISTS") != null;
     String name = cursor.writtenName();
@@ -183,10 +183,13 @@ final class PostgresObjects {
   }
 
   private boolean isInGrammar(String verb, String kind) {
-    return kind.equals("DATABASE")
-        && (verb.equals("CREATE")
-            || verb.equals("DROP")
-            || cursor.takeAny(DATABASE_ACTIONS) != null);
+    return switch (kind) {
+      case "DATABASE" ->
+          verb.equals("CREATE") || verb.equals("DROP") || cursor.takeAny(DATABASE_ACTIONS) != null;
+      case "COLLATION" -> verb.equals("CREATE") || verb.equals("DROP");
+      case "CONSTRAINT", "TRIGGER" -> verb.equals("COMMENT ON");
+      default -> false;
+    };
   }
 
   private Statement unusedProperty() {

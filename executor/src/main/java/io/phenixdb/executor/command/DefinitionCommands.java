@@ -23,6 +23,8 @@ import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -180,7 +182,13 @@ final class DefinitionCommands {
   private @Nullable String initial(
       String constant, ColumnDefinition column, CommandContext context) {
     Batch row = rows(context.planUnlimited("SELECT " + constant), context).getFirst();
-    return InitialValue.text(row.column(0), column.type());
+    // A constant may have a narrower type than it was cast to, as an interval of whole days has.
+    boolean fits = layouts(row.column(0).type()).equals(layouts(column.type().shown()));
+    return fits ? InitialValue.text(row.column(0), column.type()) : null;
+  }
+
+  private static List<Layout> layouts(DataType type) {
+    return type.parts().map(DataType::layout).toList();
   }
 
   private List<Batch> rows(PlannedStatement planned, CommandContext context) {
@@ -229,7 +237,8 @@ final class DefinitionCommands {
         column.comment(),
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   Outcome createTableAs(

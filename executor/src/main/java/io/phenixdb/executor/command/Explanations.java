@@ -5,6 +5,7 @@ import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** EXPLAIN: the plan of a statement and, with ANALYZE, what running it measured. */
 final class Explanations {
   static final List<ResultColumn> COLUMNS = List.of(ResultRows.column("plan", DataType.VARCHAR));
+
+  /** PostgreSQL's default of cpu_tuple_cost. */
+  private static final double POSTGRES_ROW_COST = 0.01;
 
   private final PlanRunner runner;
 
@@ -64,8 +68,24 @@ final class Explanations {
       if (explain.analyze()) {
         lines.add(summary);
       }
+      if (context.session().option(SettingDefinition.APPLICATION_NAME).equals("postgres_fdw")) {
+        lines.set(0, lines.getFirst() + " " + estimates(plan));
+      }
     }
     return Outcome.rows(ResultRows.ofText(1, lines.stream().map(List::of).toList()));
+  }
+
+  /**
+   * The estimates in PostgreSQL's form, which postgres_fdw reads from the end of the first line.
+   */
+  private static String estimates(PhysicalPlan plan) {
+    double rows = plan.notes().estimatedRows() >= 1 ? plan.notes().estimatedRows() : 1;
+    return String.format(
+        Locale.ROOT,
+        "(cost=0.00..%.2f rows=%.0f width=%d)",
+        rows * POSTGRES_ROW_COST,
+        rows,
+        plan.columns().size() * Long.BYTES);
   }
 
   private long execute(

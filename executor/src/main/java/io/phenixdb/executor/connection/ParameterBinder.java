@@ -6,6 +6,7 @@ import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
@@ -91,6 +92,9 @@ final class ParameterBinder {
       return false;
     }
     if (inferred.kind() == TypeKind.NULL || inferred.isCharacter()) {
+      return true;
+    }
+    if (type.is(ExtendedKind.INTERVAL) && use(plan, index).isOperand()) {
       return true;
     }
     return switch (use(plan, index)) {

@@ -263,7 +263,7 @@ final class TransactionScope {
   /** Changes the level of the open transaction if it is still unused, and of those to come. */
   void setIsolation(IsolationLevel level, boolean ofSession) {
     Transaction transaction = open;
-    if (transaction != null && transaction.isolation() != level) {
+    if (transaction != null && transaction.isolation() != level && !keepsOwn(ofSession)) {
       requireUnused("the isolation level");
       boolean onlyRead = transaction.readOnly();
       discard();
@@ -287,7 +287,7 @@ final class TransactionScope {
       restricted = true;
       onEnd(() -> restricted = false);
     }
-    if (transaction != null && readOnly() != onlyRead) {
+    if (transaction != null && readOnly() != onlyRead && !keepsOwn(ofSession)) {
       requireUnused("read only");
       IsolationLevel level = transaction.isolation();
       discard();
@@ -296,6 +296,14 @@ final class TransactionScope {
     if (ofSession) {
       readOnly = onlyRead;
     }
+  }
+
+  /**
+   * Whether a new default leaves the open transaction alone: one that BEGIN opened and that is
+   * used.
+   */
+  private boolean keepsOwn(boolean ofSession) {
+    return ofSession && autoCommit && steps > 0;
   }
 
   private void requireUnused(String what) {

@@ -5,7 +5,10 @@ import io.phenixdb.executor.system.postgres.MentionedColumns;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.IndexConstraint;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.sql.DatabaseMetaData;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about keys, foreign keys and checks, for information_schema and sys. */
@@ -21,8 +25,8 @@ final class ConstraintRows {
 
   static void tableConstraints(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
-      for (KeyDefinition key : constraints(table)) {
-        String kind = key.equals(table.primaryKey()) ? "PRIMARY KEY" : "UNIQUE";
+      for (KeyDefinition key : constraints(reading, table)) {
+        String kind = key.equals(primaryKey(reading, table)) ? "PRIMARY KEY" : "UNIQUE";
         addConstraint(reading, sink, table, key.name(), kind);
       }
       for (ForeignKeyDefinition key : table.foreignKeys()) {
@@ -34,16 +38,43 @@ final class ConstraintRows {
     }
   }
 
-  /** The keys but those of indexes over expressions or of some rows, which are no constraints. */
-  private static List<KeyDefinition> constraints(TableDefinition table) {
-    return table.keys().stream()
+  /** The keys, the deferrable ones too, but not those over expressions or of some rows. */
+  private static List<KeyDefinition> constraints(Reading reading, TableDefinition table) {
+    Stream<KeyDefinition> deferrable =
+        reading.catalog().indexesOf(table.id()).stream()
+            .filter(index ->
+                index.constraint() != null
+                    && index.constraint().kind() != IndexConstraint.Kind.EXCLUDE)
+            .map(index -> new KeyDefinition(index.name().name(), index.columns()));
+    return Stream.concat(table.keys().stream(), deferrable)
         .filter(key ->
             key.columns().stream().noneMatch(column -> table.columns().get(column).isHidden()))
         .toList();
   }
 
+  /** The primary key, deferrable or not; null without one. */
+  private static @Nullable KeyDefinition primaryKey(Reading reading, TableDefinition table) {
+    return table.primaryKey() != null
+        ? table.primaryKey()
+        : reading.catalog().indexesOf(table.id()).stream()
+            .filter(IndexDefinition::isPrimaryKey)
+            .map(index -> new KeyDefinition(index.name().name(), index.columns()))
+            .findFirst()
+            .orElse(null);
+  }
+
   private static void addConstraint(
       Reading reading, RowSink sink, TableDefinition table, String name, String kind) {
+    IndexDefinition index = reading.catalog().index(new QualifiedName(table.name().schema(), name));
+    IndexConstraint own = index == null ? null : index.constraint();
+    List<ForeignKeyDefinition> foreign =
+        table.foreignKeys().stream().filter(key -> key.name().equals(name)).toList();
+    boolean deferrable =
+        own != null
+            ? own.deferrable()
+            : foreign.stream().anyMatch(ForeignKeyDefinition::deferrable);
+    boolean deferred =
+        own != null ? own.deferred() : foreign.stream().anyMatch(ForeignKeyDefinition::deferred);
     String schema = reading.schema(table.name().schema());
     sink.add(
         reading.database(),
@@ -53,14 +84,14 @@ final class ConstraintRows {
         schema,
         table.name().name(),
         kind,
-        "NO",
-        "NO",
+        deferrable ? "YES" : "NO",
+        deferred ? "YES" : "NO",
         "YES");
   }
 
   static void keyColumnUsage(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
-      for (KeyDefinition key : constraints(table)) {
+      for (KeyDefinition key : constraints(reading, table)) {
         addUsage(reading, sink, table, key.name(), key.columns(), null);
       }
       for (ForeignKeyDefinition key : table.foreignKeys()) {
@@ -111,7 +142,7 @@ final class ConstraintRows {
               reading.database(),
               reading.schema(referenced.name().schema()),
               unique == null ? null : unique.name(),
-              "NONE",
+              key.matchFull() ? "FULL" : "NONE",
               words(key.onUpdate()),
               words(key.onDelete()));
         }
@@ -122,7 +153,7 @@ final class ConstraintRows {
   /** The columns that constraints are about: those referred to, for a foreign key. */
   static void columnUsage(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
-      for (KeyDefinition key : constraints(table)) {
+      for (KeyDefinition key : constraints(reading, table)) {
         key.columns().forEach(column -> used(reading, sink, table, column, key.name(), table));
       }
       for (ForeignKeyDefinition key : table.foreignKeys()) {
@@ -160,7 +191,7 @@ final class ConstraintRows {
   static void tableUsage(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
       String schema = reading.schema(table.name().schema());
-      for (KeyDefinition key : constraints(table)) {
+      for (KeyDefinition key : constraints(reading, table)) {
         sink.add(
             reading.database(),
             schema,
@@ -216,7 +247,7 @@ final class ConstraintRows {
 
   static void primaryKeys(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
-      KeyDefinition key = table.primaryKey();
+      KeyDefinition key = primaryKey(reading, table);
       if (key != null) {
         for (int i = 0; i < key.columns().size(); i++) {
           sink.add(

@@ -71,7 +71,7 @@ final class IndexRows {
   }
 
   private static List<String> names(TableDefinition table, List<Integer> ordinals) {
-    return ordinals.stream().map(ordinal -> table.columns().get(ordinal).name()).toList();
+    return ordinals.stream().map(ordinal -> table.columns().get(ordinal).title()).toList();
   }
 
   /**
@@ -112,7 +112,7 @@ final class IndexRows {
     for (IndexDefinition index : reading.catalog().indexesOf(table.id())) {
       names.add(index.name().name());
     }
-    return table.keys().stream().filter(key -> !names.contains(key.name())).toList();
+    return table.declaredKeys().stream().filter(key -> !names.contains(key.name())).toList();
   }
 
   void vectorIndexes(Reading reading, RowSink sink) {
@@ -124,7 +124,7 @@ final class IndexRows {
             table.name().schema(),
             index.name().name(),
             table.name().name(),
-            table.columns().get(index.column()).name(),
+            table.columns().get(index.column()).title(),
             index.method().name(),
             index.distance().name(),
             table.columns().get(index.column()).type().precision(),

@@ -118,7 +118,10 @@ final class InformationSchemaRows {
   private static void addColumn(
       Reading reading, RowSink sink, Described described, ColumnDefinition column) {
     DataType type = column.type();
-    boolean identity = column.identity() != IdentityKind.NONE;
+    boolean identity =
+        reading.execution().postgresOutput() == null
+            ? column.identity() != IdentityKind.NONE
+            : column.identity().isDeclared();
     boolean base = column.id() != 0;
     TypeDefinition domain =
         reading.catalog().type(column.domainId()) instanceof TypeDefinition own
@@ -135,7 +138,7 @@ final class InformationSchemaRows {
         described.position(),
         reading.execution().postgresOutput() == null
             ? column.defaultSql()
-            : ColumnDefaults.text(column),
+            : ColumnDefaults.text(column, reading.catalog()),
         column.nullable() ? "YES" : "NO",
         words.name(),
         words.length(),
@@ -145,7 +148,7 @@ final class InformationSchemaRows {
         words.datetimePrecision(),
         type.kind() == TypeKind.VECTOR ? type.precision() : null,
         identity ? "YES" : "NO",
-        identity ? column.identity().name().replace('_', ' ') : null,
+        identity ? column.identity().words() : null,
         column.isGenerated() ? "ALWAYS" : "NEVER",
         column.generationSql(),
         base ? "YES" : "NO",
@@ -162,7 +165,9 @@ final class InformationSchemaRows {
         sequence == null ? null : Long.toString(sequence.maxValue()),
         sequence == null ? null : Long.toString(sequence.minValue()),
         sequence != null && sequence.cycle() ? "YES" : "NO",
-        "NO");
+        "NO",
+        column.collation() == null ? null : reading.schema(column.collation().name().schema()),
+        column.collation() == null ? null : column.collation().name().name());
   }
 
   static void domains(Reading reading, RowSink sink) {

@@ -282,7 +282,12 @@ public final class CastText {
       if (!truncate && !text.substring(end).chars().allMatch(c -> c == ' ')) {
         throw new DatabaseException(
             SqlState.STRING_DATA_RIGHT_TRUNCATION,
-            "text of " + length + " characters is too long for " + type);
+            "value too long for type %s: it has %d characters"
+                .formatted(
+                    type.kind() == TypeKind.CHAR
+                        ? "character(" + limit + ")"
+                        : "character varying(" + limit + ")",
+                    length));
       }
       return text.substring(0, end).getBytes(StandardCharsets.UTF_8);
     }

@@ -14,6 +14,7 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -110,7 +111,10 @@ public final class StatementAuthorization {
         }
       }
       case ModifyPlan.Update update -> check.require(Privilege.UPDATE, update.table());
-      case ModifyPlan.Lock lock -> check.require(Privilege.UPDATE, lock.table());
+      case ModifyPlan.Lock lock -> {
+        check.require(Privilege.UPDATE, lock.table());
+        lock.joined().forEach(table -> check.require(Privilege.UPDATE, table));
+      }
       case ModifyPlan.Delete delete -> check.require(Privilege.DELETE, delete.table());
       case ModifyPlan.Merge merge -> {
         check.require(Privilege.INSERT, merge.table());
@@ -321,9 +325,24 @@ public final class StatementAuthorization {
       case CatalogChange.DropPolicy drop -> owner(drop.tableId(), created);
       case CatalogChange.PutTierPolicy put -> owner(put.policy().tableId(), created);
       case CatalogChange.DropTierPolicy drop -> owner(drop.tableId(), created);
+      case CatalogChange.PutComment put -> comment(put.comment(), created);
+      case CatalogChange.CreateCollation create ->
+          check.requireCreate(create.collation().name().schema());
+      case CatalogChange.DropCollation drop -> check.requireCreate(drop.name().schema());
       case CatalogChange.CreateTier ignored -> check.requireExternalAccess("create a tier");
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");
+    }
+  }
+
+  private void comment(Comment comment, Set<Long> created) {
+    long id = comment.ownerId();
+    switch (comment.kind()) {
+      case SCHEMA -> check.requireOwner(SecuredObject.schema(comment.name()), comment.name());
+      case INDEX, CONSTRAINT, POLICY -> owner(id, created);
+      case VIEW, VIEW_COLUMN -> change(new CatalogChange.DropView(id), created);
+      case SEQUENCE -> change(new CatalogChange.DropSequence(id), created);
+      case TRIGGER -> change(new CatalogChange.DropTrigger(id), created);
     }
   }
 

@@ -44,6 +44,10 @@ public enum CatalogFunction implements ScalarFunction {
   PG_GET_SERIAL_SEQUENCE(about(takes(VARCHAR, VARCHAR), VARCHAR)),
   PG_GET_USERBYID(about(takes(BIGINT), VARCHAR)),
   PG_TABLE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  /** Whether a schema holds the temporary tables of another session. */
+  PG_IS_OTHER_TEMP_SCHEMA(about(takes(BIGINT), BOOLEAN)),
+  /** The schema of the temporary tables of this session, or 0. */
+  PG_MY_TEMP_SCHEMA(about(takes(), BIGINT)),
   PG_TYPE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
   PG_FUNCTION_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
   PG_COLLATION_IS_VISIBLE(about(takes(ANY), BOOLEAN)),

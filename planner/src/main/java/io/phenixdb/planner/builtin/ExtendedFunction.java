@@ -15,6 +15,8 @@ public sealed interface ExtendedFunction extends ScalarFunction
         RowValueFunction,
         ZonedTimeFunction,
         StandardFunction,
+        CollationFunction,
+        TrigramFunction,
         LibraryFunction {
   /** Its declarations, where one computation serves several signatures. */
   default List<Declaration> overloads() {

@@ -4,6 +4,8 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Collation;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -184,5 +186,25 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   @Override
   public Catalog after(List<CatalogChange> changes) {
     return new CatalogWithTable(base.after(changes), table);
+  }
+
+  @Override
+  public List<Comment> comments() {
+    return base.comments();
+  }
+
+  @Override
+  public SortedMap<QualifiedName, Collation> collations() {
+    return base.collations();
+  }
+
+  @Override
+  public boolean hasLinguisticColumns() {
+    return base.hasLinguisticColumns() || table.hasLinguisticColumns();
+  }
+
+  @Override
+  public boolean hasVectorExpressions() {
+    return base.hasVectorExpressions();
   }
 }

@@ -84,10 +84,7 @@ public final class Consumers {
 
   private static SqlNode column(String name, DataType type) {
     return new ColumnDefinition(
-        ZERO,
-        name(name),
-        type(type),
-        new ColumnDefinition.Properties(true, null, null, null, SqlNodeList.EMPTY));
+        ZERO, name(name), type(type), ColumnDefinition.Properties.NONE.withNotNull());
   }
 
   /** A query for a statement's consumer and commit, unless that is NULL. */

@@ -22,6 +22,7 @@ public sealed interface PlannedStatement
    * @param schema of the table that the column comes from, or empty
    * @param table or empty
    * @param column name in the table, or empty
+   * @param enumerationId the id of the enumeration whose labels the texts are, or 0
    */
   record ResultColumn(
       String label,
@@ -30,7 +31,20 @@ public sealed interface PlannedStatement
       String schema,
       String table,
       String column,
-      boolean autoIncrement) {}
+      boolean autoIncrement,
+      long enumerationId) {
+    /** A column that holds no labels. */
+    public ResultColumn(
+        String label,
+        DataType type,
+        boolean nullable,
+        String schema,
+        String table,
+        String column,
+        boolean autoIncrement) {
+      this(label, type, nullable, schema, table, column, autoIncrement, 0);
+    }
+  }
 
   /** A statement that returns rows. */
   record Query(PhysicalPlan plan, List<ResultColumn> columns, List<DataType> parameters)

@@ -8,6 +8,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -90,7 +91,8 @@ public final class ShownResults {
                 column.schema(),
                 column.table(),
                 column.column(),
-                column.autoIncrement()))
+                column.autoIncrement(),
+                column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0))
         .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.convert;
 
 import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.builtin.TrigramFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.stored.StoredSql;
@@ -54,6 +55,9 @@ final class GeneratedValues {
 
   /** The terms of an array are its elements. */
   private static Expression terms(Expression value, ColumnDefinition column) {
+    if (value.type().kind() == TypeKind.VARCHAR) {
+      return new Expression.Call(TrigramFunction.TRIGRAM_TERMS, List.of(value), column.type());
+    }
     if (value.type().kind() == TypeKind.JSON) {
       return new Expression.Call(JsonFunction.JSON_TERMS, List.of(value), column.type());
     }

@@ -2,6 +2,7 @@ package io.phenixdb.planner.convert;
 
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.adapter.rpi.KeptVectors;
 import io.phenixdb.planner.bind.expression.TypeResolver;
 import io.phenixdb.planner.bind.query.QueryBinder;
 import io.phenixdb.planner.bind.scope.Algebra;
@@ -13,6 +14,7 @@ import io.phenixdb.planner.bind.value.ObjectNames;
 import io.phenixdb.planner.bind.value.ParameterTypes;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.catalog.WorkingTable;
+import io.phenixdb.planner.collation.CollationRewriter;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
@@ -79,6 +81,7 @@ public final class StatementScope implements QueryPlanning {
   private final CatalogRelations relations;
   private final Coercion coercion;
   private final QueryBinder binder;
+  private final CollationRewriter collations;
   private final ParameterTypes parameterTypes = new ParameterTypes();
   private final GeneratedValues generated = new GeneratedValues(this);
   private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -97,6 +100,7 @@ public final class StatementScope implements QueryPlanning {
     this.constants = constants;
     ExpressionBuilder builder = new ExpressionBuilder(new PhenixTypeFactory());
     this.cluster = Clusters.of(builder);
+    this.collations = new CollationRewriter(builder);
     this.user = new ActingUser(context, query -> bind(query).rel());
     this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
     this.coercion =
@@ -288,15 +292,34 @@ public final class StatementScope implements QueryPlanning {
 
   private PhysicalPlan plan(Map<String, RelNode> before, RelNode rel) {
     List<PhysicalPlan.NamedQuery> first = new ArrayList<>();
-    before.forEach((name, rows) -> first.add(new PhysicalPlan.NamedQuery(name, plan(rows))));
-    return first.isEmpty() ? plan(rel) : new PhysicalPlan.WithQueries(first, plan(rel));
+    before.forEach((name, rows) ->
+        first.add(
+            new PhysicalPlan.NamedQuery(
+                name, plan(hasCollations() ? collations.rewrite(name, rows) : rows))));
+    PhysicalPlan plan = plan(collated(rel));
+    return first.isEmpty() ? plan : new PhysicalPlan.WithQueries(first, plan);
+  }
+
+  private boolean hasCollations() {
+    return context.catalog().hasLinguisticColumns() || coercion.make().hasExplicitCollation();
+  }
+
+  private RelNode collated(RelNode rel) {
+    return hasCollations() ? collations.rewrite(rel) : rel;
   }
 
   private PhysicalPlan plan(RelNode rel) {
     SubqueryParameters subqueries = new SubqueryParameters();
     RelNode optimized =
-        new QueryOptimizer(context, graphs.rules(context)).optimize(subqueries.extract(rel));
+        new QueryOptimizer(context, graphs.rules(context))
+            .optimize(withKeptVectors(subqueries.extract(rel), subqueries));
     return lowering(subqueries).lower(optimized);
+  }
+
+  private RelNode withKeptVectors(RelNode rel, SubqueryParameters subqueries) {
+    return context.catalog().hasVectorExpressions()
+        ? new KeptVectors(lowering(subqueries)).rewrite(rel)
+        : rel;
   }
 
   private RelLowering lowering(SubqueryParameters subqueries) {
@@ -377,7 +400,7 @@ public final class StatementScope implements QueryPlanning {
     List<RexNode> values =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
     RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
-    for (RelNode rel = subqueries.extract(shown);
+    for (RelNode rel = subqueries.extract(collated(shown));
         rel instanceof Project project;
         rel = project.getInput()) {
       values = RelOptUtil.pushPastProject(values, project);

@@ -12,6 +12,7 @@ import io.phenixdb.parser.ddl.AlterDomain;
 import io.phenixdb.parser.ddl.AlterSequence;
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CommentOn;
+import io.phenixdb.parser.ddl.CreateCollation;
 import io.phenixdb.parser.ddl.CreateComposite;
 import io.phenixdb.parser.ddl.CreateDomain;
 import io.phenixdb.parser.ddl.CreateEnum;
@@ -93,6 +94,7 @@ import io.phenixdb.planner.ddl.graph.GraphPlanner;
 import io.phenixdb.planner.ddl.routine.CallPlanner;
 import io.phenixdb.planner.ddl.routine.FunctionPlanner;
 import io.phenixdb.planner.ddl.routine.TriggerPlanner;
+import io.phenixdb.planner.ddl.schema.CollationPlanner;
 import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
@@ -181,6 +183,9 @@ public final class CommandPlanner {
       case DropStatement drop
           when drop.object() == SchemaObject.TYPE || drop.object() == SchemaObject.DOMAIN ->
           new DropTypePlanner(scope, drop).plan();
+      case CreateCollation create -> new CollationPlanner(scope).create(create);
+      case DropStatement drop when drop.object() == SchemaObject.COLLATION ->
+          new CollationPlanner(scope).drop(drop);
       case DropStatement drop -> new DropPlanner(scope).plan(drop);
       case RoleStatement role -> new RolePlanner(scope).plan(role);
       case DropRole drop -> new RolePlanner(scope).drop(drop);
@@ -189,7 +194,7 @@ public final class CommandPlanner {
       case PolicyStatement policy -> new PolicyPlanner(scope).plan(policy);
       case DropPolicy drop -> new PolicyPlanner(scope).drop(drop);
       case TruncateTable truncate -> truncate(truncate, scope);
-      case CommentOn comment -> CommentPlanner.plan(comment, scope);
+      case CommentOn comment -> new CommentPlanner(scope, comment).plan();
       case CopyStatement copy -> new CopyPlanner(scope).plan(copy);
       case BeginTransaction begin -> SessionPlanner.begin(begin);
       case CommitTransaction commit -> new Command.Commit(commit.chain());

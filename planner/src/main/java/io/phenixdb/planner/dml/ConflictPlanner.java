@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -55,11 +56,19 @@ final class ConflictPlanner {
   }
 
   ModifyPlan.OnConflict plan(ConflictClause clause) {
-    int key = key(clause);
+    int key = strictest(key(clause));
     if (target.partition() instanceof ViewDefinition partition) {
       AccessCheck access = new AccessCheck(scope.context());
       access.require(Privilege.SELECT, partition);
       access.require(clause.isDoNothing() ? Privilege.INSERT : Privilege.UPDATE, partition);
+    }
+    if (key < 0
+        && scope.context().catalog().indexesOf(target.definition().id()).stream()
+            .anyMatch(index -> index.constraint() != null)) {
+      throw StatementErrors.unsupported(
+          clause,
+          "ON CONFLICT does not support exclusion constraints and deferrable keys",
+          "name the columns of another key");
     }
     if (clause.isDoNothing()) {
       return new ModifyPlan.OnConflict(key, null, List.of(), null, null);
@@ -137,6 +146,17 @@ final class ConflictPlanner {
         StatementScope.source(target.name(), EXCLUDED),
         JoinConditionType.NONE.symbol(position),
         null);
+  }
+
+  /** The position of a key's companion, which finds all of its conflicts, or else of the key. */
+  private int strictest(int key) {
+    List<KeyDefinition> keys = target.definition().keys();
+    return key < 0
+        ? key
+        : IntStream.range(0, keys.size())
+            .filter(i -> keys.get(i).companion() && keys.get(i).name().equals(keys.get(key).name()))
+            .findFirst()
+            .orElse(key);
   }
 
   private int key(ConflictClause clause) {

@@ -1,6 +1,9 @@
 package io.phenixdb.planner.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.dml.RowLock;
+import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.Modification;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.error.StatementErrors;
@@ -10,11 +13,16 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -34,17 +42,98 @@ final class LockPlanner {
   }
 
   Modification plan(RowLock lock) {
-    TargetTable target = TargetTable.of(lock.table(), lock.alias(), scope);
-    if (!target.heirs(lock.table(), scope).isEmpty()) {
-      throw StatementErrors.unsupported(
-          lock, "the rows of a table that others inherit cannot be locked", "write FROM ONLY");
+    SqlNode from = requireNonNull(lock.select().getFrom());
+    if (!RowLock.isTable(from)) {
+      return ofJoin(lock, from);
     }
+    TargetTable target = target(from);
     PhysicalPlan input = ChangePlanner.typed(scope.query(rows(lock, target)).plan(), 1, target);
     ReturningClause returning =
         ReturningClause.direct(lock.select().getSelectList(), target, scope);
+    return modification(lock, target.definition(), List.of(), input, returning);
+  }
+
+  private TargetTable target(SqlNode item) {
+    SqlIdentifier name =
+        item instanceof SqlCall aliased ? aliased.operand(0) : (SqlIdentifier) item;
+    TargetTable target =
+        TargetTable.of(name, item instanceof SqlCall aliased ? aliased.operand(1) : null, scope);
+    if (!target.heirs(name, scope).isEmpty()) {
+      throw StatementErrors.unsupported(
+          name, "the rows of a table that others inherit cannot be locked", "write FROM ONLY");
+    }
+    return target;
+  }
+
+  /**
+   * The query with the row ids of the locked tables behind its own columns, which ORDER BY counts.
+   */
+  private Modification ofJoin(RowLock lock, SqlNode from) {
+    List<TargetTable> targets = new ArrayList<>();
+    SqlNode lockable = lockable(from, lock, targets);
+    if (targets.isEmpty()) {
+      throw StatementErrors.unsupported(from, lock.title() + " needs a table in FROM", null);
+    }
+    SqlParserPos position = lock.getParserPosition();
+    List<SqlNode> items = new ArrayList<>(lock.select().getSelectList());
+    targets.forEach(target -> items.add(ChangePlanner.rowId(target.alias())));
+    SqlNode select =
+        Selects.of(position, new SqlNodeList(items, position), lockable, lock.select().getWhere());
+    PlannedStatement.Query query =
+        scope.query(
+            lock.order().isEmpty()
+                ? select
+                : new SqlOrderBy(position, select, lock.order(), null, null));
+    int width = query.columns().size() - targets.size();
+    List<Expression> values =
+        IntStream.range(0, width)
+            .<Expression>mapToObj(
+                i -> new Expression.Column(i, query.plan().columns().get(i).type()))
+            .toList();
+    List<TableDefinition> tables = targets.stream().map(TargetTable::definition).toList();
+    return modification(
+        lock,
+        tables.getFirst(),
+        tables,
+        query.plan(),
+        new ReturningClause(values, query.columns().subList(0, width), null));
+  }
+
+  /** A FROM clause in which the locked tables have only the rows that the user may update. */
+  private SqlNode lockable(SqlNode item, RowLock lock, List<TargetTable> targets) {
+    if (item instanceof SqlJoin join) {
+      return new SqlJoin(
+          join.getParserPosition(),
+          lockable(join.getLeft(), lock, targets),
+          join.isNaturalNode(),
+          join.getJoinTypeNode(),
+          lockable(join.getRight(), lock, targets),
+          join.getConditionTypeNode(),
+          join.getCondition());
+    }
+    if (!lock.locks(item)) {
+      return item;
+    }
+    TargetTable target = RowLock.isTable(item) ? target(item) : null;
+    if (target == null || (target.isAuthorized() && target.partition() == null)) {
+      throw StatementErrors.unsupported(
+          item,
+          lock.title() + " of a join locks tables, not views, subqueries or functions",
+          "name the tables with OF");
+    }
+    targets.add(target);
+    return target.rows(Command.UPDATE);
+  }
+
+  private Modification modification(
+      RowLock lock,
+      TableDefinition table,
+      List<TableDefinition> joined,
+      PhysicalPlan input,
+      ReturningClause returning) {
     ModifyPlan plan =
         new ModifyPlan.Lock(
-            target.definition(),
+            table,
             input,
             switch (lock.strength()) {
               case UPDATE -> LockStrength.EXCLUSIVE;
@@ -57,6 +146,7 @@ final class LockPlanner {
             },
             count(lock.fetch()),
             count(lock.offset()),
+            joined,
             returning.expressions(),
             returning.planColumns(),
             input.notes());

@@ -5,6 +5,8 @@ import io.phenixdb.planner.command.PlannedStatement.Modification;
 import io.phenixdb.planner.command.PlannedStatement.Query;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.convert.StatementScope;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -66,6 +68,14 @@ record ReturningClause(
   /** Items without correlated subqueries. */
   static ReturningClause direct(SqlNodeList items, TargetTable target, StatementScope scope) {
     StatementScope.Scalars scalars = scope.scalars(items.getList(), target.shown());
+    if (scalars.expressions().stream()
+        .flatMap(each -> ColumnPositions.of(each).stream())
+        .anyMatch(position -> position >= target.columnCount())) {
+      throw StatementErrors.unsupported(
+          items,
+          "RETURNING and FOR UPDATE cannot return ctid or the tier of a row",
+          "return its key");
+    }
     return new ReturningClause(scalars.expressions(), scalars.columns(), null);
   }
 

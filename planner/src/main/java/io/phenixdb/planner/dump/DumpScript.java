@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,7 @@ public final class DumpScript {
     script.indexesAndViews();
     script.rules();
     script.access();
+    new CommentText(catalog).statements().forEach(script::add);
     return script.steps;
   }
 
@@ -131,8 +133,13 @@ public final class DumpScript {
     catalog.tiers().stream()
         .sorted(Comparator.comparing(TierDefinition::name))
         .forEach(tier -> add(DdlText.of(tier)));
-    Set<Long> identities = new HashSet<>();
-    tables.forEach(table -> table.columns().forEach(column -> identities.add(column.sequenceId())));
+    permanent(catalog.collations()).forEach(collation -> add(DdlText.of(collation)));
+    Set<Long> identities =
+        tables.stream()
+            .flatMap(table -> table.columns().stream())
+            .filter(column -> column.identity().isDeclared())
+            .map(ColumnDefinition::sequenceId)
+            .collect(Collectors.toSet());
     permanent(catalog.sequences()).stream()
         .filter(sequence -> !identities.contains(sequence.id()))
         .forEach(sequence -> add(text.of(sequence)));
@@ -261,7 +268,9 @@ public final class DumpScript {
   private void constraints(TableDefinition table) {
     TableStatements statements = new TableStatements(table, catalog);
     for (ColumnDefinition column : table.columns()) {
-      if (column.identity() != IdentityKind.NONE) {
+      if (column.identity() == IdentityKind.SERIAL) {
+        statements.serial(column).forEach(this::add);
+      } else if (column.identity() != IdentityKind.NONE) {
         add(statements.identity(column));
       } else if (callsFunction(column.defaultSql())) {
         add(

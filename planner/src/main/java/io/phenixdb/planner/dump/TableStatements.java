@@ -42,7 +42,7 @@ record TableStatements(TableDefinition table, Catalog catalog) {
                 + Identifiers.text(time.name())
                 + " "
                 + ObjectText.columns(table, ends)));
-    for (KeyDefinition key : table.keys()) {
+    for (KeyDefinition key : table.declaredKeys()) {
       if (time.keys().stream().anyMatch(each -> each.name().equals(key.name()))) {
         statements.add(alter("DROP CONSTRAINT " + Identifiers.text(key.name())));
         statements.add(
@@ -106,13 +106,23 @@ record TableStatements(TableDefinition table, Catalog catalog) {
         "ALTER COLUMN %s ADD GENERATED %s AS IDENTITY (SEQUENCE NAME %s START WITH %s INCREMENT BY %s MINVALUE %s MAXVALUE %s%s)"
             .formatted(
                 Identifiers.text(column.name()),
-                column.identity().name().replace('_', ' '),
+                column.identity().words(),
                 ObjectText.name(sequence.name()),
                 sequence.start(),
                 sequence.increment(),
                 sequence.minValue(),
                 sequence.maxValue(),
                 sequence.cycle() ? " CYCLE" : ""));
+  }
+
+  /** Gives a column the default of its sequence, which exists. */
+  List<String> serial(ColumnDefinition column) {
+    String sequence = ObjectText.name(requireNonNull(catalog.sequence(column.sequenceId())).name());
+    String name = Identifiers.text(column.name());
+    return List.of(
+        "ALTER SEQUENCE " + sequence + " OWNED BY " + ObjectText.name(table.name()) + "." + name,
+        alter(
+            "ALTER COLUMN " + name + " SET DEFAULT nextval(" + ObjectText.literal(sequence) + ")"));
   }
 
   List<String> comments() {

@@ -166,6 +166,8 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param locked what happens at a row that another transaction has locked
    * @param limit how many rows are locked at most: a constant or parameter, or null
    * @param offset how many rows that could be locked are left out first, or null
+   * @param joined empty for one table; for a join the tables that are locked, and the input has the
+   *     values that {@code returning} reads, and then a row id or NULL for each of them
    */
   record Lock(
       TableDefinition table,
@@ -174,6 +176,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       Locked locked,
       @Nullable Expression limit,
       @Nullable Expression offset,
+      List<TableDefinition> joined,
       List<Expression> returning,
       List<PlanColumn> columns,
       PlanNotes notes)

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.postgres;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -142,6 +143,8 @@ final class ExpressionText {
               + (quantified.getKind() == SqlKind.ALL ? " ALL " : " ANY ")
               + enclosed(operands.get(1))
               + ")";
+      case CollateOperator collate ->
+          "(" + of(operands.get(0)) + " COLLATE " + CollateOperator.text(call) + ")";
       case SqlBinaryOperator binary when operands.size() == 2 ->
           "(" + of(operands.get(0)) + " " + name + " " + of(operands.get(1)) + ")";
       case SqlPostfixOperator postfix when operands.size() == 1 ->

@@ -2,8 +2,10 @@ package io.phenixdb.planner.resolve;
 
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -11,8 +13,13 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -228,5 +235,39 @@ public final class CatalogNames {
               "the name " + text(name) + " has too many parts",
               "name an object as schema.object: a connection sees one database");
     };
+  }
+
+  /** The collation of a name; 42704 when there is none. */
+  public Collation collation(SqlIdentifier name) {
+    Collation own = find(name, context.catalog().collations()::get);
+    Collation found = own == null ? BuiltInCollations.find(last(name)) : own;
+    if (found == null) {
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_OBJECT, "collation \"" + text(name) + "\" does not exist");
+    }
+    return found;
+  }
+
+  /**
+   * The collation that a column of a type declares; null for the default; 42804 unless it is text.
+   */
+  public @Nullable Collation collation(@Nullable SqlIdentifier name, DataType type) {
+    if (name == null) {
+      return null;
+    }
+    Collation collation = collation(name);
+    boolean text =
+        Set.of(TypeKind.VARCHAR, TypeKind.CHAR)
+            .contains(Objects.requireNonNullElse(type.component(), type).kind());
+    if (!text
+        && type.parts().noneMatch(part -> part.isCharacter() || part.is(ExtendedKind.CITEXT))) {
+      throw StatementErrors.at(
+          name, SqlState.DATATYPE_MISMATCH, "collations are not supported by type " + type);
+    }
+    if (!text && collation.isLinguistic()) {
+      throw StatementErrors.unsupported(
+          name, "only CHAR, VARCHAR and arrays of them can have the collation " + last(name), null);
+    }
+    return collation.equals(BuiltInCollations.DEFAULT) ? null : collation;
   }
 }

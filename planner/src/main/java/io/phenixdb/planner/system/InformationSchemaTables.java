@@ -64,7 +64,9 @@ final class InformationSchemaTables {
             text("identity_maximum"),
             text("identity_minimum"),
             text("identity_cycle"),
-            text("is_self_referencing")),
+            text("is_self_referencing"),
+            text("collation_schema"),
+            text("collation_name")),
         table(
             "domains",
             text("domain_catalog"),

@@ -3,6 +3,7 @@ package io.phenixdb.parser.ddl;
 import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.time.RowTime;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
@@ -10,6 +11,7 @@ import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -32,36 +34,47 @@ public final class ColumnDefinition extends SyntaxNode {
    * @param generation the expression of GENERATED ALWAYS AS (...) STORED
    * @param constraints PRIMARY KEY, UNIQUE, CHECK and REFERENCES as {@link TableConstraint}s over
    *     this column
+   * @param collation the name behind COLLATE
    */
   public record Properties(
       boolean notNull,
       @Nullable SqlNode defaultValue,
       @Nullable IdentityColumn identity,
       @Nullable SqlNode generation,
-      SqlNodeList constraints) {
+      SqlNodeList constraints,
+      @Nullable SqlIdentifier collation) {
 
     /** No property. */
     public static final Properties NONE =
-        new Properties(false, null, null, null, SqlNodeList.EMPTY);
+        new Properties(false, null, null, null, SqlNodeList.EMPTY, null);
 
     /** Returns these properties with NOT NULL. */
     public Properties withNotNull() {
-      return new Properties(true, defaultValue, identity, generation, constraints);
+      return new Properties(true, defaultValue, identity, generation, constraints, collation);
     }
 
     /** Returns these properties with a default. */
     public Properties withDefault(SqlNode value) {
-      return new Properties(notNull, value, identity, generation, constraints);
+      // A COLLATE behind the default is that of the column.
+      SqlIdentifier own = CollateOperator.nameOf(value);
+      return own == null
+          ? new Properties(notNull, value, identity, generation, constraints, collation)
+          : withCollation(own).withDefault(((SqlCall) value).operand(0));
+    }
+
+    /** Returns these properties with a collation. */
+    public Properties withCollation(SqlIdentifier name) {
+      return new Properties(notNull, defaultValue, identity, generation, constraints, name);
     }
 
     /** Returns these properties with an identity. */
     public Properties withIdentity(IdentityColumn value) {
-      return new Properties(notNull, defaultValue, value, generation, constraints);
+      return new Properties(notNull, defaultValue, value, generation, constraints, collation);
     }
 
     /** Returns these properties with a generation expression. */
     public Properties withGeneration(SqlNode value) {
-      return new Properties(notNull, defaultValue, identity, value, constraints);
+      return new Properties(notNull, defaultValue, identity, value, constraints, collation);
     }
 
     /** Returns these properties with one more constraint. */
@@ -69,7 +82,12 @@ public final class ColumnDefinition extends SyntaxNode {
       List<SqlNode> all = new ArrayList<>(constraints);
       all.add(constraint);
       return new Properties(
-          notNull, defaultValue, identity, generation, new SqlNodeList(all, SqlParserPos.sum(all)));
+          notNull,
+          defaultValue,
+          identity,
+          generation,
+          new SqlNodeList(all, SqlParserPos.sum(all)),
+          collation);
     }
   }
 
@@ -97,7 +115,8 @@ public final class ColumnDefinition extends SyntaxNode {
             properties.defaultValue(),
             properties.identity(),
             properties.generation(),
-            SqlNodeList.EMPTY));
+            SqlNodeList.EMPTY,
+            properties.collation()));
   }
 
   /** Returns the simple name. */
@@ -133,7 +152,12 @@ public final class ColumnDefinition extends SyntaxNode {
   @Override
   protected List<@Nullable SqlNode> children() {
     return Arrays.asList(
-        name, type, properties.defaultValue(), properties.generation(), properties.constraints());
+        name,
+        type,
+        properties.defaultValue(),
+        properties.generation(),
+        properties.constraints(),
+        properties.collation());
   }
 
   @Override
@@ -147,7 +171,8 @@ public final class ColumnDefinition extends SyntaxNode {
             children.findNode(2),
             properties.identity(),
             children.findNode(3),
-            children.list(4)));
+            children.list(4),
+            children.findName(5)));
   }
 
   @Override
@@ -169,9 +194,14 @@ public final class ColumnDefinition extends SyntaxNode {
   @Override
   protected void write(SqlWriter writer) {
     Texts.write(writer, name);
-    Texts.write(writer, type);
     IdentityColumn identity = properties.identity();
-    if (identity != null) {
+    if (identity != null && identity.serial()) {
+      writer.keyword(SerialTypes.name(type));
+    } else {
+      Texts.write(writer, type);
+    }
+    clause(writer, "COLLATE", properties.collation());
+    if (identity != null && !identity.serial()) {
       identity.write(writer);
     }
     SqlNode generation = properties.generation();

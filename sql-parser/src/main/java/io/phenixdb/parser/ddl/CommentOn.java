@@ -12,20 +12,31 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code COMMENT ON object name IS {text | NULL}}. */
+/** {@code COMMENT ON object name [ON table] IS {text | NULL}}. */
 public final class CommentOn extends Statement {
 
   private final SchemaObject object;
   private final SqlIdentifier name;
+  private final @Nullable SqlIdentifier table;
   private final @Nullable SqlNode text;
 
   /** Creates the node. */
   public CommentOn(
-      SqlParserPos position, SchemaObject object, SqlIdentifier name, @Nullable SqlNode text) {
+      SqlParserPos position,
+      SchemaObject object,
+      SqlIdentifier name,
+      @Nullable SqlIdentifier table,
+      @Nullable SqlNode text) {
     super(position);
     this.object = object;
     this.name = name;
+    this.table = table;
     this.text = text;
+  }
+
+  /** Returns the table of a constraint, a trigger or a policy; else null. */
+  public @Nullable SqlIdentifier table() {
+    return table;
   }
 
   /** Returns the kind of object. */
@@ -50,12 +61,13 @@ public final class CommentOn extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, text);
+    return Arrays.asList(name, text, table);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CommentOn(position, object, children.name(0), children.findNode(1));
+    return new CommentOn(
+        position, object, children.name(0), children.findName(2), children.findNode(1));
   }
 
   @Override
@@ -68,6 +80,7 @@ public final class CommentOn extends Statement {
     writer.keyword(title());
     writer.keyword(object.words());
     Texts.write(writer, name);
+    Texts.clause(writer, "ON", table);
     writer.keyword("IS");
     if (text == null) {
       writer.keyword("NULL");

@@ -44,7 +44,8 @@ public final class CreateIndex extends Statement {
       SqlNodeList columns,
       @Nullable SqlNodeList include,
       @Nullable SqlNodeList options,
-      @Nullable SqlNode where) {}
+      @Nullable SqlNode where,
+      boolean nullsNotDistinct) {}
 
   private final Clauses clauses;
 
@@ -99,12 +100,13 @@ public final class CreateIndex extends Statement {
             children.list(3),
             children.findList(4),
             children.findList(5),
-            children.findNode(6)));
+            children.findNode(6),
+            clauses.nullsNotDistinct()));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(clauses.unique(), clauses.ifNotExists());
+    return List.of(clauses.unique(), clauses.ifNotExists(), clauses.nullsNotDistinct());
   }
 
   @Override
@@ -116,6 +118,7 @@ public final class CreateIndex extends Statement {
     clause(writer, "USING", clauses.method());
     Texts.parenthesized(writer, clauses.columns());
     listClause(writer, "INCLUDE", clauses.include());
+    wordsIf(clauses.nullsNotDistinct(), writer, "NULLS NOT DISTINCT");
     listClause(writer, "WITH", clauses.options());
     clause(writer, "WHERE", clauses.where());
   }

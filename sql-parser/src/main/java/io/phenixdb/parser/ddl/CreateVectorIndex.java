@@ -40,7 +40,7 @@ public final class CreateVectorIndex extends Statement {
    * The clauses.
    *
    * @param name the simple name, or null where the database makes one
-   * @param column the vector column, a simple name
+   * @param column the vector column, or an expression
    * @param include simple names of columns that filters inside the search read, or null
    * @param metric the distance, or null where the text leaves it open (Euclidean)
    * @param targetAccuracyPercent the recall to aim at, 1 to 100, or null
@@ -49,7 +49,7 @@ public final class CreateVectorIndex extends Statement {
   public record Clauses(
       @Nullable SqlIdentifier name,
       SqlIdentifier table,
-      SqlIdentifier column,
+      SqlNode column,
       boolean ifNotExists,
       @Nullable SqlNodeList include,
       Method method,
@@ -98,7 +98,7 @@ public final class CreateVectorIndex extends Statement {
         new Clauses(
             children.findName(0),
             children.name(1),
-            children.name(2),
+            children.node(2),
             clauses.ifNotExists(),
             children.findList(3),
             clauses.method(),

@@ -20,17 +20,25 @@ public final class IndexColumn extends SyntaxNode {
   private final SqlNode expression;
   private final @Nullable SqlIdentifier operatorClass;
   private final boolean descending;
+  private final boolean nullsFirst;
 
   /** Creates a column of an index. */
   public IndexColumn(
       SqlParserPos position,
       SqlNode expression,
       @Nullable SqlIdentifier operatorClass,
-      boolean descending) {
+      boolean descending,
+      boolean nullsFirst) {
     super(position);
     this.expression = expression;
     this.operatorClass = operatorClass;
     this.descending = descending;
+    this.nullsFirst = nullsFirst;
+  }
+
+  /** Returns whether NULL comes before all values. */
+  public boolean nullsFirst() {
+    return nullsFirst;
   }
 
   /** Returns a simple name, or an expression. */
@@ -60,12 +68,13 @@ public final class IndexColumn extends SyntaxNode {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new IndexColumn(position, children.node(0), children.findName(1), descending);
+    return new IndexColumn(
+        position, children.node(0), children.findName(1), descending, nullsFirst);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(descending);
+    return List.of(descending, nullsFirst);
   }
 
   @Override
@@ -77,5 +86,6 @@ public final class IndexColumn extends SyntaxNode {
     }
     clause(writer, "", operatorClass);
     wordsIf(descending, writer, "DESC");
+    wordsIf(nullsFirst != descending, writer, nullsFirst ? "NULLS FIRST" : "NULLS LAST");
   }
 }

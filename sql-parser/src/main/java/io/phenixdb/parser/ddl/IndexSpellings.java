@@ -7,8 +7,11 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -75,20 +78,31 @@ public final class IndexSpellings {
     return vectorIndex(index, vectorMethod.orElse(CreateVectorIndex.Method.RPI), metric);
   }
 
+  /** A partial index is one over an expression that is NULL for the other rows. */
+  private static SqlNode indexed(SqlNode vector, @Nullable SqlNode condition) {
+    SqlParserPos position = vector.getParserPosition();
+    return condition == null
+        ? vector
+        : new SqlCase(
+            position,
+            null,
+            SqlNodeList.of(condition),
+            SqlNodeList.of(vector),
+            SqlLiteral.createNull(position));
+  }
+
   private static CreateVectorIndex vectorIndex(
       CreateIndex index, CreateVectorIndex.Method method, Optional<DistanceMetric> metric) {
     CreateIndex.Clauses clauses = index.clauses();
     IndexColumn column = index.columns().getFirst();
     SqlParserPos position = clauses.columns().getParserPosition();
-    if (index.columns().size() != 1 || !(column.expression() instanceof SqlIdentifier name)) {
+    if (index.columns().size() != 1) {
       throw ParseError.unsupported(
           position, "a vector index is over one column", "name one column of type VECTOR");
     }
-    if (clauses.unique() || clauses.where() != null || column.descending()) {
+    if (clauses.unique() || column.descending()) {
       throw ParseError.unsupported(
-          position,
-          "a vector index is neither unique nor partial nor ordered",
-          "leave out UNIQUE, WHERE and DESC");
+          position, "a vector index is neither unique nor ordered", "leave out UNIQUE and DESC");
     }
     SqlIdentifier operatorClass = column.operatorClass();
     if (operatorClass != null && metric.isEmpty()) {
@@ -103,7 +117,7 @@ public final class IndexSpellings {
         new CreateVectorIndex.Clauses(
             clauses.name(),
             clauses.table(),
-            name,
+            indexed(column.expression(), clauses.where()),
             clauses.ifNotExists(),
             clauses.include(),
             method,

@@ -22,6 +22,14 @@ public enum SchemaObject {
   DOMAIN,
   /** A storage tier. */
   TIER,
+  /** A collation. */
+  COLLATION,
+  /** A constraint of a table. */
+  CONSTRAINT,
+  /** A trigger. */
+  TRIGGER,
+  /** A row policy. */
+  POLICY,
   /** A column of a table. */
   COLUMN;
 

@@ -12,7 +12,7 @@ public final class SerialTypes {
   /** What such a column has besides its type. */
   public static final ColumnDefinition.Properties PROPERTIES =
       ColumnDefinition.Properties.NONE
-          .withIdentity(new IdentityColumn(false, SequenceOptions.DEFAULT))
+          .withIdentity(new IdentityColumn(false, SequenceOptions.DEFAULT, true))
           .withNotNull();
 
   private SerialTypes() {}
@@ -30,6 +30,15 @@ public final class SerialTypes {
     }
     return new SqlDataTypeSpec(
         new SqlBasicTypeNameSpec(type, name.getParserPosition()), name.getParserPosition());
+  }
+
+  /** Returns the serial type for an integer type. */
+  static String name(SqlDataTypeSpec integer) {
+    return switch (SqlTypeName.valueOf(integer.getTypeName().getSimple())) {
+      case SMALLINT -> "SMALLSERIAL";
+      case BIGINT -> "BIGSERIAL";
+      default -> "SERIAL";
+    };
   }
 
   private static @Nullable SqlTypeName integer(String word) {

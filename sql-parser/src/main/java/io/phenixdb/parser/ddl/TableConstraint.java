@@ -33,7 +33,9 @@ public final class TableConstraint extends SyntaxNode {
     /** A condition that no row makes false. */
     CHECK("CHECK"),
     /** The columns name a row of another table. */
-    FOREIGN_KEY("FOREIGN KEY");
+    FOREIGN_KEY("FOREIGN KEY"),
+    /** No two rows satisfy all of some operators. */
+    EXCLUDE("EXCLUDE");
 
     private final String words;
 
@@ -71,7 +73,8 @@ public final class TableConstraint extends SyntaxNode {
       SqlIdentifier table,
       @Nullable SqlNodeList columns,
       ReferentialAction onDelete,
-      ReferentialAction onUpdate) {}
+      ReferentialAction onUpdate,
+      boolean matchFull) {}
 
   /**
    * When a constraint is checked.
@@ -93,6 +96,7 @@ public final class TableConstraint extends SyntaxNode {
   private final @Nullable Reference reference;
   private final Timing timing;
   private final @Nullable SqlIdentifier period;
+  private final KeyOptions options;
 
   private TableConstraint(
       SqlParserPos position,
@@ -102,7 +106,8 @@ public final class TableConstraint extends SyntaxNode {
       @Nullable SqlNode condition,
       @Nullable Reference reference,
       Timing timing,
-      @Nullable SqlIdentifier period) {
+      @Nullable SqlIdentifier period,
+      KeyOptions options) {
     super(position);
     this.kind = kind;
     this.name = name;
@@ -111,6 +116,7 @@ public final class TableConstraint extends SyntaxNode {
     this.reference = reference;
     this.timing = timing;
     this.period = period;
+    this.options = options;
   }
 
   /** Creates PRIMARY KEY or UNIQUE over columns. */
@@ -130,14 +136,23 @@ public final class TableConstraint extends SyntaxNode {
       @Nullable SqlIdentifier name,
       SqlNodeList columns,
       @Nullable SqlIdentifier period) {
-    return new TableConstraint(position, kind, name, columns, null, null, Timing.USUAL, period);
+    return new TableConstraint(
+        position, kind, name, columns, null, null, Timing.USUAL, period, KeyOptions.NONE);
   }
 
   /** Creates CHECK. */
   public static TableConstraint check(
       SqlParserPos position, @Nullable SqlIdentifier name, SqlNode condition) {
     return new TableConstraint(
-        position, Kind.CHECK, name, SqlNodeList.EMPTY, condition, null, Timing.USUAL, null);
+        position,
+        Kind.CHECK,
+        name,
+        SqlNodeList.EMPTY,
+        condition,
+        null,
+        Timing.USUAL,
+        null,
+        KeyOptions.NONE);
   }
 
   /** Creates FOREIGN KEY. */
@@ -147,13 +162,45 @@ public final class TableConstraint extends SyntaxNode {
       SqlNodeList columns,
       Reference reference) {
     return new TableConstraint(
-        position, Kind.FOREIGN_KEY, name, columns, null, reference, Timing.USUAL, null);
+        position,
+        Kind.FOREIGN_KEY,
+        name,
+        columns,
+        null,
+        reference,
+        Timing.USUAL,
+        null,
+        KeyOptions.NONE);
   }
 
   /** Returns the constraint with another timing. */
   public TableConstraint with(Timing other) {
     return new TableConstraint(
-        getParserPosition(), kind, name, columns, condition, reference, other, period);
+        getParserPosition(), kind, name, columns, condition, reference, other, period, options);
+  }
+
+  /** Returns the key with other options. */
+  public TableConstraint with(KeyOptions other) {
+    return new TableConstraint(
+        getParserPosition(), kind, name, columns, condition, reference, timing, period, other);
+  }
+
+  /**
+   * Creates EXCLUDE over {@link IndexColumn}s, for all rows or for those that satisfy a condition.
+   */
+  public static TableConstraint exclusion(
+      SqlParserPos position,
+      @Nullable SqlIdentifier name,
+      SqlNodeList elements,
+      @Nullable SqlNode condition,
+      KeyOptions options) {
+    return new TableConstraint(
+        position, Kind.EXCLUDE, name, elements, condition, null, Timing.USUAL, null, options);
+  }
+
+  /** Returns the rarer clauses of a key. */
+  public KeyOptions options() {
+    return options;
   }
 
   /** Returns when it is checked. */
@@ -171,7 +218,9 @@ public final class TableConstraint extends SyntaxNode {
     return name;
   }
 
-  /** Returns the constrained columns as simple names; empty for CHECK. */
+  /**
+   * Returns the constrained columns as simple names, or the elements of EXCLUDE; empty for CHECK.
+   */
   public SqlNodeList columns() {
     return columns;
   }
@@ -181,7 +230,7 @@ public final class TableConstraint extends SyntaxNode {
     return period;
   }
 
-  /** Returns the condition of CHECK, else null. */
+  /** Returns the condition of CHECK or EXCLUDE, else null. */
   public @Nullable SqlNode condition() {
     return condition;
   }
@@ -213,7 +262,11 @@ public final class TableConstraint extends SyntaxNode {
         reference == null
             ? null
             : new Reference(
-                children.name(3), children.findList(4), reference.onDelete(), reference.onUpdate());
+                children.name(3),
+                children.findList(4),
+                reference.onDelete(),
+                reference.onUpdate(),
+                reference.matchFull());
     return new TableConstraint(
         position,
         kind,
@@ -222,21 +275,27 @@ public final class TableConstraint extends SyntaxNode {
         children.findNode(2),
         target,
         timing,
-        children.findName(5));
+        children.findName(5),
+        options);
   }
 
   @Override
   protected List<Object> attributes() {
     return reference == null
-        ? List.of(kind, timing)
-        : List.of(kind, timing, reference.onDelete(), reference.onUpdate());
+        ? List.of(kind, timing, options)
+        : List.of(kind, timing, reference.onDelete(), reference.onUpdate(), reference.matchFull());
   }
 
   @Override
   protected void write(SqlWriter writer) {
     clause(writer, "CONSTRAINT", name);
     writer.keyword(kind.words);
-    if (kind == Kind.CHECK) {
+    Texts.wordsIf(options.nullsNotDistinct(), writer, "NULLS NOT DISTINCT");
+    if (options.index() != null) {
+      clause(writer, "USING INDEX", new SqlIdentifier(options.index(), getParserPosition()));
+    } else if (kind == Kind.EXCLUDE) {
+      writeExclusion(writer);
+    } else if (kind == Kind.CHECK) {
       enclosed(writer, Objects.requireNonNull(condition));
     } else if (period != null) {
       SqlWriter.Frame frame = writer.startList("(", ")");
@@ -252,6 +311,23 @@ public final class TableConstraint extends SyntaxNode {
       writeReference(writer, reference);
     }
     writeTiming(writer);
+  }
+
+  private void writeExclusion(SqlWriter writer) {
+    if (options.method() != null) {
+      clause(writer, "USING", new SqlIdentifier(options.method(), getParserPosition()));
+    }
+    SqlWriter.Frame frame = writer.startList("(", ")");
+    for (int i = 0; i < columns.size(); i++) {
+      writer.sep(",");
+      Texts.write(writer, columns.get(i));
+      writer.keyword("WITH " + options.operators().get(i));
+    }
+    writer.endList(frame);
+    if (condition != null) {
+      writer.keyword("WHERE");
+      enclosed(writer, condition);
+    }
   }
 
   private void writeTiming(SqlWriter writer) {
@@ -270,6 +346,7 @@ public final class TableConstraint extends SyntaxNode {
       writeReference(writer, reference);
     } else {
       writer.keyword(kind.words);
+      Texts.wordsIf(options.nullsNotDistinct(), writer, "NULLS NOT DISTINCT");
       if (condition != null) {
         enclosed(writer, condition);
       }
@@ -280,6 +357,7 @@ public final class TableConstraint extends SyntaxNode {
   private static void writeReference(SqlWriter writer, Reference reference) {
     clause(writer, "REFERENCES", reference.table());
     listClause(writer, "", reference.columns());
+    Texts.wordsIf(reference.matchFull(), writer, "MATCH FULL");
     if (reference.onDelete() != ReferentialAction.NO_ACTION) {
       writer.keyword("ON DELETE " + reference.onDelete().words);
     }

@@ -1,14 +1,16 @@
 package io.phenixdb.parser.dml;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -16,11 +18,12 @@ import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SELECT ... FROM table [WHERE condition] [ORDER BY ...] [LIMIT n] FOR {UPDATE | SHARE}
- * [NOWAIT | SKIP LOCKED]}: a query of one table whose rows are locked.
+ * {@code SELECT ... [ORDER BY ...] [LIMIT n] FOR {UPDATE | SHARE} [OF table, ...] [NOWAIT | SKIP
+ * LOCKED]}: a query whose rows are locked in the tables that they come from.
  */
 public final class RowLock extends SyntaxNode {
 
@@ -48,20 +51,23 @@ public final class RowLock extends SyntaxNode {
   private final SqlNode query;
   private final Mode mode;
 
-  private RowLock(SqlParserPos position, SqlNode query, Mode mode) {
+  private final List<String> aliases;
+
+  private RowLock(SqlParserPos position, SqlNode query, Mode mode, List<String> aliases) {
     super(position);
     this.query = query;
     this.mode = mode;
+    this.aliases = aliases;
   }
 
   /**
-   * Creates the node.
+   * Creates the node. A query without FROM has nothing to lock, and stays as it is.
    *
    * @param names what OF names, or empty
    * @param position of the FOR clause
-   * @throws ParseError 0A000 when the rows are not those of one table
+   * @throws ParseError 0A000 when a row of the result stands for several rows
    */
-  public static RowLock of(
+  public static SqlNode of(
       SqlNode query, Mode mode, List<SqlIdentifier> names, SqlParserPos position) {
     SqlNode body = query instanceof SqlOrderBy ordered ? ordered.query : query;
     if (!(body instanceof SqlSelect select)
@@ -70,22 +76,33 @@ public final class RowLock extends SyntaxNode {
         || select.getHaving() != null
         || select.getQualify() != null
         || !select.getWindowList().isEmpty()
-        || !isTable(select.getFrom())
         || (query instanceof SqlOrderBy ordered && ordered.fetch instanceof SyntaxNode)) {
       throw ParseError.unsupported(
           position,
-          title(mode) + " locks the rows of one table, without DISTINCT and GROUP BY",
+          title(mode) + " is not allowed with DISTINCT, GROUP BY and set operations",
           "select the keys first, or leave it out: a transaction that writes a row changed"
               + " since its snapshot fails with 40001");
     }
-    RowLock lock = new RowLock(query.getParserPosition().plus(position), query, mode);
+    List<String> items = items(select.getFrom()).map(SqlValidatorUtil::alias).toList();
     for (SqlIdentifier name : names) {
-      if (!name.names.getLast().equals(lock.name())) {
+      if (!items.contains(name.names.getLast())) {
         throw ParseError.syntax(
             name.getParserPosition(), name + " is not in FROM", "name the table or its alias");
       }
     }
-    return lock;
+    return items.isEmpty()
+        ? query
+        : new RowLock(
+            query.getParserPosition().plus(position),
+            query,
+            mode,
+            names.stream().map(name -> name.names.getLast()).toList());
+  }
+
+  private static Stream<SqlNode> items(@Nullable SqlNode from) {
+    return from instanceof SqlJoin join
+        ? Stream.concat(items(join.getLeft()), items(join.getRight()))
+        : Stream.ofNullable(from);
   }
 
   /**
@@ -106,7 +123,8 @@ public final class RowLock extends SyntaxNode {
         query.getParserPosition(), before.query, before.orderList, behind.offset, behind.fetch);
   }
 
-  private static boolean isTable(@Nullable SqlNode from) {
+  /** Returns whether an item of FROM is a name, perhaps with an alias. */
+  public static boolean isTable(@Nullable SqlNode from) {
     return from instanceof SqlIdentifier
         || (from instanceof SqlCall call
             && call.getKind() == SqlKind.AS
@@ -119,20 +137,10 @@ public final class RowLock extends SyntaxNode {
     return (SqlSelect) (query instanceof SqlOrderBy ordered ? ordered.query : query);
   }
 
-  /** Returns the table's name, perhaps with its schema. */
-  public SqlIdentifier table() {
-    SqlNode from = requireNonNull(select().getFrom());
-    return from instanceof SqlIdentifier name ? name : ((SqlCall) from).operand(0);
-  }
-
-  /** Returns the alias of the table, or null. */
-  public @Nullable SqlIdentifier alias() {
-    return select().getFrom() instanceof SqlCall call ? call.operand(1) : null;
-  }
-
-  private String name() {
-    SqlIdentifier alias = alias();
-    return (alias == null ? table() : alias).names.getLast();
+  /** Returns whether the rows of an item of FROM are locked. */
+  public boolean locks(SqlNode item) {
+    return aliases.isEmpty()
+        || (SqlValidatorUtil.alias(item) instanceof String alias && aliases.contains(alias));
   }
 
   /** Returns the order in which rows are locked, or an empty list. */
@@ -176,18 +184,22 @@ public final class RowLock extends SyntaxNode {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RowLock(position, children.node(0), mode);
+    return new RowLock(position, children.node(0), mode, aliases);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(mode);
+    return List.of(mode, aliases);
   }
 
   @Override
   protected void write(SqlWriter writer) {
     Texts.write(writer, query);
     writer.keyword(title());
+    if (select().getFrom() instanceof SqlJoin && !aliases.isEmpty()) {
+      writer.keyword("OF");
+      writer.literal(aliases.stream().map(Identifiers::text).collect(Collectors.joining(", ")));
+    }
     switch (mode.waiting) {
       case WAIT -> {}
       case NOWAIT -> writer.keyword("NOWAIT");

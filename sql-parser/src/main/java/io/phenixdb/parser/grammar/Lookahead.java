@@ -199,10 +199,9 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     };
   }
 
-  /** Returns whether an exclusion constraint, not a column of that name, comes next. */
-  boolean exclusionAhead() {
-    int next = kind(1) == CONSTRAINT ? 3 : 1;
-    return kind(next) == EXCLUDE && (kind(next + 1) == USING || kind(next + 1) == LPAREN);
+  /** Returns whether a column named EXCLUDE, not an exclusion constraint, comes next. */
+  boolean excludeColumnAhead() {
+    return kind(1) == EXCLUDE && kind(2) != USING && kind(2) != LPAREN;
   }
 
   /** Returns whether JSON_TABLE with its parenthesis begins here, perhaps behind LATERAL. */
@@ -426,6 +425,17 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
 
   /** Returns whether a list of EXPLAIN's options, not a query in parentheses, begins here. */
   boolean explainOptionsAhead() {
-    return kind(1) == LPAREN && (kind(2) == ANALYZE || kind(2) == VERBOSE || kind(2) == FORMAT);
+    return kind(1) == LPAREN
+        && (kind(2) == ANALYZE || kind(2) == VERBOSE || kind(2) == FORMAT || isExplainDetail(2));
+  }
+
+  /**
+   * Returns whether a token is an option of PostgreSQL's EXPLAIN that selects figures of a plan.
+   */
+  boolean isExplainDetail(int position) {
+    return switch (getToken(position).image.toUpperCase(Locale.ROOT)) {
+      case "COSTS", "BUFFERS", "TIMING", "SUMMARY", "SETTINGS", "WAL" -> true;
+      default -> false;
+    };
   }
 }

@@ -76,6 +76,7 @@ public interface Catalog {
    */
   default List<LookupIndex> lookupIndexesOf(long tableId) {
     List<LookupIndex> found = new ArrayList<>(indexesOf(tableId));
+    found.removeIf(index -> ((IndexDefinition) index).traits().unbuilt());
     for (PropertyGraphDefinition graph : graphs().values()) {
       for (int i = 0; i < graph.edgeTables().size(); i++) {
         if (graph.edgeTables().get(i).tableId() == tableId) {
@@ -160,4 +161,36 @@ public interface Catalog {
 
   /** The rules by which rows move between tiers, of all tables. */
   List<TierPolicy> tierPolicies();
+
+  /** The comments that definitions do not hold themselves. */
+  List<Comment> comments();
+
+  /** The collations that users have defined. */
+  SortedMap<QualifiedName, Collation> collations();
+
+  /** Whether any column has a collation whose order is not that of code points. */
+  boolean hasLinguisticColumns();
+
+  /** Whether a table has an index of any kind, or a key, with a name. */
+  default boolean hasIndex(TableDefinition table, String name) {
+    QualifiedName full = new QualifiedName(table.name().schema(), name);
+    return table.keys().stream().anyMatch(key -> key.name().equals(name))
+        || (index(full) instanceof IndexDefinition index && index.tableId() == table.id())
+        || (vectorIndex(full) instanceof VectorIndexDefinition vectors
+            && vectors.tableId() == table.id())
+        || (textIndex(full) instanceof TextIndexDefinition texts && texts.tableId() == table.id());
+  }
+
+  /** Whether a table has a constraint with a name. A unique index is none. */
+  default boolean hasConstraint(TableDefinition table, String name) {
+    IndexDefinition index = index(new QualifiedName(table.name().schema(), name));
+    return table.foreignKeys().stream().anyMatch(key -> key.name().equals(name))
+        || table.checks().stream().anyMatch(check -> check.name().equals(name))
+        || (index != null && index.tableId() == table.id()
+            ? index.constraint() != null
+            : table.keys().stream().anyMatch(key -> key.name().equals(name)));
+  }
+
+  /** Whether any vector index is over an expression. */
+  boolean hasVectorExpressions();
 }

@@ -95,6 +95,14 @@ public sealed interface CatalogChange {
 
   record DropTierPolicy(long tableId, String name) implements CatalogChange {}
 
+  /** Sets the comment of an object; an empty text removes it. */
+  record PutComment(Comment comment) implements CatalogChange {}
+
+  record CreateCollation(Collation collation) implements CatalogChange {}
+
+  /** Refused with 2BP01 while a column has the collation. */
+  record DropCollation(QualifiedName name) implements CatalogChange {}
+
   record CreateTier(TierDefinition tier) implements CatalogChange {}
 
   /** Replaces the definition of the tier with the same id and name. */

@@ -31,7 +31,9 @@ public record CatalogContents(
     List<FunctionDefinition> functions,
     List<TriggerDefinition> triggers,
     List<TierPolicy> tierPolicies,
-    List<TierDefinition> tiers) {
+    List<TierDefinition> tiers,
+    List<Comment> comments,
+    List<Collation> collations) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -51,5 +53,7 @@ public record CatalogContents(
     triggers = List.copyOf(triggers);
     tierPolicies = List.copyOf(tierPolicies);
     tiers = List.copyOf(tiers);
+    comments = List.copyOf(comments);
+    collations = List.copyOf(collations);
   }
 }

@@ -34,6 +34,8 @@ final class CatalogEditor {
   final List<TierPolicy> tierPolicies = new ArrayList<>();
   final List<TierDefinition> tiers = new ArrayList<>();
 
+  final List<Comment> comments = new ArrayList<>();
+  final SortedMap<QualifiedName, Collation> collations = new TreeMap<>();
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
 
@@ -53,6 +55,8 @@ final class CatalogEditor {
     triggers.putAll(base.triggers);
     tierPolicies.addAll(base.tierPolicies);
     tiers.addAll(base.tiers);
+    comments.addAll(base.comments);
+    collations.putAll(base.collations);
     access = base.access;
     rowPolicies = base.rowPolicies;
   }
@@ -201,6 +205,17 @@ final class CatalogEditor {
         tiers.add(alter.tier());
       }
       case CatalogChange.DropTier drop -> dropTier(drop.name());
+      case CatalogChange.PutComment put -> {
+        comments.removeIf(put.comment()::hasObjectOf);
+        comments.add(put.comment());
+      }
+      case CatalogChange.CreateCollation create -> {
+        requireSchema(create.collation().name());
+        if (collations.putIfAbsent(create.collation().name(), create.collation()) != null) {
+          throw taken(SqlState.DUPLICATE_OBJECT, "collation", create.collation().name());
+        }
+      }
+      case CatalogChange.DropCollation drop -> dropCollation(drop.name());
     }
   }
 
@@ -218,6 +233,18 @@ final class CatalogEditor {
 
   private static List<String> inputTypes(FunctionDefinition function) {
     return function.inputs().stream().map(FunctionDefinition.Parameter::type).toList();
+  }
+
+  private void dropCollation(QualifiedName name) {
+    Collation collation = collations.remove(name);
+    if (collation == null) {
+      throw missing("collation", name);
+    }
+    for (TableDefinition table : tables.values()) {
+      if (table.columns().stream().anyMatch(column -> collation.equals(column.collation()))) {
+        throw needed("collation " + name, "table " + table.name());
+      }
+    }
   }
 
   private void dropTier(String name) {
@@ -239,9 +266,10 @@ final class CatalogEditor {
     access = access.without(SecuredObject.of(kind, id));
   }
 
-  /** What replaces an object keeps its owner and its privileges. */
+  /** What replaces an object keeps its owner, its privileges and its comments. */
   private void inherit(SecuredObject.Kind kind, long from, long to) {
     access = access.moved(SecuredObject.of(kind, from), SecuredObject.of(kind, to));
+    comments.replaceAll(each -> each.ownerId() == from ? each.movedTo(to, each.name()) : each);
   }
 
   private static DatabaseException taken(SqlState state, String kind, Object name) {
@@ -404,7 +432,7 @@ final class CatalogEditor {
     Set<Integer> ordinals = new HashSet<>();
     for (IndexDefinition index : indexes.values()) {
       if (index.tableId() == tableId) {
-        ordinals.addAll(index.columns());
+        ordinals.addAll(index.allColumns());
       }
     }
     for (VectorIndexDefinition index : vectorIndexes.values()) {
@@ -507,7 +535,16 @@ final class CatalogEditor {
       throw needed("schema " + name, "every database");
     }
     for (SortedMap<QualifiedName, ?> objects :
-        List.of(tables, views, sequences, types, graphs, indexes, vectorIndexes, textIndexes)) {
+        List.of(
+            tables,
+            views,
+            sequences,
+            types,
+            graphs,
+            indexes,
+            vectorIndexes,
+            textIndexes,
+            collations)) {
       for (QualifiedName object : objects.keySet()) {
         if (object.schema().equals(name)) {
           throw needed("schema " + name, object.toString());

@@ -39,6 +39,8 @@ public final class CatalogVersion implements Catalog {
   final SortedMap<Long, TriggerDefinition> triggers;
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
+  final List<Comment> comments;
+  final SortedMap<QualifiedName, Collation> collations;
   final AccessControl access;
   final RowPolicies rowPolicies;
 
@@ -54,7 +56,12 @@ public final class CatalogVersion implements Catalog {
   /** The tables whose foreign keys refer to a table, by its id. */
   private final Map<Long, List<TableDefinition>> children = new HashMap<>();
 
+  /** The indexes that stand for constraints, by the id of their table. */
+  private final Map<Long, List<IndexDefinition>> constraintIndexes;
+
   private final boolean defersForeignKeys;
+  private final boolean hasLinguisticColumns;
+  private final boolean hasVectorExpressions;
 
   CatalogVersion(long version, CatalogEditor from) {
     this.version = version;
@@ -119,6 +126,20 @@ public final class CatalogVersion implements Catalog {
     }
     children.replaceAll((id, referring) -> List.copyOf(referring));
     this.defersForeignKeys = defers;
+    this.constraintIndexes =
+        indexes.values().stream()
+            .filter(index -> index.constraint() != null)
+            .collect(
+                Collectors.groupingBy(IndexDefinition::tableId, Collectors.toUnmodifiableList()));
+    this.collations = Collections.unmodifiableSortedMap(from.collations);
+    this.hasLinguisticColumns =
+        tables.values().stream().anyMatch(TableDefinition::hasLinguisticColumns);
+    this.hasVectorExpressions =
+        vectorIndexes.values().stream()
+            .anyMatch(index ->
+                byId.get(index.tableId()) instanceof TableDefinition table
+                    && table.columns().get(index.column()).isHidden());
+    this.comments = Comment.ofExisting(from.comments, this);
   }
 
   /** The catalog of a new database: the default schema alone. */
@@ -147,6 +168,8 @@ public final class CatalogVersion implements Catalog {
     contents.triggers().forEach(trigger -> editor.triggers.put(trigger.id(), trigger));
     editor.tierPolicies.addAll(contents.tierPolicies());
     editor.tiers.addAll(contents.tiers());
+    editor.comments.addAll(contents.comments());
+    contents.collations().forEach(collation -> editor.collations.put(collation.name(), collation));
     editor.access = new AccessControl(contents.roles(), contents.grants(), contents.owners());
     editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
     return new CatalogVersion(contents.version(), editor);
@@ -183,7 +206,9 @@ public final class CatalogVersion implements Catalog {
         functionsByName,
         List.copyOf(triggers.values()),
         tierPolicies,
-        tiers);
+        tiers,
+        comments,
+        List.copyOf(collations.values()));
   }
 
   /**
@@ -402,5 +427,37 @@ public final class CatalogVersion implements Catalog {
     CatalogEditor editor = new CatalogEditor(this);
     changes.forEach(editor::apply);
     return new CatalogVersion(-1, editor);
+  }
+
+  @Override
+  public List<Comment> comments() {
+    return comments;
+  }
+
+  @Override
+  public SortedMap<QualifiedName, Collation> collations() {
+    return collations;
+  }
+
+  @Override
+  public boolean hasLinguisticColumns() {
+    return hasLinguisticColumns;
+  }
+
+  /** Whether any index stands for a constraint. */
+  public boolean hasConstraintIndexes() {
+    return !constraintIndexes.isEmpty();
+  }
+
+  /** The indexes of a table that stand for constraints. */
+  public List<IndexDefinition> constraintIndexesOf(long tableId) {
+    return constraintIndexes.isEmpty()
+        ? List.of()
+        : constraintIndexes.getOrDefault(tableId, List.of());
+  }
+
+  @Override
+  public boolean hasVectorExpressions() {
+    return hasVectorExpressions;
   }
 }

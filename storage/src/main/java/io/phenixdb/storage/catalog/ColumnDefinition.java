@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param domainId id of the domain that the column or its elements are of, or 0
  * @param initial what rows hold that are older than the column, as {@code codec.InitialValue}
  *     writes it; null for NULL
+ * @param collation the order of its texts, or null for the default
  */
 public record ColumnDefinition(
     int id,
@@ -28,7 +29,8 @@ public record ColumnDefinition(
     @Nullable String comment,
     @Nullable String generationSql,
     long domainId,
-    @Nullable String initial) {
+    @Nullable String initial,
+    @Nullable Collation collation) {
 
   /** What the names of columns that keep an expression for indexes begin with. */
   public static final String INDEX_EXPRESSION = "$expression_";
@@ -49,7 +51,7 @@ public record ColumnDefinition(
       IdentityKind identity,
       long sequenceId,
       @Nullable String comment) {
-    this(id, name, type, nullable, defaultSql, identity, sequenceId, comment, null, 0, null);
+    this(id, name, type, nullable, defaultSql, identity, sequenceId, comment, null, 0, null, null);
   }
 
   /** A column that older rows hold NULL in. */
@@ -75,6 +77,7 @@ public record ColumnDefinition(
         comment,
         generationSql,
         domainId,
+        null,
         null);
   }
 
@@ -91,7 +94,8 @@ public record ColumnDefinition(
         comment,
         generationSql,
         domainId,
-        value);
+        value,
+        collation);
   }
 
   /** The column with another text of what it is generated from. */
@@ -107,7 +111,8 @@ public record ColumnDefinition(
         comment,
         sql,
         domainId,
-        initial);
+        initial,
+        collation);
   }
 
   /** The column as one of a domain, or of none for 0. */
@@ -123,7 +128,8 @@ public record ColumnDefinition(
         comment,
         generationSql,
         other,
-        initial);
+        initial,
+        collation);
   }
 
   /** Whether it, its elements or any of its fields are of a domain. */
@@ -149,7 +155,25 @@ public record ColumnDefinition(
         comment,
         generationSql,
         domainId,
-        initial);
+        initial,
+        collation);
+  }
+
+  /** The column with another collation, or with the default one. */
+  public ColumnDefinition withCollation(@Nullable Collation other) {
+    return new ColumnDefinition(
+        id,
+        name,
+        type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        comment,
+        generationSql,
+        domainId,
+        initial,
+        other);
   }
 
   /**

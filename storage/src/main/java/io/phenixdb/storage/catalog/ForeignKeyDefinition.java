@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param deferred whether it is checked when the transaction ends, not each statement
  * @param deferrable whether SET CONSTRAINTS may defer it; true where it is deferred
  * @param notValid whether rows that are older than it were not checked
+ * @param matchFull whether the columns must be all NULL or all have values
  */
 public record ForeignKeyDefinition(
     String name,
@@ -25,7 +26,8 @@ public record ForeignKeyDefinition(
     @Nullable ReferentialAction onUpdate,
     boolean deferred,
     boolean deferrable,
-    boolean notValid) {
+    boolean notValid,
+    boolean matchFull) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
@@ -39,7 +41,17 @@ public record ForeignKeyDefinition(
       long referencedTableId,
       List<Integer> referencedColumns,
       ReferentialAction onDelete) {
-    this(name, columns, referencedTableId, referencedColumns, onDelete, null, false, false, false);
+    this(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        null,
+        false,
+        false,
+        false,
+        false);
   }
 
   /** The same over columns at other places. */
@@ -53,7 +65,8 @@ public record ForeignKeyDefinition(
         onUpdate,
         deferred,
         deferrable,
-        notValid);
+        notValid,
+        matchFull);
   }
 
   /** The same under another name. */
@@ -67,7 +80,8 @@ public record ForeignKeyDefinition(
         onUpdate,
         deferred,
         deferrable,
-        notValid);
+        notValid,
+        matchFull);
   }
 
   /** The same, checked at another time. */
@@ -81,7 +95,8 @@ public record ForeignKeyDefinition(
         onUpdate,
         isDeferred,
         isDeferrable,
-        notValid);
+        notValid,
+        matchFull);
   }
 
   /** The same for all rows. */
@@ -95,7 +110,8 @@ public record ForeignKeyDefinition(
         onUpdate,
         deferred,
         deferrable,
-        false);
+        false,
+        matchFull);
   }
 
   /** What happens to referencing rows. */

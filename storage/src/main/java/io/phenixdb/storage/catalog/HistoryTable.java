@@ -56,6 +56,7 @@ public final class HistoryTable {
         null,
         null,
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 }

@@ -4,5 +4,19 @@ package io.phenixdb.storage.catalog;
 public enum IdentityKind {
   NONE,
   ALWAYS,
-  BY_DEFAULT
+  BY_DEFAULT,
+  /**
+   * As BY_DEFAULT, but PostgreSQL's clients see a default that calls nextval, and can change it.
+   */
+  SERIAL;
+
+  /** Whether the column was declared with GENERATED. */
+  public boolean isDeclared() {
+    return this == ALWAYS || this == BY_DEFAULT;
+  }
+
+  /** What follows GENERATED. */
+  public String words() {
+    return this == ALWAYS ? "ALWAYS" : "BY DEFAULT";
+  }
 }

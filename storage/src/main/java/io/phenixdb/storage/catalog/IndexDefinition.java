@@ -1,6 +1,8 @@
 package io.phenixdb.storage.catalog;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +11,48 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns ordinals in the table; those of hidden columns for expressions, and last that of
  *     the condition of a partial index
+ * @param options null for {@link IndexClauses#DEFAULT}; see {@link #traits}
+ * @param constraint the exclusion constraint or deferrable key that it stands for, or null
  */
 public record IndexDefinition(
-    long id, QualifiedName name, long tableId, List<Integer> columns, boolean unique)
+    long id,
+    QualifiedName name,
+    long tableId,
+    List<Integer> columns,
+    boolean unique,
+    @Nullable IndexClauses options,
+    @Nullable IndexConstraint constraint)
     implements LookupIndex {
   public IndexDefinition {
     columns = List.copyOf(columns);
+    options = IndexClauses.DEFAULT.equals(options) ? null : options;
+  }
+
+  /** An index without options. */
+  public IndexDefinition(
+      long id, QualifiedName name, long tableId, List<Integer> columns, boolean unique) {
+    this(id, name, tableId, columns, unique, null, null);
+  }
+
+  /** Whether it stands for a deferrable primary key. */
+  public boolean isPrimaryKey() {
+    return constraint != null && constraint.kind() == IndexConstraint.Kind.PRIMARY_KEY;
+  }
+
+  /** Whether it is unique with NULLS NOT DISTINCT. */
+  public boolean hasEqualNulls(TableDefinition table) {
+    return table.uniqueKeys().stream()
+        .anyMatch(key -> key.nullsNotDistinct() && key.name().equals(name.name()));
+  }
+
+  /** Its options. */
+  public IndexClauses traits() {
+    return options == null ? IndexClauses.DEFAULT : options;
+  }
+
+  /** The ordinals of its columns, and of those that it includes. */
+  public List<Integer> allColumns() {
+    return Stream.concat(columns.stream(), traits().included().stream()).toList();
   }
 
   @Override
@@ -58,6 +96,19 @@ public record IndexDefinition(
 
   /** The same as another object, which is built anew. */
   public IndexDefinition renewed(long newId, QualifiedName newName) {
-    return new IndexDefinition(newId, newName, tableId, columns, unique);
+    return moved(newId, newName, tableId, ordinals -> ordinals);
+  }
+
+  /** The same as another object, over columns at other places of a table. */
+  public IndexDefinition moved(
+      long newId, QualifiedName newName, long newTableId, UnaryOperator<List<Integer>> ordinals) {
+    return new IndexDefinition(
+        newId,
+        newName,
+        newTableId,
+        ordinals.apply(columns),
+        unique,
+        traits().withIncluded(ordinals.apply(traits().included())),
+        constraint);
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.type.TypeKind;
+
 /**
  * A sequence generator; also the source of identity columns. Values are handed out outside of
  * transactions: a rollback leaves a gap.
@@ -19,5 +21,14 @@ public record SequenceDefinition(
   public SequenceDefinition named(QualifiedName other) {
     return new SequenceDefinition(
         id, other, start, increment, minValue, maxValue, cycle, ownerTableId);
+  }
+
+  /** The smallest integer type that has one of the bounds at its end. */
+  public TypeKind kind() {
+    return minValue == Short.MIN_VALUE || maxValue == Short.MAX_VALUE
+        ? TypeKind.SMALLINT
+        : minValue == Integer.MIN_VALUE || maxValue == Integer.MAX_VALUE
+            ? TypeKind.INTEGER
+            : TypeKind.BIGINT;
   }
 }

@@ -190,4 +190,19 @@ public record TableDefinition(
     keys.addAll(uniqueKeys);
     return keys;
   }
+
+  /** The keys that users have declared: those of {@link #keys} that are no companions. */
+  public List<KeyDefinition> declaredKeys() {
+    return keys().stream().filter(key -> !key.companion()).toList();
+  }
+
+  /** Whether any column has a collation whose order is not that of code points. */
+  public boolean hasLinguisticColumns() {
+    for (ColumnDefinition column : columns) {
+      if (column.collation() != null && column.collation().isLinguistic()) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

@@ -70,6 +70,11 @@ public record TypeDefinition(
     return id != typeId && (baseId == typeId || type.uses(typeId));
   }
 
+  /** The same with another comment, or none. */
+  public TypeDefinition withComment(@Nullable String other) {
+    return new TypeDefinition(id, name, type, nullable, defaultSql, checks, other, baseId);
+  }
+
   /** Whether it is a domain. */
   public boolean isDomain() {
     return type.definedId() != id;

@@ -8,6 +8,8 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -118,7 +120,8 @@ public final class ManifestFile {
         || catalog.tables().stream().anyMatch(table -> table.lineage() != null)
         || catalog.tables().stream()
             .anyMatch(table -> table.partitioning() != null && !table.partitioning().isPlain())
-        || hasIndexOverArray(catalog)) {
+        || hasIndexOverArray(catalog)
+        || hasAnnotation(catalog)) {
       return FORMAT_VERSION;
     }
     if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
@@ -200,9 +203,31 @@ public final class ManifestFile {
                         column.domainId() == type.id() && type.dimensionsAbove(column.type()) > 0));
   }
 
+  /** Whether there is a comment, a collation, a SERIAL column, or an option of a key or index. */
+  private static boolean hasAnnotation(CatalogContents catalog) {
+    return catalog.vectorIndexes().stream()
+            .anyMatch(index ->
+                catalog.tables().stream()
+                    .anyMatch(table ->
+                        table.id() == index.tableId()
+                            && table.columns().get(index.column()).isHidden()))
+        || !catalog.comments().isEmpty()
+        || !catalog.collations().isEmpty()
+        || catalog.indexes().stream()
+            .anyMatch(index -> index.options() != null || index.constraint() != null)
+        || catalog.tables().stream()
+            .flatMap(table -> table.keys().stream())
+            .anyMatch(KeyDefinition::nullsNotDistinct)
+        || catalog.tables().stream()
+            .flatMap(table -> table.columns().stream())
+            .anyMatch(
+                column -> column.collation() != null || column.identity() == IdentityKind.SERIAL);
+  }
+
   private static boolean hasConstraintMode(CatalogContents catalog) {
     return foreignKeys(catalog)
-            .anyMatch(key -> key.notValid() || key.deferrable() != key.deferred())
+            .anyMatch(
+                key -> key.notValid() || key.matchFull() || key.deferrable() != key.deferred())
         || catalog.tables().stream()
             .flatMap(table -> table.checks().stream())
             .anyMatch(CheckDefinition::notValid);

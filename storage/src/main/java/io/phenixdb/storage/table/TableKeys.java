@@ -1,6 +1,7 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -121,11 +122,17 @@ public final class TableKeys {
     for (KeyDefinition key : table.keys()) {
       required.put(key.columns(), new Needed(new IndexColumns(table, key.columns()), true));
     }
-    for (IndexDefinition index : definitions) {
-      required.putIfAbsent(
-          index.columns(), new Needed(new IndexColumns(table, index.columns()), false));
-    }
     List<List<Integer>> checked = new ArrayList<>();
+    for (IndexDefinition index : definitions) {
+      if (!index.traits().unbuilt()) {
+        required.putIfAbsent(
+            index.columns(), new Needed(new IndexColumns(table, index.columns()), false));
+      }
+      if (index.constraint() instanceof IndexConstraint constraint) {
+        checked.add(constraint.columns(index, IndexConstraint.Operator.EQUAL));
+      }
+    }
+    checked.removeIf(List::isEmpty);
     table.foreignKeys().forEach(key -> checked.add(key.columns()));
     ValidTime validTime = table.validTime();
     if (validTime != null) {

@@ -55,6 +55,12 @@ final class CatalogChecks {
       case CatalogChange.DropTable ignored -> {}
       case CatalogChange.CreateView ignored -> {}
       case CatalogChange.DropView ignored -> {}
+      case CatalogChange.CreateIndex create when create.index().constraint() != null ->
+          Exclusions.checkAll(
+              transaction,
+              Objects.requireNonNull(after.table(create.index().tableId())),
+              create.index());
+      case CatalogChange.CreateIndex create when create.index().traits().unbuilt() -> {}
       case CatalogChange.CreateIndex create -> {
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         checkKeyColumns(table, create.index().columns());
@@ -85,6 +91,9 @@ final class CatalogChecks {
       case CatalogChange.CreateTier ignored -> {}
       case CatalogChange.AlterTier ignored -> {}
       case CatalogChange.DropTier ignored -> {}
+      case CatalogChange.PutComment ignored -> {}
+      case CatalogChange.CreateCollation ignored -> {}
+      case CatalogChange.DropCollation ignored -> {}
     }
   }
 
@@ -200,7 +209,7 @@ final class CatalogChecks {
           ColumnVector[] columns = TransactionReader.columns(batch);
           ColumnVector[] ordered = reference.inParentOrder(columns);
           for (int row = 0; row < batch.size(); row++) {
-            if (!ForeignKeys.anyNull(columns, row) && parent.find(probe, ordered, row) == 0) {
+            if (reference.needsParent(columns, row) && parent.find(probe, ordered, row) == 0) {
               throw reference.missing(columns, row);
             }
           }

@@ -87,6 +87,12 @@ final class CommitValidator {
       if (base != null && !base.equals(latest.table(own.tableId()))) {
         throw conflict("the definition of table " + base.name());
       }
+      if (!writes
+          .base()
+          .constraintIndexesOf(table.id())
+          .equals(latest.constraintIndexesOf(table.id()))) {
+        throw conflict("the constraints of table " + table.name());
+      }
       if (!FollowerRules.wereKnown(own, latest)) {
         throw conflict("the continuous aggregates of table " + table.name());
       }
@@ -98,6 +104,7 @@ final class CommitValidator {
         if (PeriodKeys.areOn(table)) {
           PeriodKeys.validate(state, own, table);
         }
+        Exclusions.validate(state, transaction, own, table);
       }
       if (transaction.enforcesForeignKeys()) {
         checkReferences(own, table, transaction);
@@ -137,7 +144,7 @@ final class CommitValidator {
       if (table == null) {
         continue;
       }
-      if (PeriodKeys.areOn(table)) {
+      if (PeriodKeys.areOn(table) || !writes.catalog().constraintIndexesOf(table.id()).isEmpty()) {
         concerned.add(own.tableId());
       }
       for (ForeignKeyDefinition key : table.foreignKeys()) {
@@ -171,6 +178,11 @@ final class CommitValidator {
             && (!base.equals(latest.table(base.id())) || contended(base.id(), transaction))) {
           throw conflict("table " + base.name());
         }
+      }
+      if (change instanceof CatalogChange.CreateIndex create
+          && create.index().constraint() != null
+          && contended(create.index().tableId(), transaction)) {
+        throw conflict("the rows of constraint " + create.index().name());
       }
       replayed = replayed.apply(change, 0);
     }

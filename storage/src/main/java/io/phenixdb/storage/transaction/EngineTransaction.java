@@ -155,6 +155,7 @@ final class EngineTransaction implements Transaction, RowSource {
     if (foreignKeys) {
       new ForeignKeys(this).completeImmediate();
     }
+    Exclusions.completeStatement(this, 0);
   }
 
   RowRules rowRules() {
@@ -530,6 +531,7 @@ final class EngineTransaction implements Transaction, RowSource {
       new ForeignKeys(this).complete(position);
     }
     PeriodKeys.complete(this, position);
+    Exclusions.completeStatement(this, position);
   }
 
   @Override
@@ -548,6 +550,7 @@ final class EngineTransaction implements Transaction, RowSource {
       if (foreignKeys) {
         new ForeignKeys(this).completeTransaction();
       }
+      Exclusions.completeTransaction(this);
       return system.sequencer().commit(this, wait);
     } finally {
       end();

@@ -18,6 +18,7 @@ import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -79,6 +80,24 @@ final class ForeignKeys {
                   + key.name()
                   + ")")
           .about(subject());
+    }
+
+    /** Whether a row must have a parent; 23503 where MATCH FULL finds only some columns NULL. */
+    boolean needsParent(ColumnVector[] columns, int row) {
+      boolean anyNull = anyNull(columns, row);
+      if (anyNull
+          && key.matchFull()
+          && Arrays.stream(columns).anyMatch(column -> !column.isNull(row))) {
+        throw new DatabaseException(
+                SqlState.FOREIGN_KEY_VIOLATION,
+                "MATCH FULL does not allow a mix of NULL and other values (foreign key "
+                    + key.name()
+                    + " of "
+                    + child.name()
+                    + ")")
+            .about(subject());
+      }
+      return !anyNull;
     }
 
     private ErrorSubject subject() {
@@ -349,7 +368,7 @@ final class ForeignKeys {
     TransactionReader parent = transaction.reader(reference.parent());
     KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
     for (int row = 0; row < count; row++) {
-      if (!anyNull(columns, row) && parent.find(probe, parentOrder, row) == 0) {
+      if (reference.needsParent(columns, row) && parent.find(probe, parentOrder, row) == 0) {
         throw reference.missing(columns, row);
       }
     }

@@ -274,7 +274,16 @@ class ManifestFormatTest {
             List.of(),
             List.of(
                 new ForeignKeyDefinition(
-                    "f", List.of(0), 1, List.of(0), onDelete, onUpdate, false, false, false)),
+                    "f",
+                    List.of(0),
+                    1,
+                    List.of(0),
+                    onDelete,
+                    onUpdate,
+                    false,
+                    false,
+                    false,
+                    false)),
             List.of(),
             null,
             null);

@@ -153,7 +153,7 @@ public enum ContribFunction implements ComputedFunction {
             Trigrams.of(args.string(1 - word, row)), wholeWords, args.context()::checkCancelled);
   }
 
-  private static double threshold(Arguments args, String kind, double unset) {
+  static double threshold(Arguments args, String kind, double unset) {
     String text;
     try {
       text = args.context().setting("pg_trgm." + kind + "similarity_threshold");

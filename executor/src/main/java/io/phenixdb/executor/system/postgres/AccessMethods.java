@@ -6,11 +6,36 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Kinds of tables and indexes, and how the latter compare values, with their OIDs. Stateless. */
 final class AccessMethods {
   private static final long BTREE = 403;
-  private static final long GIN = 2742;
+  private static final Map<String, Long> STANDARD =
+      new TreeMap<>(
+          Map.of(
+              "btree", BTREE, "hash", 405L, "gist", 783L, "gin", 2742L, "brin", 3580L, "spgist",
+              4000L, "bloom", 16_100L));
+
+  /** Operator classes that are not the default of their type. */
+  private static final Map<String, PostgresType> RARER_CLASSES =
+      new TreeMap<>(
+          Map.of(
+              "text_pattern_ops",
+              PostgresType.TEXT,
+              "varchar_ops",
+              PostgresType.TEXT,
+              "varchar_pattern_ops",
+              PostgresType.TEXT,
+              "bpchar_pattern_ops",
+              PostgresType.BPCHAR,
+              "jsonb_path_ops",
+              PostgresType.JSONB,
+              "gin_trgm_ops",
+              PostgresType.TEXT,
+              "gist_trgm_ops",
+              PostgresType.TEXT));
+
   private static final long FIRST_OF_VECTORS = 16_101;
 
   /** Operator classes by name, each with its type. */
@@ -33,6 +58,7 @@ final class AccessMethods {
     }
     CLASSES.put("bit_hamming_ops", PostgresType.BIT);
     CLASSES.put("bit_jaccard_ops", PostgresType.BIT);
+    CLASSES.putAll(RARER_CLASSES);
     CLASSES.put("enum_ops", PostgresType.UNKNOWN);
     CLASSES.put("array_ops", PostgresType.UNKNOWN);
   }
@@ -46,16 +72,14 @@ final class AccessMethods {
   /** The method of an index. */
   static long oid(TableIndex index) {
     VectorIndexDefinition vector = index.vector();
-    if (index.inverted()) {
-      return GIN;
-    }
-    return vector == null ? BTREE : oid(vector.method());
+    return vector == null
+        ? STANDARD.getOrDefault(DefinitionTexts.method(index), BTREE)
+        : oid(vector.method());
   }
 
   static void methods(CatalogRows rows) {
     rows.add("oid", 2, "amname", "heap", "amtype", 't');
-    rows.add("oid", BTREE, "amname", "btree", "amtype", 'i');
-    rows.add("oid", GIN, "amname", "gin", "amtype", 'i');
+    STANDARD.forEach((name, oid) -> rows.add("oid", oid, "amname", name, "amtype", 'i'));
     for (VectorIndexDefinition.Method method : VectorIndexDefinition.Method.values()) {
       rows.add("oid", oid(method), "amname", method.name().toLowerCase(Locale.ROOT), "amtype", 'i');
     }
@@ -78,7 +102,7 @@ final class AccessMethods {
           "opcintype",
           type == PostgresType.UNKNOWN ? 0 : type.oid(),
           "opcdefault",
-          !vector || name.endsWith("_l2_ops"));
+          vector ? name.endsWith("_l2_ops") : !RARER_CLASSES.containsKey(name));
     });
   }
 
@@ -90,6 +114,10 @@ final class AccessMethods {
   static long operatorClass(TableIndex index, int key) {
     if (index.vector() != null) {
       return classOid(DefinitionTexts.operatorClass(index));
+    }
+    if (index.options().key(key).operatorClass() instanceof String written
+        && CLASSES.containsKey(written)) {
+      return classOid(written);
     }
     PostgresType type = PostgresType.of(index.keys().get(key).type());
     return classOid(

@@ -1,10 +1,13 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param expression its default, or what a generated column holds, in SQL; or null
  * @param identity a for ALWAYS, d for BY DEFAULT, else empty
  * @param generated s for a generated column, else empty
+ * @param collation the one that it declares, or null
  */
 record Attribute(
     int number,
@@ -34,7 +38,8 @@ record Attribute(
     @Nullable String expression,
     String identity,
     String generated,
-    @Nullable String comment) {
+    @Nullable String comment,
+    @Nullable Collation collation) {
 
   /** A column of a view or system table. */
   static Attribute plain(int number, String name, long typeOid, DataType type) {
@@ -49,6 +54,7 @@ record Attribute(
         null,
         "",
         "",
+        null,
         null);
   }
 
@@ -83,14 +89,19 @@ record Attribute(
         length(column.type()),
         column.type().component() == null ? 0 : 1,
         !column.nullable(),
-        column.isGenerated() ? column.generationSql() : defaultValue(column),
+        column.isGenerated() ? column.generationSql() : defaultValue(column, catalog),
         identity(column.identity()),
         column.isGenerated() ? "s" : "",
-        column.comment());
+        column.comment(),
+        column.collation());
   }
 
   /** A default: PostgreSQL says of a text in quotes what it is. */
-  static @Nullable String defaultValue(ColumnDefinition column) {
+  static @Nullable String defaultValue(ColumnDefinition column, Catalog catalog) {
+    if (column.identity() == IdentityKind.SERIAL
+        && catalog.sequence(column.sequenceId()) instanceof SequenceDefinition sequence) {
+      return "nextval(" + ObjectText.literal(ObjectText.name(sequence.name())) + ")";
+    }
     String sql = column.defaultSql();
     DataType own = column.type();
     String type =
@@ -111,7 +122,7 @@ record Attribute(
 
   private static String identity(IdentityKind kind) {
     return switch (kind) {
-      case NONE -> "";
+      case NONE, SERIAL -> "";
       case ALWAYS -> "a";
       case BY_DEFAULT -> "d";
     };

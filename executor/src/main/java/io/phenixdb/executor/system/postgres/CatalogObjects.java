@@ -25,6 +25,7 @@ final class CatalogObjects {
 
   private final Catalog catalog;
   private final Principals principals;
+  private final Descriptions descriptions;
   private final Map<String, Long> schemas = new LinkedHashMap<>();
   private final Map<Long, Relation> relations = new LinkedHashMap<>();
   private final List<Relation> listed = new ArrayList<>();
@@ -58,6 +59,11 @@ final class CatalogObjects {
     for (TableConstraint constraint : new ConstraintReader(catalog, indexes.values()).read()) {
       constraints.put(constraint.oid(), constraint);
     }
+    this.descriptions = new Descriptions(this);
+  }
+
+  Descriptions descriptions() {
+    return descriptions;
   }
 
   private void readSchemas() {

@@ -1,11 +1,13 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.postgres.ObjectNaming;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The defaults of columns as information_schema shows them to PostgreSQL's clients. Stateless. */
@@ -33,13 +35,18 @@ public final class ColumnDefaults {
 
     @Override
     public String relation(String text) {
-      return text;
+      List<String> names = Identifiers.folded(text);
+      return names.size() == 2
+          ? parts(new QualifiedName(names.getFirst(), names.getLast())).stream()
+              .map(this::quoted)
+              .collect(Collectors.joining("."))
+          : text;
     }
   }
 
   /** The default of a column in PostgreSQL's words, or null. */
-  public static @Nullable String text(ColumnDefinition column) {
-    String sql = Attribute.defaultValue(column);
+  public static @Nullable String text(ColumnDefinition column, Catalog catalog) {
+    String sql = Attribute.defaultValue(column, catalog);
     return sql == null ? null : PostgresText.expression(sql, new Written());
   }
 }

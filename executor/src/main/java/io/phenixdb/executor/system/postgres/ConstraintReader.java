@@ -26,7 +26,7 @@ final class ConstraintReader {
   ConstraintReader(Catalog catalog, Collection<TableIndex> indexes) {
     this.catalog = catalog;
     for (TableIndex index : indexes) {
-      if (index.unique()) {
+      if (index.unique() || index.constraint() != null) {
         keys.computeIfAbsent(index.table().id(), id -> new ArrayList<>()).add(index);
       }
     }
@@ -34,7 +34,8 @@ final class ConstraintReader {
 
   List<TableConstraint> read() {
     for (TableDefinition table : catalog.tables().values()) {
-      table.keys().forEach(key -> key(table, key));
+      table.declaredKeys().forEach(key -> key(table, key));
+      keys.getOrDefault(table.id(), List.of()).forEach(this::ofIndex);
       table.foreignKeys().forEach(key -> foreignKey(table, key));
       table.checks().forEach(check -> check(table, check));
     }
@@ -52,8 +53,25 @@ final class ConstraintReader {
     if (!ofIndex) {
       char kind =
           key.equals(table.primaryKey()) ? TableConstraint.PRIMARY_KEY : TableConstraint.UNIQUE;
-      TableIndex index = index(table, key.columns());
+      TableIndex index =
+          keys.getOrDefault(table.id(), List.of()).stream()
+              .filter(each -> each.name().name().equals(key.name()))
+              .findFirst()
+              .orElseThrow();
       add(table, key.name(), kind, key.columns(), index, null, null);
+    }
+  }
+
+  private void ofIndex(TableIndex index) {
+    if (index.constraint() != null) {
+      char kind =
+          switch (index.constraint().kind()) {
+            case PRIMARY_KEY -> TableConstraint.PRIMARY_KEY;
+            case UNIQUE -> TableConstraint.UNIQUE;
+            case EXCLUDE -> TableConstraint.EXCLUSION;
+          };
+      List<Integer> columns = index.keys().stream().map(index.table().columns()::indexOf).toList();
+      add(index.table(), index.name().name(), kind, columns, index, null, null);
     }
   }
 
@@ -110,7 +128,7 @@ final class ConstraintReader {
   private @Nullable TableIndex index(TableDefinition table, List<Integer> columns) {
     var wanted = new HashSet<>(columns.stream().map(table.columns()::get).toList());
     for (TableIndex index : keys.getOrDefault(table.id(), List.of())) {
-      if (new HashSet<>(index.keys()).equals(wanted)) {
+      if (index.constraint() == null && new HashSet<>(index.keys()).equals(wanted)) {
         return index;
       }
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -10,7 +11,6 @@ import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -36,27 +36,55 @@ final class ConstraintRows {
               .collect(Collectors.joining(", "));
       List<Long> classes = new ArrayList<>();
       List<Long> collations = new ArrayList<>();
+      List<Integer> orders = new ArrayList<>();
       for (int i = 0; i < index.keys().size(); i++) {
         classes.add(AccessMethods.operatorClass(index, i));
-        collations.add(index.keys().get(i).type().isCharacter() ? TypeRows.DEFAULT_COLLATION : 0);
+        ColumnDefinition key = index.keys().get(i);
+        collations.add(
+            key.collation() != null
+                ? BuiltInCollations.oid(key.collation())
+                : key.type().isCharacter() ? TypeRows.DEFAULT_COLLATION : 0);
+        orders.add(
+            (index.options().key(i).descending() ? 1 : 0)
+                | (index.options().key(i).nullsFirst() ? 2 : 0));
       }
       rows.add(
-          "indexrelid", index.oid(),
-          "indrelid", table.oid(),
-          "indnatts", all.size(),
-          "indnkeyatts", index.keys().size(),
-          "indisunique", index.unique(),
-          "indisprimary", index.primary(),
-          "indimmediate", true,
-          "indisvalid", true,
-          "indisready", true,
-          "indislive", true,
-          "indkey", all.stream().map(column -> table.numberOf(column.name())).toList(),
-          "indcollation", collations,
-          "indclass", classes,
-          "indoption", Collections.nCopies(index.keys().size(), 0),
-          "indexprs", expressions.isEmpty() ? null : expressions,
-          "indpred", index.condition());
+          "indexrelid",
+          index.oid(),
+          "indrelid",
+          table.oid(),
+          "indnatts",
+          all.size(),
+          "indnkeyatts",
+          index.keys().size(),
+          "indisunique",
+          index.unique(),
+          "indisprimary",
+          index.primary(),
+          "indnullsnotdistinct",
+          index.nullsNotDistinct(),
+          "indisexclusion",
+          index.constraint() != null && !index.unique(),
+          "indimmediate",
+          index.constraint() == null || !index.constraint().deferrable(),
+          "indisvalid",
+          true,
+          "indisready",
+          true,
+          "indislive",
+          true,
+          "indkey",
+          all.stream().map(column -> table.numberOf(column.name())).toList(),
+          "indcollation",
+          collations,
+          "indclass",
+          classes,
+          "indoption",
+          orders,
+          "indexprs",
+          expressions.isEmpty() ? null : expressions,
+          "indpred",
+          index.condition());
     }
   }
 
@@ -80,9 +108,9 @@ final class ConstraintRows {
           "contype",
           constraint.kind(),
           "condeferrable",
-          foreign != null && foreign.deferrable(),
+          constraint.isDeferrable(),
           "condeferred",
-          foreign != null && foreign.deferred(),
+          constraint.isDeferred(),
           "convalidated",
           constraint.isValid(),
           "conrelid",
@@ -98,7 +126,7 @@ final class ConstraintRows {
           "confdeltype",
           foreign == null ? " " : action(foreign.onDelete()),
           "confmatchtype",
-          foreign == null ? " " : "s",
+          foreign == null ? " " : foreign.matchFull() ? "f" : "s",
           "conislocal",
           table == null || !Lineage.of(table).inheritedChecks().contains(constraint.name()),
           "coninhcount",

@@ -6,6 +6,7 @@ import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -14,11 +15,13 @@ import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.type.VectorElement;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Constraints and indexes as the SQL text that makes them, in PostgreSQL's words. Stateless. */
@@ -49,11 +52,35 @@ final class DefinitionTexts {
               Objects.requireNonNull(table),
               Objects.requireNonNull(constraint.referenced()),
               naming);
-      default ->
-          (constraint.kind() == TableConstraint.PRIMARY_KEY ? "PRIMARY KEY (" : "UNIQUE (")
-              + names(Objects.requireNonNull(table), constraint.columns())
-              + ")";
+      default -> ofIndex(Objects.requireNonNull(constraint.index()), constraint.kind(), naming);
     };
+  }
+
+  private static String ofIndex(TableIndex index, char kind, ObjectNaming naming) {
+    String words =
+        switch (kind) {
+          case TableConstraint.PRIMARY_KEY -> "PRIMARY KEY";
+          case TableConstraint.EXCLUSION -> "EXCLUDE USING " + method(index);
+          default -> index.nullsNotDistinct() ? "UNIQUE NULLS NOT DISTINCT" : "UNIQUE";
+        };
+    IndexConstraint constraint = index.constraint();
+    String keys =
+        IntStream.range(0, index.keys().size())
+            .mapToObj(i ->
+                key(index, i, naming) + (constraint == null ? "" : constraint.operatorClause(i)))
+            .collect(Collectors.joining(", "));
+    return words
+        + " ("
+        + keys
+        + ")"
+        + (index.condition() == null
+            ? ""
+            : " WHERE (" + PostgresText.expression(index.condition(), naming) + ")")
+        + (constraint == null ? "" : constraint.timing());
+  }
+
+  private static String key(TableIndex index, int position, ObjectNaming naming) {
+    return key(index.keys().get(position), naming) + index.options().key(position).sql();
   }
 
   private static String foreignKey(
@@ -68,6 +95,7 @@ final class DefinitionTexts {
         + "("
         + names(referenced, key.referencedColumns())
         + ")"
+        + (key.matchFull() ? " MATCH FULL" : "")
         + action(" ON UPDATE ", key.onUpdate())
         + action(" ON DELETE ", key.onDelete())
         + DdlText.timing(key);
@@ -105,15 +133,16 @@ final class DefinitionTexts {
         + (vector == null ? "" : " " + operatorClass(index))
         + ")"
         + included(index, naming)
-        + (vector == null ? "" : options(vector))
+        + (index.nullsNotDistinct() ? " NULLS NOT DISTINCT" : "")
+        + options(index.parameters())
         + (index.condition() == null
             ? ""
             : " WHERE " + enclosed(PostgresText.expression(index.condition(), naming)));
   }
 
   private static String keys(TableIndex index, ObjectNaming naming, String separator) {
-    return index.keys().stream()
-        .map(key -> key(key, naming))
+    return IntStream.range(0, index.keys().size())
+        .mapToObj(i -> key(index, i, naming))
         .collect(Collectors.joining(separator));
   }
 
@@ -165,11 +194,11 @@ final class DefinitionTexts {
             + ")";
   }
 
-  private static String options(VectorIndexDefinition index) {
-    return index.options().isEmpty()
+  private static String options(Map<String, String> options) {
+    return options.isEmpty()
         ? ""
         : " WITH ("
-            + new TreeMap<>(index.options())
+            + new TreeMap<>(options)
                 .entrySet().stream()
                     .map(option -> option.getKey() + "='" + option.getValue() + "'")
                     .collect(Collectors.joining(", "))
@@ -188,10 +217,12 @@ final class DefinitionTexts {
   /** The access method of an index, by its name in pg_am. */
   static String method(TableIndex index) {
     VectorIndexDefinition vector = index.vector();
-    if (index.inverted()) {
+    if (index.inverted() && index.options().method() == null) {
       return "gin";
     }
-    return vector == null ? "btree" : vector.method().name().toLowerCase(Locale.ROOT);
+    return vector == null
+        ? Objects.requireNonNullElse(index.options().method(), "btree")
+        : vector.method().name().toLowerCase(Locale.ROOT);
   }
 
   /** The operator class of a vector index, by its name in pg_opclass. */

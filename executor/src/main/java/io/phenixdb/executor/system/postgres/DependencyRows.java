@@ -65,7 +65,7 @@ final class DependencyRows {
     new DumpRules(objects, schemas).dependencies(rows);
     rowTypes(rows);
     for (PostgresType type : PostgresType.values()) {
-      if (TypeRows.isOfPgvector(type)) {
+      if (TypeRows.isOfExtension(type)) {
         ofPgvector(rows, type.oid());
         ofPgvector(rows, type.arrayOid());
       }
@@ -84,7 +84,7 @@ final class DependencyRows {
 
   /** The sequence that a column takes its values from, and that goes with it. */
   private static void ownSequence(CatalogRows rows, Relation table, ColumnDefinition column) {
-    if (column.sequenceId() != 0) {
+    if (column.identity().isDeclared()) {
       rows.add(
           "classid", RelationRows.tableOid("pg_class"),
           "objid", ObjectIds.of(column.sequenceId()),

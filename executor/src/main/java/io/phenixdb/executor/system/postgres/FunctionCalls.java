@@ -8,12 +8,12 @@ import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.access.RoleDefinition;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
@@ -22,6 +22,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
@@ -91,6 +92,13 @@ final class FunctionCalls implements CatalogCalls {
           sequence((String) present(first), (String) present(arguments[1]));
       case PG_GET_USERBYID -> role((Long) present(first));
       case PG_TABLE_IS_VISIBLE -> isVisible(names.relation(present(first)));
+      case PG_MY_TEMP_SCHEMA -> ownTemporarySchema();
+      case PG_IS_OTHER_TEMP_SCHEMA ->
+          (Long) present(first) != ownTemporarySchema()
+              && objects.schemas().entrySet().stream()
+                  .anyMatch(schema ->
+                      schema.getValue().equals(first)
+                          && schema.getKey().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX));
       case PG_TYPE_IS_VISIBLE -> types.isVisible((Long) present(first));
       case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction((Long) present(first));
       // They stand in pg_catalog, which every session searches.
@@ -151,6 +159,11 @@ final class FunctionCalls implements CatalogCalls {
     };
   }
 
+  private long ownTemporarySchema() {
+    String first = schemas.searchPath().getFirst();
+    return first.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX) ? objects.schemaOid(first) : 0;
+  }
+
   private static @Nullable String status(@Nullable TransactionOutcome outcome) {
     return outcome == null
         ? null
@@ -208,7 +221,8 @@ final class FunctionCalls implements CatalogCalls {
     }
     int column = arguments.length < 2 ? 0 : Math.toIntExact((Long) present(arguments[1]));
     if (column != 0) {
-      List<ColumnDefinition> keys = index.keys();
+      List<ColumnDefinition> keys =
+          Stream.concat(index.keys().stream(), index.included().stream()).toList();
       return column < 1 || column > keys.size()
           ? ""
           : DefinitionTexts.key(keys.get(column - 1), naming);
@@ -281,28 +295,16 @@ final class FunctionCalls implements CatalogCalls {
     return function == null || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
   }
 
-  /** The comment of an object; its OID alone tells what it is, for the ranges are apart. */
   private @Nullable String comment(long oid, @Nullable String table) {
-    String list = table == null ? "" : table.toLowerCase(Locale.ROOT);
-    Relation relation = list.isEmpty() || list.equals("pg_class") ? objects.relation(oid) : null;
-    if (relation != null) {
-      return relation.comment();
-    }
-    TypeDefinition type =
-        list.isEmpty() || list.equals("pg_type") ? objects.types().get(oid) : null;
-    if (type != null) {
-      return type.comment();
-    }
-    FunctionDefinition function =
-        list.isEmpty() || list.equals("pg_proc") ? objects.functions().get(oid) : null;
-    return function == null ? null : function.comment();
+    return table == null
+        ? objects.descriptions().of(oid)
+        : objects.descriptions().of(oid, table.toLowerCase(Locale.ROOT), 0);
   }
 
   private @Nullable String columnComment(long oid, long number) {
-    Relation relation = objects.relation(oid);
-    return relation == null || number < 1 || number > relation.columns().size()
+    return number < 1 || number > Short.MAX_VALUE
         ? null
-        : relation.columns().get((int) number - 1).comment();
+        : objects.descriptions().of(oid, "pg_class", (int) number);
   }
 
   private List<String> schemas(boolean withSystem) {

@@ -3,6 +3,8 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexClauses;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -33,7 +35,7 @@ final class IndexReader {
         names.add(index.name().name());
         indexes.add(secondary(table, index));
       }
-      for (KeyDefinition key : table.keys()) {
+      for (KeyDefinition key : table.declaredKeys()) {
         if (!names.contains(key.name())) {
           indexes.add(ofKey(table, key));
         }
@@ -54,13 +56,18 @@ final class IndexReader {
         index.name(),
         table,
         index.keyColumns(table),
-        List.of(),
-        index.unique(),
-        false,
+        columns(table, index.traits().included()),
+        index.unique()
+            || (index.constraint() != null
+                && index.constraint().kind() != IndexConstraint.Kind.EXCLUDE),
+        index.isPrimaryKey(),
         index.condition(table),
         null,
         null,
-        index.isInverted(table));
+        index.isInverted(table),
+        index.hasEqualNulls(table),
+        index.traits(),
+        index.constraint());
   }
 
   private TableIndex ofKey(TableDefinition table, KeyDefinition key) {
@@ -75,7 +82,10 @@ final class IndexReader {
         null,
         null,
         null,
-        false);
+        false,
+        key.nullsNotDistinct(),
+        IndexClauses.DEFAULT,
+        null);
   }
 
   private static TableIndex ofVectors(TableDefinition table, VectorIndexDefinition index) {
@@ -90,7 +100,10 @@ final class IndexReader {
         null,
         index,
         null,
-        false);
+        false,
+        false,
+        IndexClauses.DEFAULT,
+        null);
   }
 
   private static TableIndex ofTexts(TableDefinition table, TextIndexDefinition index) {
@@ -105,7 +118,10 @@ final class IndexReader {
         null,
         null,
         index,
-        true);
+        true,
+        false,
+        IndexClauses.DEFAULT,
+        null);
   }
 
   private static List<ColumnDefinition> columns(TableDefinition table, List<Integer> ordinals) {

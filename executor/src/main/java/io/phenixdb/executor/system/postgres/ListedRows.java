@@ -5,6 +5,7 @@ import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.type.DataType;
 import java.util.Objects;
 
 /** Rows of the views that list objects by their names: pg_tables, pg_indexes and their kin. */
@@ -88,7 +89,7 @@ final class ListedRows {
           "schemaname", schemas.shown(sequence.name().schema()),
           "sequencename", sequence.name().name(),
           "sequenceowner", objects.principals().owner(object),
-          "data_type", PostgresType.INT8.oid(),
+          "data_type", PostgresType.oid(DataType.of(sequence.kind())),
           "start_value", sequence.start(),
           "min_value", sequence.minValue(),
           "max_value", sequence.maxValue(),

@@ -175,7 +175,7 @@ public final class PostgresCatalog {
       case "pg_attribute" -> relations::attributes;
       case "pg_inherits" -> relations::inherits;
       case "pg_attrdef" -> relations::defaults;
-      case "pg_description" -> relations::descriptions;
+      case "pg_description" -> objects.descriptions()::rows;
       case "pg_sequence" -> relations::sequences;
       case "pg_depend" -> dependencies::dependencies;
       case "pg_trigger" -> relations::triggers;
@@ -187,7 +187,7 @@ public final class PostgresCatalog {
       case "pg_enum" -> types::labels;
       case "pg_range" -> TypeRows::ranges;
       case "pg_proc" -> types::functions;
-      case "pg_collation" -> TypeRows::collations;
+      case "pg_collation" -> types::collations;
       case "pg_language" -> TypeRows::languages;
       case "pg_operator" -> OperatorRows::operators;
       case "pg_cast" -> OperatorRows::casts;

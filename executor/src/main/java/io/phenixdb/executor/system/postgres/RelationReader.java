@@ -22,6 +22,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists what pg_class does. */
@@ -140,7 +141,8 @@ final class RelationReader {
 
   private void index(TableIndex index) {
     List<Attribute> columns = new ArrayList<>();
-    for (ColumnDefinition key : index.keys()) {
+    for (ColumnDefinition key :
+        Stream.concat(index.keys().stream(), index.included().stream()).toList()) {
       String name = key.isHidden() ? "expr" : key.name();
       columns.add(
           Attribute.plain(columns.size() + 1, name, PostgresType.oid(key.type()), key.type()));

@@ -1,10 +1,10 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.access.RowSecurity;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
@@ -13,12 +13,14 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about tables, views and sequences and their columns. */
@@ -113,6 +115,9 @@ final class RelationRows {
   private @Nullable List<String> options(Relation relation) {
     ViewDefinition view = objects.catalog().view(relation.name());
     List<String> options = new ArrayList<>();
+    if (objects.index(relation.oid()) instanceof TableIndex index) {
+      new TreeMap<>(index.parameters()).forEach((name, value) -> options.add(name + "=" + value));
+    }
     if (view != null && view.check() != null) {
       options.add("check_option=" + view.check().name().toLowerCase(Locale.ROOT));
     }
@@ -187,7 +192,9 @@ final class RelationRows {
                 ? 0
                 : new Inheritance(objects.catalog()).givingColumn(table, column.name()).size(),
             "attcollation",
-            type == null ? 0 : TypeRows.collation(type));
+            column.collation() != null
+                ? BuiltInCollations.oid(column.collation())
+                : type == null ? 0 : TypeRows.collation(type));
       }
     }
   }
@@ -219,34 +226,6 @@ final class RelationRows {
     }
   }
 
-  void descriptions(CatalogRows rows) {
-    // As there: dumps leave it out.
-    description(rows, objects.schemaOid(Catalog.DEFAULT_SCHEMA), "pg_namespace", 0, PUBLIC_SCHEMA);
-    for (Relation relation : objects.relations()) {
-      description(rows, relation.oid(), "pg_class", 0, relation.comment());
-      for (Attribute column : relation.columns()) {
-        description(rows, relation.oid(), "pg_class", column.number(), column.comment());
-      }
-    }
-    objects.types().forEach((oid, type) -> description(rows, oid, "pg_type", 0, type.comment()));
-    objects
-        .functions()
-        .forEach((oid, function) -> description(rows, oid, "pg_proc", 0, function.comment()));
-  }
-
-  private static final String PUBLIC_SCHEMA = "standard public schema";
-
-  private static void description(
-      CatalogRows rows, long oid, String table, int column, @Nullable String comment) {
-    if (comment != null) {
-      rows.add(
-          "objoid", oid,
-          "classoid", tableOid(table),
-          "objsubid", column,
-          "description", comment);
-    }
-  }
-
   static long tableOid(String name) {
     return Objects.requireNonNull(
             SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, name))
@@ -257,7 +236,7 @@ final class RelationRows {
     for (SequenceDefinition sequence : objects.catalog().sequences().values()) {
       rows.add(
           "seqrelid", ObjectIds.of(sequence.id()),
-          "seqtypid", PostgresType.INT8.oid(),
+          "seqtypid", PostgresType.oid(DataType.of(sequence.kind())),
           "seqstart", sequence.start(),
           "seqincrement", sequence.increment(),
           "seqmax", sequence.maxValue(),

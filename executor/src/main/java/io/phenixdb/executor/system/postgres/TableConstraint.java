@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ record TableConstraint(
   static final char UNIQUE = 'u';
   static final char FOREIGN_KEY = 'f';
   static final char CHECK = 'c';
+  static final char EXCLUSION = 'x';
 
   TableConstraint {
     columns = List.copyOf(columns);
@@ -46,5 +48,22 @@ record TableConstraint(
         : table == null
             || table.checks().stream()
                 .noneMatch(check -> check.name().equals(name) && check.notValid());
+  }
+
+  /** What its index says of it, if it is an exclusion constraint or a deferrable key; else null. */
+  @Nullable IndexConstraint ofIndex() {
+    return index == null ? null : index.constraint();
+  }
+
+  boolean isDeferrable() {
+    return foreign != null
+        ? foreign.deferrable()
+        : ofIndex() instanceof IndexConstraint own && own.deferrable();
+  }
+
+  boolean isDeferred() {
+    return foreign != null
+        ? foreign.deferred()
+        : ofIndex() instanceof IndexConstraint own && own.deferred();
   }
 }

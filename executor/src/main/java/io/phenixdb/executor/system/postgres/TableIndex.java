@@ -1,11 +1,14 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexClauses;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param vector the vector index that it is, or null
  * @param text the full-text index that it is, or null
  * @param inverted whether its access method is gin
+ * @param nullsNotDistinct whether it is unique and NULL equals NULL
+ * @param constraint the exclusion constraint or deferrable key that it stands for, or null
  */
 record TableIndex(
     long oid,
@@ -30,9 +35,17 @@ record TableIndex(
     @Nullable String condition,
     @Nullable VectorIndexDefinition vector,
     @Nullable TextIndexDefinition text,
-    boolean inverted) {
+    boolean inverted,
+    boolean nullsNotDistinct,
+    IndexClauses options,
+    @Nullable IndexConstraint constraint) {
   TableIndex {
     keys = List.copyOf(keys);
     included = List.copyOf(included);
+  }
+
+  /** The parameters of its WITH clause. */
+  Map<String, String> parameters() {
+    return vector == null ? options.parameters() : vector.options();
   }
 }

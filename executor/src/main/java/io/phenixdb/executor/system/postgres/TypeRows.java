@@ -1,19 +1,23 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -370,32 +374,37 @@ final class TypeRows {
         });
   }
 
-  static void collations(CatalogRows rows) {
-    collation(rows, DEFAULT_COLLATION, "default");
-    collation(rows, C_COLLATION, "C");
-    collation(rows, 951, "POSIX");
-  }
-
-  private static void collation(CatalogRows rows, long oid, String name) {
-    rows.add(
-        "oid",
-        oid,
-        "collname",
-        name,
-        "collnamespace",
-        11,
-        "collowner",
-        10,
-        "collprovider",
-        name.equals("default") ? 'd' : 'c',
-        "collisdeterministic",
-        true,
-        "collencoding",
-        -1,
-        "collcollate",
-        "C",
-        "collctype",
-        "C");
+  void collations(CatalogRows rows) {
+    Set<Collation> all = new LinkedHashSet<>(BuiltInCollations.listed());
+    all.addAll(objects.catalog().collations().values());
+    objects.catalog().tables().values().stream()
+        .flatMap(table -> table.columns().stream())
+        .flatMap(column -> Stream.ofNullable(column.collation()))
+        .forEach(all::add);
+    for (Collation collation : all) {
+      boolean icu = collation.isLinguistic();
+      rows.add(
+          "oid",
+          BuiltInCollations.oid(collation),
+          "collname",
+          collation.name().name(),
+          "collnamespace",
+          objects.schemaOid(collation.name().schema()),
+          "collowner",
+          10,
+          "collprovider",
+          icu ? 'i' : collation.equals(BuiltInCollations.DEFAULT) ? 'd' : 'c',
+          "collisdeterministic",
+          collation.deterministic(),
+          "collencoding",
+          -1,
+          "collcollate",
+          icu ? null : "C",
+          "collctype",
+          icu ? null : "C",
+          "colliculocale",
+          icu ? collation.locale() : null);
+    }
   }
 
   static void languages(CatalogRows rows) {
@@ -539,15 +548,17 @@ final class TypeRows {
     return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
   }
 
-  /** Whether PostgreSQL has a type from the extension pgvector. */
-  static boolean isOfPgvector(PostgresType type) {
+  /** Whether PostgreSQL has a type from an extension. */
+  static boolean isOfExtension(PostgresType type) {
     return type == PostgresType.VECTOR
         || type == PostgresType.HALFVEC
-        || type == PostgresType.SPARSEVEC;
+        || type == PostgresType.SPARSEVEC
+        || type == PostgresType.HSTORE
+        || type == PostgresType.CITEXT;
   }
 
-  /** Clients look for the types of pgvector where its installation puts them. */
+  /** Clients look for the types of an extension where its installation puts them. */
   private long schemaOf(PostgresType type) {
-    return objects.schemaOid(isOfPgvector(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
+    return objects.schemaOid(isOfExtension(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
   }
 }

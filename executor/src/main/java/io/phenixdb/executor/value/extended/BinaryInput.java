@@ -27,4 +27,7 @@ public interface BinaryInput {
     return new DatabaseException(
         SqlState.INVALID_BINARY_REPRESENTATION, "the binary form of " + type + " " + reason);
   }
+
+  /** The same for a field of a row, which may be of a type that users have defined. */
+  @Nullable String fieldText(long oid, DataType type);
 }

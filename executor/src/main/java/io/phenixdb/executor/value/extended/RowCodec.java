@@ -86,8 +86,11 @@ public final class RowCodec implements TypeCodec {
   @Override
   public Object receive(DataType type, BinaryInput in) {
     StringJoiner text = new StringJoiner(",", "(", ")");
-    for (long count = in.integer(4); count > 0; count--) {
-      String field = in.valueText(in.integer(4));
+    List<DataType> types = type.row() == null ? List.of() : types(type);
+    long count = in.integer(4);
+    for (int i = 0; i < count; i++) {
+      long oid = in.integer(4);
+      String field = i < types.size() ? in.fieldText(oid, types.get(i)) : in.valueText(oid);
       text.add(field == null ? "" : FieldText.quoted(field, "(),"));
     }
     return text.toString();

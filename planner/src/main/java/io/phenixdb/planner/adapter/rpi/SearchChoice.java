@@ -53,7 +53,7 @@ record SearchChoice(
     if (ordinal < 0) {
       return null;
     }
-    String name = path.table().columns().get(ordinal).name();
+    String name = path.table().columns().get(ordinal).title();
     String remark = "exact: there is no vector index on " + path.table().name() + " (" + name + ")";
     for (VectorIndexDefinition index : catalog.vectorIndexesOf(path.table().id())) {
       if (index.column() == ordinal) {

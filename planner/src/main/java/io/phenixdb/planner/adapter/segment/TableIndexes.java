@@ -25,7 +25,9 @@ public final class TableIndexes {
       add.accept(key.columns(), key.name());
     }
     for (IndexDefinition index : catalog.indexesOf(table.id())) {
-      add.accept(index.columns(), index.description());
+      if (!index.traits().unbuilt()) {
+        add.accept(index.columns(), index.description());
+      }
     }
     for (ForeignKeyDefinition key : table.foreignKeys()) {
       int width = key.columns().size();

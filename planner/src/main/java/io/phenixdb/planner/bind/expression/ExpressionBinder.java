@@ -1,6 +1,7 @@
 package io.phenixdb.planner.bind.expression;
 
 import io.phenixdb.parser.CancelPoint;
+import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.IntervalSum;
 import io.phenixdb.planner.bind.scope.Algebra;
 import io.phenixdb.planner.bind.scope.BoundQuery;
@@ -15,13 +16,17 @@ import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Preferring;
+import io.phenixdb.planner.system.BuiltInCollations;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -121,6 +126,9 @@ public final class ExpressionBinder {
           call.<SqlNode>operand(0),
           scope.with(scope.names().preferringOthersTo(preferring.alias())));
     }
+    if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
+      return collated(bind(call.<SqlNode>operand(0), scope), collation);
+    }
     if (IntervalSum.is(call)) {
       return literals.sum(call);
     }
@@ -152,6 +160,21 @@ public final class ExpressionBinder {
           throw StatementErrors.at(call, SqlState.SYNTAX_ERROR, "DEFAULT is not allowed here");
       default -> calls.bind(call, scope);
     };
+  }
+
+  /** The order of code points needs no mark where no other order can apply. */
+  private RexNode collated(RexNode value, SqlIdentifier name) {
+    CatalogNames names = new CatalogNames(relations.context());
+    RexNode typed =
+        Expressions.isFlexible(value) ? coercion.convert(value, DataType.VARCHAR) : value;
+    Collation collation =
+        Objects.requireNonNullElse(
+            names.collation(name, Expressions.typeOf(typed)), BuiltInCollations.DEFAULT);
+    return collation.isLinguistic()
+            || make.hasExplicitCollation()
+            || relations.context().catalog().hasLinguisticColumns()
+        ? make.collated(typed, collation)
+        : value;
   }
 
   private RexNode choice(SqlCase choice, Scope scope) {

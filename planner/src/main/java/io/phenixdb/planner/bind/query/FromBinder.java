@@ -189,9 +189,11 @@ final class FromBinder {
           SqlState.INVALID_COLUMN_REFERENCE,
           alias + " has fewer columns than the " + (as.operandCount() - 2) + " names it gets");
     }
+    /* The target of a modification has its own name as its alias, and a schema may qualify that. */
+    String schema = alias.equals(only.alias()) ? only.schema() : null;
     return new Bound(
         item.rows(),
-        Namespace.of(new Source(alias, null, columns, only.table(), only.scalar(), false)));
+        Namespace.of(new Source(alias, schema, columns, only.table(), only.scalar(), false)));
   }
 
   /** {@code JOIN ... USING (...) AS alias}: the alias has the merged columns alone. */

@@ -2,6 +2,7 @@ package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
+import io.phenixdb.planner.collation.ExplicitCollation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.function.BuiltinOperator;
@@ -11,6 +12,7 @@ import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -43,6 +45,7 @@ public final class Expressions {
   private final Map<DataType, RelDataType> notNullTypes = new HashMap<>();
   private final Map<DataType, RelDataType> nullableTypes = new HashMap<>();
   private int volatileCalls;
+  private boolean hasExplicitCollation;
 
   /** A factory over a builder. */
   public Expressions(ExpressionBuilder builder, ConstantEvaluation evaluation) {
@@ -98,6 +101,18 @@ public final class Expressions {
   /** How many calls were made so far that give another value each time. */
   public int volatileCalls() {
     return volatileCalls;
+  }
+
+  /** Whether any expression so far has a COLLATE clause. */
+  public boolean hasExplicitCollation() {
+    return hasExplicitCollation;
+  }
+
+  /** A text with a COLLATE clause. */
+  public RexNode collated(RexNode text, Collation collation) {
+    hasExplicitCollation = true;
+    return builder.makeCall(
+        text.getType(), new ExplicitCollation(collation, text.getType()), List.of(text));
   }
 
   /** The planner's type for a storage type. */

@@ -111,7 +111,7 @@ final class AlterPartitionPlanner {
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     List<SqlNode> columns = new ArrayList<>();
     for (SqlNode column : constraint.columns()) {
-      columns.add(new IndexColumn(position, column, null, false));
+      columns.add(new IndexColumn(position, column, null, false, false));
       if (constraint.constraintKind() == TableConstraint.Kind.PRIMARY_KEY) {
         stages.add(
             AlterTablePlanner.stage(
@@ -132,7 +132,8 @@ final class AlterPartitionPlanner {
                   new SqlNodeList(columns, position),
                   null,
                   null,
-                  null));
+                  null,
+                  false));
       stages.add(now -> new IndexPlanner(now).plan(index));
     }
     return scope.inStages(statement.title(), stages);

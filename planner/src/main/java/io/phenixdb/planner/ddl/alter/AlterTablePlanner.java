@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl.alter;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.ddl.alter.AddColumn;
@@ -54,7 +52,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Inheritance;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -216,11 +213,13 @@ public final class AlterTablePlanner {
         new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName()));
     Alteration alteration = new Alteration(scope, table);
     if (table.keys().stream().anyMatch(key -> key.name().equals(old))) {
-      renameConstraint(
-          alteration,
-          new RenameConstraint(rename.getParserPosition(), statement.table(), rename.newName()));
+      new ConstraintAlterations(scope, alteration)
+          .rename(
+              new RenameConstraint(
+                  rename.getParserPosition(), statement.table(), rename.newName()));
+    } else {
+      indexes.rename(alteration, index -> index.name().equals(old) ? name : index);
     }
-    indexes.rename(alteration, index -> index.name().equals(old) ? name : index);
     return alteration.command(statement.title());
   }
 
@@ -314,9 +313,9 @@ public final class AlterTablePlanner {
       case DropColumn drop -> new DropColumnPlanner(scope).drop(alteration, drop);
       case RenameColumn rename -> new RenamePlanner(scope).column(alteration, rename);
       case RenameTable rename -> new RenamePlanner(scope).table(alteration, rename);
-      case RenameConstraint rename -> renameConstraint(alteration, rename);
+      case RenameConstraint rename -> new ConstraintAlterations(scope, alteration).rename(rename);
       case NamedAction named -> apply(alteration, named);
-      case AddConstraint add -> addConstraint(alteration, add.constraint());
+      case AddConstraint add -> new ConstraintAlterations(scope, alteration).add(add.constraint());
       case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
@@ -375,33 +374,6 @@ public final class AlterTablePlanner {
     }
   }
 
-  private void addConstraint(Alteration alteration, TableConstraint constraint) {
-    TableDraft draft = alteration.draft;
-    new ConstraintPlanner(scope).add(draft, constraint, null);
-    if (constraint.timing().notValid()) {
-      if (constraint.constraintKind() == TableConstraint.Kind.CHECK) {
-        draft.checks.add(draft.checks.removeLast().withNotValid(true));
-        return;
-      }
-      if (constraint.constraintKind() == TableConstraint.Kind.FOREIGN_KEY) {
-        return;
-      }
-    }
-    switch (constraint.constraintKind()) {
-      case UNIQUE -> {
-        if (constraint.period() != null) {
-          alteration.touch(constraint, draft.uniqueKeys.getLast().columns(), null);
-        }
-      }
-      case PRIMARY_KEY ->
-          alteration.touch(constraint, requireNonNull(draft.primaryKey).columns(), null);
-      case FOREIGN_KEY -> alteration.touch(constraint, draft.foreignKeys.getLast().columns(), null);
-      case CHECK ->
-          alteration.touch(
-              constraint, alteration.allColumns(), "NOT (" + draft.checks.getLast().sql() + ")");
-    }
-  }
-
   private void setTiering(TableDraft draft, SetTiering set) {
     TieringClause clause = set.clause();
     draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause);
@@ -420,7 +392,10 @@ public final class AlterTablePlanner {
     ColumnDefinition column = draft.columns.get(ordinal);
     if (!set.notNull()) {
       boolean inKey = draft.primaryKey != null && draft.primaryKey.columns().contains(ordinal);
-      if (inKey || column.identity() != IdentityKind.NONE) {
+      inKey |=
+          scope.catalog().indexesOf(draft.id).stream()
+              .anyMatch(index -> index.isPrimaryKey() && index.columns().contains(ordinal));
+      if (inKey || column.identity().isDeclared()) {
         throw StatementErrors.at(
             set.column(),
             SqlState.INVALID_OBJECT_DEFINITION,
@@ -436,36 +411,22 @@ public final class AlterTablePlanner {
     TableDraft draft = alteration.draft;
     int ordinal = CatalogNames.column(draft.definition(), set.column());
     ColumnDefinition column = draft.columns.get(ordinal);
-    if (column.identity() != IdentityKind.NONE || column.isGenerated()) {
+    if (column.identity().isDeclared() || column.isGenerated()) {
       throw StatementErrors.at(
           set.column(),
           SqlState.SYNTAX_ERROR,
           "column \"" + column.name() + "\" is an identity or generated: it cannot have a default");
     }
     String text = new ColumnPlanner(scope).defaultText(set.value(), column.type());
-    draft.columns.set(ordinal, ColumnChanges.defaulted(column, text));
-  }
 
-  private static void renameConstraint(Alteration alteration, RenameConstraint rename) {
-    TableDraft draft = alteration.draft;
-    String old = CatalogNames.last(rename.constraint());
-    String name = CatalogNames.last(rename.newName());
-    if (!draft.isConstraint(old) || draft.isConstraint(name)) {
-      boolean missing = !draft.isConstraint(old);
-      throw StatementErrors.at(
-          rename,
-          missing ? SqlState.UNDEFINED_OBJECT : SqlState.DUPLICATE_OBJECT,
-          "constraint \"" + (missing ? old + "\" does not exist" : name + "\" already exists"));
-    }
-    ValidTimePlanner.rename(draft, old, name);
-    KeyDefinition primaryKey = draft.primaryKey;
-    if (primaryKey != null && primaryKey.name().equals(old)) {
-      draft.primaryKey = new KeyDefinition(name, primaryKey.columns());
-    }
-    draft.uniqueKeys.replaceAll(
-        key -> key.name().equals(old) ? new KeyDefinition(name, key.columns()) : key);
-    draft.foreignKeys.replaceAll(key -> key.name().equals(old) ? key.named(name) : key);
-    draft.checks.replaceAll(check -> check.name().equals(old) ? check.named(name) : check);
+    SequenceDefinition sequence =
+        new IdentityPlanner(scope).ownSequence(alteration, column, set.value());
+    draft.columns.set(
+        ordinal,
+        sequence == null
+            ? ColumnChanges.identified(ColumnChanges.defaulted(column, text), IdentityKind.NONE, 0)
+            : ColumnChanges.identified(
+                ColumnChanges.defaulted(column, null), IdentityKind.SERIAL, sequence.id()));
   }
 
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {

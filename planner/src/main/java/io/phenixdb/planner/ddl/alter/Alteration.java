@@ -5,20 +5,26 @@ import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.table.CompanionKeys;
+import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,8 +42,14 @@ public final class Alteration {
   final List<CatalogChange> after = new ArrayList<>();
   final List<Command.RestartSequence> restarts = new ArrayList<>();
   final ConvertedColumns converted;
+
+  /** The new names of constraints and indexes by their old ones. */
+  final Map<String, String> renamed = new HashMap<>();
+
+  private final DdlScope scope;
   private final List<String> notices = new ArrayList<>();
   private final Map<Integer, String> constants = new TreeMap<>();
+  private final Set<String> filledHidden = new HashSet<>();
   private int filled;
 
   /** The catalog of the statement with the texts that have followed its actions so far. */
@@ -48,6 +60,7 @@ public final class Alteration {
 
   /** Begins with the table as it is. */
   public Alteration(DdlScope scope, TableDefinition table) {
+    this.scope = scope;
     this.table = table;
     this.followed = scope.catalog();
     this.draft = new TableDraft(table);
@@ -104,7 +117,7 @@ public final class Alteration {
    *
    * @param condition which rows, or null for all
    */
-  void fill(SqlNode action, String column, String value, @Nullable String condition) {
+  void fill(@Nullable SqlNode action, String column, String value, @Nullable String condition) {
     if (assignments != null && (where != null || condition != null)) {
       throw StatementErrors.unsupported(
           action,
@@ -145,11 +158,16 @@ public final class Alteration {
     if (draft.partitioning != null && !converted.isEmpty()) {
       draft.partitioning = draft.partitioning.moved(table, draft.definition());
     }
+    completeKeys();
+    List<CatalogChange> last = new ArrayList<>();
+    draft.newIndexes.forEach(index -> last.add(new CatalogChange.CreateIndex(index)));
     List<CatalogChange> changes = new ArrayList<>(before);
     if (!converted.isEmpty()) {
       changes.addAll(converted.before(draft));
       List<CatalogChange> behind = new ArrayList<>(converted.after(draft));
       behind.addAll(after);
+      behind.addAll(last);
+      behind.addAll(comments());
       return new Command.ChangeAndFill(changes, List.of(filling()), behind);
     }
     TableDefinition changed = draft.definition();
@@ -157,7 +175,9 @@ public final class Alteration {
       changes.add(new CatalogChange.AlterTable(changed));
     }
     changes.addAll(after);
+    changes.addAll(comments());
     if (assignments == null) {
+      changes.addAll(last);
       return new Command.ChangeCatalog(
           tag, changes, notices.isEmpty() ? null : String.join("; ", notices), restarts);
     }
@@ -168,7 +188,31 @@ public final class Alteration {
           "write two statements");
     }
     return new Command.ChangeAndFill(
-        changes, List.of(filling()), List.of(), filled == constants.size() ? constants : Map.of());
+        changes, List.of(filling()), last, filled == constants.size() ? constants : Map.of());
+  }
+
+  /**
+   * Adds the companions of keys, and fills the hidden columns that new constraints have brought.
+   */
+  private void completeKeys() {
+    CompanionKeys.reconcile(scope, draft);
+    for (String column : IndexedColumns.added(table, draft)) {
+      if (filledHidden.add(column)) {
+        fill(null, Identifiers.text(column), "DEFAULT", null);
+      }
+    }
+  }
+
+  /** The comments of constraints and indexes that are renamed, or dropped and created again. */
+  private List<CatalogChange> comments() {
+    boolean rebuilds = !converted.isEmpty() || !before.isEmpty();
+    return scope.catalog().comments().stream()
+        .filter(comment -> comment.ownerId() == table.id() && comment.kind() != Comment.Kind.POLICY)
+        .filter(comment -> rebuilds || renamed.containsKey(comment.name()))
+        .map(comment ->
+            comment.movedTo(table.id(), renamed.getOrDefault(comment.name(), comment.name())))
+        .<CatalogChange>map(CatalogChange.PutComment::new)
+        .toList();
   }
 
   /** The bounds of partitions are values of the types that the key has. */

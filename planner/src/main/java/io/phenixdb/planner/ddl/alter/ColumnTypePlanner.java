@@ -17,6 +17,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -31,6 +32,7 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -86,11 +88,39 @@ final class ColumnTypePlanner {
     if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
       alteration.touch(set, List.of(ordinal), null);
     }
+    collate(alteration, set, ordinal, column);
     SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());
     if (sequence != null && !type.equals(column.type())) {
       alteration.after.add(
           new CatalogChange.AlterSequence(
               SequencePlanner.widened(sequence, column.type().kind(), type.kind())));
+    }
+  }
+
+  /** Generated columns and checks are computed again where the order of texts changes. */
+  private void collate(
+      Alteration alteration, SetColumnType set, int ordinal, ColumnDefinition old) {
+    TableDraft draft = alteration.draft;
+    ColumnDefinition column = draft.columns.get(ordinal);
+    Collation collation = scope.names().collation(set.collation(), column.type());
+    draft.columns.set(ordinal, column.withCollation(collation));
+    if (Objects.equals(collation, old.collation())) {
+      return;
+    }
+    refuseFollowed(alteration.table, set, old);
+    if (collation != null
+        && !collation.deterministic()
+        && scope.catalog().indexesOf(draft.id).stream()
+            .anyMatch(index -> index.constraint() != null && index.columns().contains(ordinal))) {
+      throw StatementErrors.unsupported(
+          set,
+          "exclusion constraints and deferrable keys do not support nondeterministic collations",
+          null);
+    }
+    if (alteration.converted.isEmpty()
+        && (!draft.checks.isEmpty()
+            || draft.columns.stream().anyMatch(ColumnDefinition::isGenerated))) {
+      alteration.touch(set, List.of(ordinal), null);
     }
   }
 

@@ -53,7 +53,7 @@ final class ConvertedColumns {
 
   private List<IndexDefinition> indexes() {
     return scope.catalog().indexesOf(table.id()).stream()
-        .filter(index -> concerns(index.columns()))
+        .filter(index -> concerns(index.allColumns()))
         .toList();
   }
 
@@ -81,14 +81,7 @@ final class ConvertedColumns {
     changes.add(new CatalogChange.AlterTable(draft.definition()));
     indexes()
         .forEach(index ->
-            changes.add(
-                new CatalogChange.CreateIndex(
-                    new IndexDefinition(
-                        scope.newId(),
-                        index.name(),
-                        index.tableId(),
-                        index.columns(),
-                        index.unique()))));
+            changes.add(new CatalogChange.CreateIndex(index.renewed(scope.newId(), index.name()))));
     return changes;
   }
 

@@ -12,9 +12,9 @@ import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ColumnPositions;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
@@ -72,7 +72,8 @@ public final class DropColumnPlanner {
     moveIndexes(alteration, shift, kept);
     IndexedColumns.keepOne(scope, draft);
     renewGraphs(alteration);
-    if (column.identity() != IdentityKind.NONE) {
+    if (scope.catalog().sequence(column.sequenceId()) instanceof SequenceDefinition own
+        && own.ownerTableId() == draft.id) {
       alteration.after.add(new CatalogChange.DropSequence(column.sequenceId()));
     }
   }
@@ -228,28 +229,26 @@ public final class DropColumnPlanner {
   private void moveIndexes(Alteration alteration, OrdinalShift shift, Set<Integer> kept) {
     for (IndexDefinition index : scope.catalog().indexesOf(alteration.table.id())) {
       boolean gone =
-          shift.hits(index.columns()) || index.columns().stream().anyMatch(kept::contains);
-      if (gone || shift.touches(index.columns())) {
+          shift.hits(index.allColumns()) || index.columns().stream().anyMatch(kept::contains);
+      if (gone || shift.touches(index.allColumns())) {
         alteration.before.add(new CatalogChange.DropIndex(index.id()));
       }
-      if (!gone && shift.touches(index.columns())) {
+      if (gone) {
+        alteration.draft.uniqueKeys.removeIf(key -> key.name().equals(index.name().name()));
+      } else if (shift.touches(index.allColumns())) {
         alteration.after.add(
             new CatalogChange.CreateIndex(
-                new IndexDefinition(
-                    scope.newId(),
-                    index.name(),
-                    index.tableId(),
-                    shift.moved(index.columns()),
-                    index.unique())));
+                index.moved(scope.newId(), index.name(), index.tableId(), shift::moved)));
       }
     }
     for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(alteration.table.id())) {
       List<Integer> column = List.of(index.column());
-      boolean touched = shift.touches(column) || shift.touches(index.includedColumns());
+      boolean gone = shift.hits(column) || kept.contains(index.column());
+      boolean touched = gone || shift.touches(column) || shift.touches(index.includedColumns());
       if (touched) {
         alteration.before.add(new CatalogChange.DropIndex(index.id()));
       }
-      if (touched && !shift.hits(column)) {
+      if (touched && !gone) {
         alteration.after.add(
             new CatalogChange.CreateVectorIndex(shift.moved(index, scope.newId())));
       }

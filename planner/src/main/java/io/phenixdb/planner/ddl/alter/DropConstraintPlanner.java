@@ -3,12 +3,14 @@ package io.phenixdb.planner.ddl.alter;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
+import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -30,6 +32,21 @@ final class DropConstraintPlanner {
     String name = CatalogNames.last(drop.constraint());
     if (draft.checks.removeIf(check -> check.name().equals(name))
         || draft.foreignKeys.removeIf(key -> key.name().equals(name))) {
+      return;
+    }
+    if (scope.catalog().index(new QualifiedName(draft.name.schema(), name))
+            instanceof IndexDefinition index
+        && index.tableId() == draft.id
+        && index.constraint() != null) {
+      alteration.before.add(new CatalogChange.DropIndex(index.id()));
+      for (int ordinal : index.columns()) {
+        boolean shared =
+            scope.catalog().indexesOf(draft.id).stream()
+                .anyMatch(other -> other.id() != index.id() && other.columns().contains(ordinal));
+        if (!shared && draft.columns.get(ordinal).isHidden()) {
+          IndexedColumns.free(scope, draft, ordinal);
+        }
+      }
       return;
     }
     ValidTimePlanner.drop(draft, name);

@@ -3,6 +3,7 @@ package io.phenixdb.planner.ddl.alter;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.CompanionKeys;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -29,6 +31,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +55,10 @@ public final class DropSet {
   private final Map<Long, TableDefinition> tables = new LinkedHashMap<>();
   private final Map<Long, TableDraft> altered = new LinkedHashMap<>();
   private final Set<Long> indexIds = new LinkedHashSet<>();
-  private final List<IndexDefinition> indexes = new ArrayList<>();
+
+  /** The ordinals of the columns of dropped indexes, by the ids of their tables. */
+  private final Map<Long, Set<Integer>> indexed = new LinkedHashMap<>();
+
   private final Set<Long> sequenceIds = new LinkedHashSet<>();
   private final Set<Long> typeIds = new LinkedHashSet<>();
   private final Set<Long> functionIds = new LinkedHashSet<>();
@@ -111,6 +117,7 @@ public final class DropSet {
 
   /** Takes a vector index away. */
   public void add(VectorIndexDefinition index) {
+    indexed.computeIfAbsent(index.tableId(), _ -> new HashSet<>()).add(index.column());
     indexIds.add(index.id());
   }
 
@@ -119,19 +126,33 @@ public final class DropSet {
     indexIds.add(index.id());
   }
 
-  /** Takes a sequence away, unless an identity column needs it (2BP01). */
+  /**
+   * Takes a sequence away, unless an identity column needs it (2BP01). A SERIAL loses its default.
+   */
   public void add(SqlNode place, SequenceDefinition sequence) {
-    TableDefinition owner = scope.catalog().table(sequence.ownerTableId());
-    if (owner != null && !tables.containsKey(owner.id())) {
-      throw StatementErrors.at(
-          place,
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "sequence \""
-              + sequence.name().name()
-              + "\" feeds an identity column of table \""
-              + owner.name().name()
-              + "\"",
-          "drop the column");
+    for (TableDefinition table : scope.catalog().tables().values()) {
+      for (int i = 0; i < table.columns().size(); i++) {
+        ColumnDefinition column = table.columns().get(i);
+        if (column.sequenceId() != sequence.id()) {
+          continue;
+        }
+        if (column.identity().isDeclared()) {
+          throw StatementErrors.at(
+              place,
+              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+              "sequence \""
+                  + sequence.name().name()
+                  + "\" feeds an identity column of table \""
+                  + table.name().name()
+                  + "\"",
+              "drop the column");
+        }
+        if (!cascade) {
+          throw needed(
+              place, "sequence " + sequence.name(), "the default of column " + column.name());
+        }
+        draft(table).columns.set(i, ColumnChanges.identified(column, IdentityKind.NONE, 0));
+      }
     }
     sequenceIds.add(sequence.id());
   }
@@ -139,7 +160,7 @@ public final class DropSet {
   /** Drops an index; a unique one with its key. */
   public void add(IndexDefinition index) {
     indexIds.add(index.id());
-    indexes.add(index);
+    indexed.computeIfAbsent(index.tableId(), _ -> new HashSet<>()).addAll(index.columns());
     TableDefinition table = scope.catalog().table(index.tableId());
     if (index.unique() && table != null) {
       draft(table).uniqueKeys.removeIf(key -> key.name().equals(index.name().name()));
@@ -170,6 +191,12 @@ public final class DropSet {
         .forEach(f -> functionIds.add(f.id()));
   }
 
+  private List<QualifiedName> collations() {
+    return scope.catalog().collations().keySet().stream()
+        .filter(name -> emptied.contains(name.schema()))
+        .toList();
+  }
+
   private static boolean in(String schema, QualifiedName name) {
     return name.schema().equals(schema);
   }
@@ -191,7 +218,10 @@ public final class DropSet {
     views.forEach(view -> changes.add(new CatalogChange.DropView(view.id())));
     graphs.forEach(graph -> changes.add(new CatalogChange.DropGraph(graph.id())));
     indexIds.forEach(id -> changes.add(new CatalogChange.DropIndex(id)));
-    altered.values().forEach(t -> changes.add(new CatalogChange.AlterTable(t.definition())));
+    altered.values().stream()
+        .map(TableDraft::definition)
+        .filter(table -> !table.equals(scope.catalog().table(table.id())))
+        .forEach(table -> changes.add(new CatalogChange.AlterTable(table)));
     tables.keySet().forEach(id -> changes.add(new CatalogChange.DropTable(id)));
     sequenceIds.forEach(id -> changes.add(new CatalogChange.DropSequence(id)));
     // A type is younger than those that it was created with.
@@ -205,6 +235,7 @@ public final class DropSet {
       }
     }
     functionIds.forEach(id -> changes.add(new CatalogChange.DropFunction(id)));
+    collations().forEach(name -> changes.add(new CatalogChange.DropCollation(name)));
     schemas.forEach(schema -> changes.add(new CatalogChange.DropSchema(schema)));
     return changes;
   }
@@ -284,20 +315,25 @@ public final class DropSet {
 
   /** What only dropped indexes kept is kept no longer. */
   private void freeHiddenColumns() {
-    for (IndexDefinition index : indexes) {
-      TableDefinition table = scope.catalog().table(index.tableId());
+    for (Map.Entry<Long, Set<Integer>> columns : indexed.entrySet()) {
+      TableDefinition table = scope.catalog().table(columns.getKey());
       if (table == null || tables.containsKey(table.id())) {
         continue;
       }
-      for (int ordinal : index.columns()) {
+      for (int ordinal : columns.getValue()) {
         boolean needed =
             scope.catalog().indexesOf(table.id()).stream()
                 .anyMatch(
                     other -> !indexIds.contains(other.id()) && other.columns().contains(ordinal));
+        needed |=
+            scope.catalog().vectorIndexesOf(table.id()).stream()
+                .anyMatch(other -> !indexIds.contains(other.id()) && other.column() == ordinal);
+        needed |= draft(table).uniqueKeys.stream().anyMatch(key -> key.columns().contains(ordinal));
         if (!needed && draft(table).columns.get(ordinal).isHidden()) {
           IndexedColumns.free(scope, draft(table), ordinal);
         }
       }
+      CompanionKeys.reconcile(scope, draft(table));
     }
   }
 
@@ -325,7 +361,8 @@ public final class DropSet {
         || !graphs.isEmpty()
         || !sequenceIds.isEmpty()
         || !functionIds.isEmpty()
-        || !typeIds.isEmpty()) {
+        || !typeIds.isEmpty()
+        || !collations().isEmpty()) {
       throw needed(place, "schema " + String.join(", ", emptied), "the objects in it");
     }
   }

@@ -1,12 +1,14 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.AlterIdentity;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.SequencePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -14,6 +16,11 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /** Plans what ALTER COLUMN does to the identity of a column. */
 final class IdentityPlanner {
@@ -31,9 +38,7 @@ final class IdentityPlanner {
       return;
     }
     SequenceDefinition sequence =
-        column.identity() == IdentityKind.NONE
-            ? null
-            : scope.catalog().sequence(column.sequenceId());
+        column.identity().isDeclared() ? scope.catalog().sequence(column.sequenceId()) : null;
     if (sequence == null) {
       if (action.action() != AlterIdentity.Action.DROP_IF_EXISTS) {
         throw wrongState(action, column, "is not an identity column");
@@ -45,6 +50,36 @@ final class IdentityPlanner {
       alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
       alteration.draft.columns.set(ordinal, ColumnChanges.identified(column, IdentityKind.NONE, 0));
     }
+  }
+
+  /**
+   * The sequence if a default makes an integer column SERIAL: nextval of one that its table owns.
+   */
+  @Nullable SequenceDefinition ownSequence(
+      Alteration alteration, ColumnDefinition column, @Nullable SqlNode value) {
+    if (!(value instanceof SqlCall call)
+        || !call.getOperator().getName().equalsIgnoreCase("nextval")
+        || call.operandCount() != 1
+        || !Casts.isInteger(column.type())) {
+      return null;
+    }
+    SqlNode argument =
+        call.operand(0) instanceof SqlCall cast && cast.getKind() == SqlKind.CAST
+            ? cast.operand(0)
+            : call.operand(0);
+    SequenceDefinition sequence =
+        argument instanceof SqlCharStringLiteral name
+            ? scope
+                .context()
+                .find(Identifiers.folded(name.getValueAs(String.class)), scope.catalog()::sequence)
+            : null;
+    return sequence != null
+            && sequence.ownerTableId() == alteration.table.id()
+            && alteration.draft.columns.stream()
+                .noneMatch(
+                    other -> other.id() != column.id() && other.sequenceId() == sequence.id())
+        ? sequence
+        : null;
   }
 
   private ColumnDefinition added(

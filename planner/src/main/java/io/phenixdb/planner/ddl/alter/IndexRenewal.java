@@ -5,7 +5,9 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -26,7 +28,13 @@ public final class IndexRenewal {
 
   /** An index of any kind. */
   private record Index(
-      long id, QualifiedName name, BiFunction<Long, QualifiedName, CatalogChange> creation) {}
+      long id, QualifiedName name, BiFunction<Long, QualifiedName, CatalogChange> creation) {
+    boolean isAbout(Comment comment, Catalog catalog) {
+      return comment.name().equals(name.name())
+          && catalog.table(comment.ownerId()) instanceof TableDefinition table
+          && table.name().schema().equals(name.schema());
+    }
+  }
 
   /** Plans with the catalog and the names of a statement. */
   public IndexRenewal(DdlScope scope) {
@@ -62,11 +70,17 @@ public final class IndexRenewal {
         };
     return DdlScope.changed(
         statement.title(),
-        indexes.stream()
-            .flatMap(index ->
-                Stream.of(
-                    new CatalogChange.DropIndex(index.id()),
-                    index.creation().apply(scope.newId(), index.name())))
+        Stream.concat(
+                indexes.stream()
+                    .flatMap(index ->
+                        Stream.of(
+                            new CatalogChange.DropIndex(index.id()),
+                            index.creation().apply(scope.newId(), index.name()))),
+                // A comment goes with its index.
+                scope.catalog().comments().stream()
+                    .filter(comment ->
+                        indexes.stream().anyMatch(index -> index.isAbout(comment, scope.catalog())))
+                    .map(CatalogChange.PutComment::new))
             .toList());
   }
 
@@ -91,6 +105,7 @@ public final class IndexRenewal {
     for (Index index : of(alteration.table)) {
       QualifiedName name = names.apply(index.name());
       if (!name.equals(index.name())) {
+        alteration.renamed.put(index.name().name(), name.name());
         alteration.before.add(new CatalogChange.DropIndex(index.id()));
         alteration.after.add(index.creation().apply(scope.newId(), name));
       }

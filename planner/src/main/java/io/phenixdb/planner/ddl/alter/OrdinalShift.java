@@ -34,7 +34,7 @@ record OrdinalShift(int dropped) {
   }
 
   KeyDefinition moved(KeyDefinition key) {
-    return new KeyDefinition(key.name(), moved(key.columns()));
+    return key.withColumns(moved(key.columns()));
   }
 
   ForeignKeyDefinition moved(

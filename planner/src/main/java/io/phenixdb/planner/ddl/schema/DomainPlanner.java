@@ -21,6 +21,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -62,6 +63,13 @@ public final class DomainPlanner {
                 && base.dimensionsAbove(type) == 0
             ? base.defaultSql()
             : new ColumnPlanner(scope).defaultText(properties.defaultValue(), type);
+    if (scope.names().collation(properties.collation(), type) instanceof Collation collation
+        && collation.isLinguistic()) {
+      throw StatementErrors.unsupported(
+          statement,
+          "a domain cannot have a linguistic collation",
+          "write COLLATE behind each column");
+    }
     TypeDefinition domain =
         new TypeDefinition(
             scope.newId(), name, type, !properties.notNull(), defaultSql, List.of(), null, baseId);

@@ -51,7 +51,8 @@ public final class DropPlanner {
         case SEQUENCE -> sequence(drops, statement, name);
         case SCHEMA -> schema(drops, statement, name);
         case PROPERTY_GRAPH -> graph(drops, statement, name);
-        case TYPE, DOMAIN -> throw new IllegalStateException("TypePlanner drops types");
+        case TYPE, DOMAIN, COLLATION, CONSTRAINT, TRIGGER, POLICY ->
+            throw new IllegalStateException("another planner drops " + statement.object());
         case TIER -> tier(statement, name);
         case COLUMN ->
             throw StatementErrors.at(
@@ -135,7 +136,7 @@ public final class DropPlanner {
     IndexDefinition index = scope.names().find(name, catalog::index);
     VectorIndexDefinition vectorIndex = scope.names().find(name, catalog::vectorIndex);
     TextIndexDefinition textIndex = scope.names().find(name, catalog::textIndex);
-    if (index != null) {
+    if (index != null && index.constraint() == null) {
       drops.add(index);
     } else if (textIndex != null) {
       drops.add(textIndex);
@@ -151,7 +152,7 @@ public final class DropPlanner {
   private void refuseKey(SqlIdentifier name) {
     String last = CatalogNames.last(name);
     for (TableDefinition table : scope.catalog().tables().values()) {
-      if (table.keys().stream().anyMatch(key -> key.name().equals(last))) {
+      if (scope.catalog().hasIndex(table, last) && scope.catalog().hasConstraint(table, last)) {
         throw StatementErrors.at(
             name,
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,

@@ -4,10 +4,13 @@ import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.error.SqlState;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +39,18 @@ public final class Options {
           throw StatementErrors.at(
               place, SqlState.INVALID_ARGUMENT, "the value " + value + " must be a literal");
     };
+  }
+
+  /** The values of a list by their names; 42601 for a name that appears twice. */
+  public static Map<String, String> all(@Nullable SqlNodeList nodes) {
+    Map<String, String> options = new LinkedHashMap<>();
+    for (SqlNode node : nodes == null ? SqlNodeList.EMPTY : nodes) {
+      OptionEntry option = (OptionEntry) node;
+      if (options.put(name(option), text(option)) != null) {
+        throw StatementErrors.at(
+            option, SqlState.SYNTAX_ERROR, "option " + option.name() + " appears twice");
+      }
+    }
+    return options;
   }
 }

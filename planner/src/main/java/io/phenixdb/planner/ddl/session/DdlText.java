@@ -4,15 +4,19 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.tiering.TierAge;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.IndexClauses;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -35,7 +39,9 @@ import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +105,8 @@ public final class DdlText {
       elements.add(key(table, table.primaryKey(), "PRIMARY KEY"));
     }
     for (KeyDefinition key : table.uniqueKeys()) {
-      if (catalog.index(new QualifiedName(table.name().schema(), key.name())) == null) {
+      if (!key.companion()
+          && catalog.index(new QualifiedName(table.name().schema(), key.name())) == null) {
         elements.add(key(table, key, "UNIQUE"));
       }
     }
@@ -146,10 +153,12 @@ public final class DdlText {
   private String column(TableDefinition table, ColumnDefinition column) {
     StringBuilder text = new StringBuilder(Identifiers.text(column.name()));
     text.append(' ').append(type(column.type(), column.domainId()));
+
+    if (column.collation() != null) {
+      text.append(" COLLATE ").append(name(column.collation()));
+    }
     if (column.identity() != IdentityKind.NONE) {
-      text.append(" GENERATED ")
-          .append(column.identity().name().replace('_', ' '))
-          .append(" AS IDENTITY");
+      text.append(" GENERATED ").append(column.identity().words()).append(" AS IDENTITY");
       SequenceDefinition sequence = catalog.sequence(column.sequenceId());
       if (sequence != null && (sequence.start() != 1 || sequence.increment() != 1)) {
         text.append(" (START WITH ")
@@ -180,7 +189,12 @@ public final class DdlText {
 
   /** A key as a constraint; {@code words} is PRIMARY KEY or UNIQUE. */
   public static String key(TableDefinition table, KeyDefinition key, String words) {
-    String text = "CONSTRAINT " + Identifiers.text(key.name()) + ' ' + words + ' ';
+    String text =
+        "CONSTRAINT "
+            + Identifiers.text(key.name())
+            + ' '
+            + words
+            + (key.nullsNotDistinct() ? " NULLS NOT DISTINCT " : " ");
     ValidTime time = table.validTime();
     boolean apart =
         time != null && time.keys().stream().anyMatch(each -> each.name().equals(key.name()));
@@ -220,7 +234,11 @@ public final class DdlText {
             + ObjectText.name(referenced.name())
             + ' '
             + ObjectText.columns(referenced, key.referencedColumns());
-    return text + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate()) + timing(key);
+    return text
+        + (key.matchFull() ? " MATCH FULL" : "")
+        + action("DELETE", key.onDelete())
+        + action("UPDATE", key.onUpdate())
+        + timing(key);
   }
 
   /** The clauses that say when a foreign key is checked, each with a blank before it. */
@@ -372,22 +390,84 @@ public final class DdlText {
     return text.toString();
   }
 
-  /** {@code CREATE INDEX}. */
+  /** {@code CREATE INDEX}, or {@code ALTER TABLE} for the constraint that an index stands for. */
   public String of(IndexDefinition index) {
     TableDefinition table = table(index.tableId());
+    String name = Identifiers.text(index.name().name());
     String condition = index.condition(table);
+    IndexClauses options = index.traits();
+    String method =
+        options.method() != null
+            ? " USING " + options.method()
+            : index.isInverted(table) ? " USING gin" : "";
+    if (index.constraint() instanceof IndexConstraint constraint) {
+      return "ALTER TABLE "
+          + ObjectText.name(table.name())
+          + " ADD CONSTRAINT "
+          + name
+          + " "
+          + constraint.kind().words()
+          + method
+          + keys(index, table)
+          + (condition == null ? "" : " WHERE (" + condition + ")")
+          + constraint.timing();
+    }
     return (index.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
-        + Identifiers.text(index.name().name())
+        + name
         + " ON "
         + ObjectText.name(table.name())
-        + (index.isInverted(table) ? " USING gin" : "")
-        + index.keyColumns(table).stream()
-            .map(column ->
-                column.isHidden()
-                    ? "(" + column.generationSql() + ")"
-                    : Identifiers.text(column.name()))
-            .collect(Collectors.joining(", ", " (", ")"))
+        + method
+        + keys(index, table)
+        + (options.included().isEmpty()
+            ? ""
+            : " INCLUDE " + ObjectText.columns(table, options.included()))
+        + (index.hasEqualNulls(table) ? " NULLS NOT DISTINCT" : "")
+        + parameters(options.parameters())
         + (condition == null ? "" : " WHERE " + condition);
+  }
+
+  private static String keys(IndexDefinition index, TableDefinition table) {
+    List<ColumnDefinition> columns = index.keyColumns(table);
+    StringJoiner keys = new StringJoiner(", ", " (", ")");
+    for (int i = 0; i < columns.size(); i++) {
+      ColumnDefinition column = columns.get(i);
+      keys.add(
+          sql(column)
+              + index.traits().key(i).sql()
+              + (index.constraint() == null ? "" : index.constraint().operatorClause(i)));
+    }
+    return keys.toString();
+  }
+
+  private static String sql(ColumnDefinition indexed) {
+    return indexed.isHidden()
+        ? "(" + indexed.generationSql() + ")"
+        : Identifiers.text(indexed.name());
+  }
+
+  private static String parameters(Map<String, String> parameters) {
+    return parameters.isEmpty()
+        ? ""
+        : new TreeMap<>(parameters)
+            .entrySet().stream()
+                .map(option -> Identifiers.text(option.getKey()) + " = " + value(option.getValue()))
+                .collect(Collectors.joining(", ", " WITH (", ")"));
+  }
+
+  private static String name(Collation collation) {
+    return BuiltInCollations.isBuiltIn(collation)
+        ? Identifiers.text(collation.name().name())
+        : ObjectText.name(collation.name());
+  }
+
+  /** {@code CREATE COLLATION}. */
+  public static String of(Collation collation) {
+    return "CREATE COLLATION "
+        + name(collation)
+        + (collation.isLinguistic()
+            ? " (provider = icu, locale = %s, deterministic = %s)"
+                .formatted(ObjectText.literal(collation.locale()), collation.deterministic())
+            : " (locale = 'C')");
   }
 
   /** {@code CREATE VECTOR INDEX}. */
@@ -399,7 +479,9 @@ public final class DdlText {
             + " ON "
             + ObjectText.name(table.name())
             + ' '
-            + ObjectText.columns(table, List.of(index.column()))
+            + "("
+            + sql(table.columns().get(index.column()))
+            + ")"
             + (index.includedColumns().isEmpty()
                 ? ""
                 : " INCLUDE " + ObjectText.columns(table, index.includedColumns()))
@@ -409,14 +491,7 @@ public final class DdlText {
             + index.distance()
             + " WITH TARGET ACCURACY "
             + index.targetAccuracyPercent();
-    if (index.options().isEmpty()) {
-      return text;
-    }
-    return text
-        + new TreeMap<>(index.options())
-            .entrySet().stream()
-                .map(option -> Identifiers.text(option.getKey()) + " = " + value(option.getValue()))
-                .collect(Collectors.joining(", ", " WITH (", ")"));
+    return text + parameters(index.options());
   }
 
   /** {@code CREATE FULLTEXT INDEX}. */

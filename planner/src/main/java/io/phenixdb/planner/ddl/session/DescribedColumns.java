@@ -68,7 +68,7 @@ final class DescribedColumns {
     }
     return column.identity() == IdentityKind.NONE
         ? column.defaultSql()
-        : "GENERATED " + column.identity().name().replace('_', ' ') + " AS IDENTITY";
+        : "GENERATED " + column.identity().words() + " AS IDENTITY";
   }
 
   private static @Nullable String key(TableDefinition table, int ordinal) {

@@ -19,6 +19,7 @@ import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -132,6 +133,10 @@ public final class SessionPlanner {
     for (TableDefinition table : scope.catalog().tables().values()) {
       if (!table.name().schema().equals(name.schema())) {
         continue;
+      }
+      if (scope.catalog().index(name) instanceof IndexDefinition index
+          && index.constraint() != null) {
+        return index.constraint().deferrable();
       }
       if (table.foreignKeys().stream()
               .anyMatch(key -> key.deferrable() && key.name().equals(name.name()))

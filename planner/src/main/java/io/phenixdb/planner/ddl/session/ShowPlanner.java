@@ -225,7 +225,7 @@ public final class ShowPlanner {
             }
             yield text.of(view);
           }
-          case SCHEMA, TIER, COLUMN ->
+          case SCHEMA, TIER, COLLATION, CONSTRAINT, TRIGGER, POLICY, COLUMN ->
               throw StatementErrors.unsupported(
                   statement,
                   "SHOW CREATE " + statement.object().words() + " is not supported",

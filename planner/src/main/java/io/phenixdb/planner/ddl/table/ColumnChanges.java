@@ -27,7 +27,8 @@ public final class ColumnChanges {
         column.comment(),
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /** The column by another name. */
@@ -43,7 +44,8 @@ public final class ColumnChanges {
         column.comment(),
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /** The column under another id: one with values of its own. */
@@ -58,7 +60,9 @@ public final class ColumnChanges {
         column.sequenceId(),
         column.comment(),
         column.generationSql(),
-        column.domainId());
+        column.domainId(),
+        null,
+        column.collation());
   }
 
   /** The column with another type; it is of no domain then. */
@@ -74,7 +78,8 @@ public final class ColumnChanges {
         column.comment(),
         column.generationSql(),
         0,
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /** The column with another default, or none. */
@@ -90,7 +95,8 @@ public final class ColumnChanges {
         column.comment(),
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   static ColumnDefinition commented(ColumnDefinition column, @Nullable String comment) {
@@ -105,7 +111,8 @@ public final class ColumnChanges {
         comment,
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /** The column as an identity over a sequence. */
@@ -122,7 +129,8 @@ public final class ColumnChanges {
         column.comment(),
         column.generationSql(),
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /** The column with the expression that computes it, or none. */
@@ -139,7 +147,8 @@ public final class ColumnChanges {
         column.comment(),
         generationSql,
         column.domainId(),
-        column.initial());
+        column.initial(),
+        column.collation());
   }
 
   /**

@@ -53,6 +53,18 @@ public final class ColumnPlanner {
       io.phenixdb.parser.ddl.ColumnDefinition node,
       int columnId,
       List<CatalogChange> changes) {
+    appendPlain(draft, node, columnId, changes);
+    ColumnDefinition column = draft.columns.removeLast();
+    draft.columns.add(
+        column.withCollation(
+            scope.names().collation(node.properties().collation(), column.type())));
+  }
+
+  private void appendPlain(
+      TableDraft draft,
+      io.phenixdb.parser.ddl.ColumnDefinition node,
+      int columnId,
+      List<CatalogChange> changes) {
     String name = CatalogNames.last(node.name());
     requireNewName(draft, node.name(), name);
     if (draft.columns.size() == MAX_COLUMNS) {
@@ -118,7 +130,10 @@ public final class ColumnPlanner {
     SequenceDefinition sequence =
         identitySequence(draft, node.type(), name, type, identity.options());
     changes.add(new CatalogChange.CreateSequence(sequence));
-    IdentityKind kind = identity.always() ? IdentityKind.ALWAYS : IdentityKind.BY_DEFAULT;
+    IdentityKind kind =
+        identity.serial()
+            ? IdentityKind.SERIAL
+            : identity.always() ? IdentityKind.ALWAYS : IdentityKind.BY_DEFAULT;
     draft.columns.add(
         new ColumnDefinition(columnId, name, type, false, null, kind, sequence.id(), null));
   }

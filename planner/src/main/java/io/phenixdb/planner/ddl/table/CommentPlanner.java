@@ -1,55 +1,171 @@
 package io.phenixdb.planner.ddl.table;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.ddl.CommentOn;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** Plans COMMENT ON tables and columns. */
+/** Plans COMMENT ON. Used once. */
 public final class CommentPlanner {
+  private final DdlScope scope;
+  private final Catalog catalog;
+  private final CommentOn statement;
+  private final SqlIdentifier name;
 
-  private CommentPlanner() {}
+  /** Null or empty to remove the comment. */
+  private final @Nullable String text;
 
-  /** Plans COMMENT ON. */
-  public static Command plan(CommentOn statement, DdlScope scope) {
+  /** Plans one statement. */
+  public CommentPlanner(DdlScope scope, CommentOn statement) {
+    this.scope = scope;
+    this.catalog = scope.catalog();
+    this.statement = statement;
+    this.name = statement.name();
     SqlNode node = statement.text();
-    String text = node == null ? null : Options.text(node, node);
-    TableDefinition table =
+    String written = node == null ? "" : Options.text(node, node);
+    this.text = written.isEmpty() ? null : written;
+  }
+
+  /** The command. */
+  public Command plan() {
+    CatalogChange change =
         switch (statement.object()) {
-          case TABLE -> commented(scope.names().table(statement.name()), text);
-          case COLUMN -> column(statement.name(), scope, text);
-          default -> null;
+          case TABLE ->
+              scope.names().find(name, catalog::view) instanceof ViewDefinition view
+                      && catalog.partitioned(view.id()) != null
+                  ? put(Comment.Kind.VIEW, view.id(), "")
+                  : ofTable();
+          case MATERIALIZED_VIEW -> ofTable();
+          case COLUMN -> ofColumn();
+          case VIEW ->
+              put(Comment.Kind.VIEW, find(catalog::view, SqlState.UNDEFINED_TABLE).id(), "");
+          case SEQUENCE ->
+              put(
+                  Comment.Kind.SEQUENCE,
+                  find(catalog::sequence, SqlState.UNDEFINED_TABLE).id(),
+                  "");
+          case INDEX ->
+              put(
+                  Comment.Kind.INDEX,
+                  find(this::tableOfIndex, SqlState.UNDEFINED_TABLE).id(),
+                  CatalogNames.last(name));
+          case TYPE, DOMAIN ->
+              new CatalogChange.PutType(
+                  find(catalog::type, SqlState.UNDEFINED_OBJECT).withComment(text));
+          case SCHEMA -> ofSchema();
+          case CONSTRAINT, TRIGGER, POLICY ->
+              ofPart(scope.names().table(requireNonNull(statement.table())));
+          case PROPERTY_GRAPH, TIER, COLLATION -> null;
         };
-    if (table == null) {
-      return DdlScope.skipped(statement.title(), "comments are kept for tables and columns");
+    return change == null
+        ? DdlScope.skipped(statement.title(), "comments are not kept for this kind of object")
+        : DdlScope.changed(statement.title(), List.of(change));
+  }
+
+  private CatalogChange put(Comment.Kind kind, long ownerId, String part) {
+    return new CatalogChange.PutComment(new Comment(kind, ownerId, part, text == null ? "" : text));
+  }
+
+  private <T> T find(Function<QualifiedName, @Nullable T> lookup, SqlState missing) {
+    T found = scope.names().find(name, lookup);
+    if (found == null) {
+      throw missing(missing);
     }
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.AlterTable(table)));
+    return found;
   }
 
-  private static TableDefinition commented(TableDefinition table, @Nullable String text) {
-    TableDraft draft = new TableDraft(table);
+  private DatabaseException missing(SqlState state) {
+    return StatementErrors.at(
+        name,
+        state,
+        statement.object().words().toLowerCase(Locale.ROOT)
+            + " \""
+            + CatalogNames.text(name)
+            + "\" does not exist");
+  }
+
+  private @Nullable TableDefinition tableOfIndex(QualifiedName index) {
+    return catalog.tables().values().stream()
+        .filter(table ->
+            table.name().schema().equals(index.schema()) && catalog.hasIndex(table, index.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private CatalogChange ofTable() {
+    TableDraft draft = new TableDraft(scope.names().table(name));
     draft.comment = text;
-    return draft.definition();
+    return new CatalogChange.AlterTable(draft.definition());
   }
 
-  private static TableDefinition column(SqlIdentifier name, DdlScope scope, @Nullable String text) {
+  private CatalogChange ofSchema() {
+    String schema = scope.context().schemaNamed(CatalogNames.last(name));
+    if (!catalog.schemas().contains(schema)) {
+      throw missing(SqlState.INVALID_SCHEMA_NAME);
+    }
+    return put(Comment.Kind.SCHEMA, 0, schema);
+  }
+
+  private CatalogChange ofPart(TableDefinition table) {
+    String part = CatalogNames.last(name);
+    Optional<CatalogChange> change =
+        switch (statement.object()) {
+          case TRIGGER ->
+              catalog.triggersOf(table.id()).stream()
+                  .filter(trigger -> trigger.name().equals(part))
+                  .findFirst()
+                  .map(trigger -> put(Comment.Kind.TRIGGER, trigger.id(), ""));
+          case POLICY ->
+              catalog.rowPolicies().of(table.id()).stream()
+                  .filter(policy -> policy.name().equals(part))
+                  .findFirst()
+                  .map(_ -> put(Comment.Kind.POLICY, table.id(), part));
+          default ->
+              catalog.hasConstraint(table, part)
+                  ? Optional.of(put(Comment.Kind.CONSTRAINT, table.id(), part))
+                  : Optional.empty();
+        };
+    return change.orElseThrow(() -> missing(SqlState.UNDEFINED_OBJECT));
+  }
+
+  private CatalogChange ofColumn() {
     int parts = name.names.size();
     if (parts < 2) {
       throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "write COMMENT ON COLUMN table.column");
     }
-    TableDefinition table = scope.names().table(name.getComponent(0, parts - 1));
+    SqlIdentifier relation = name.getComponent(0, parts - 1);
+    if (scope.names().find(relation, catalog::view) instanceof ViewDefinition view) {
+      String column = CatalogNames.last(name);
+      if (scope.queries().columns(Selects.all(relation)).stream()
+          .noneMatch(each -> each.label().equals(column))) {
+        throw missing(SqlState.UNDEFINED_COLUMN);
+      }
+      return put(Comment.Kind.VIEW_COLUMN, view.id(), column);
+    }
+    TableDefinition table = scope.names().table(relation);
     int ordinal = CatalogNames.column(table, name.getComponent(parts - 1));
     TableDraft draft = new TableDraft(table);
     draft.columns.set(ordinal, ColumnChanges.commented(draft.columns.get(ordinal), text));
-    return draft.definition();
+    return new CatalogChange.AlterTable(draft.definition());
   }
 }

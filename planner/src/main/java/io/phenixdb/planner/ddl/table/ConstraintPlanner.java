@@ -10,6 +10,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -18,6 +19,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -41,7 +43,7 @@ public final class ConstraintPlanner {
   public void addKeys(TableDraft draft, List<TableConstraint> constraints) {
     for (TableConstraint constraint : constraints) {
       switch (constraint.constraintKind()) {
-        case PRIMARY_KEY, UNIQUE -> add(draft, constraint, null);
+        case PRIMARY_KEY, UNIQUE, EXCLUDE -> add(draft, constraint, null);
         case CHECK, FOREIGN_KEY -> {}
       }
     }
@@ -56,7 +58,7 @@ public final class ConstraintPlanner {
       TableDraft draft, List<TableConstraint> constraints, @Nullable String column) {
     for (TableConstraint constraint : constraints) {
       switch (constraint.constraintKind()) {
-        case PRIMARY_KEY, UNIQUE -> {}
+        case PRIMARY_KEY, UNIQUE, EXCLUDE -> {}
         case CHECK, FOREIGN_KEY -> add(draft, constraint, column);
       }
     }
@@ -68,27 +70,41 @@ public final class ConstraintPlanner {
    * @param column the column behind which a CHECK stands, or null
    */
   public void add(TableDraft draft, TableConstraint constraint, @Nullable String column) {
-    if (constraint.timing().deferred()
-        && constraint.constraintKind() != TableConstraint.Kind.FOREIGN_KEY) {
+    if (constraint.timing().deferrable()
+        && constraint.constraintKind() == TableConstraint.Kind.CHECK) {
       throw StatementErrors.unsupported(
-          constraint,
-          "only foreign keys can be INITIALLY DEFERRED",
-          "leave it out: the constraint is checked at the end of each statement");
+          constraint, "a CHECK constraint cannot be DEFERRABLE", null);
+    }
+    if (constraint.options().index() != null) {
+      throw StatementErrors.unsupported(constraint, "USING INDEX is for ALTER TABLE", null);
     }
     switch (constraint.constraintKind()) {
       case PRIMARY_KEY -> addPrimaryKey(draft, constraint);
       case UNIQUE -> addUniqueKey(draft, constraint);
+      case EXCLUDE -> new IndexConstraintPlanner(scope, draft, constraint).addExclusion();
       case CHECK -> addCheck(draft, constraint, column);
       case FOREIGN_KEY -> foreignKeys.add(draft, constraint);
     }
   }
 
-  private void addPrimaryKey(TableDraft draft, TableConstraint constraint) {
-    if (draft.primaryKey != null) {
+  /** Refuses a second primary key. */
+  public void requireNoPrimaryKey(TableDraft draft, SqlNode place) {
+    boolean deferrable =
+        Stream.concat(draft.newIndexes.stream(), scope.catalog().indexesOf(draft.id).stream())
+            .anyMatch(IndexDefinition::isPrimaryKey);
+    if (draft.primaryKey != null || deferrable) {
       throw StatementErrors.at(
-          constraint,
+          place,
           SqlState.INVALID_OBJECT_DEFINITION,
           "table \"" + draft.name.name() + "\" cannot have two primary keys");
+    }
+  }
+
+  private void addPrimaryKey(TableDraft draft, TableConstraint constraint) {
+    requireNoPrimaryKey(draft, constraint);
+    if (constraint.timing().deferrable()) {
+      new IndexConstraintPlanner(scope, draft, constraint).addKey();
+      return;
     }
     List<Integer> columns =
         ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns()));
@@ -98,10 +114,18 @@ public final class ConstraintPlanner {
   }
 
   private void addUniqueKey(TableDraft draft, TableConstraint constraint) {
+    if (constraint.timing().deferrable()) {
+      new IndexConstraintPlanner(scope, draft, constraint).addKey();
+      return;
+    }
     List<Integer> columns =
         ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns()));
     draft.uniqueKeys.add(
-        new KeyDefinition(name(draft, constraint, draft.names(columns), "key"), columns));
+        new KeyDefinition(
+            name(draft, constraint, draft.names(columns), "key"),
+            columns,
+            constraint.options().nullsNotDistinct(),
+            false));
     ValidTimePlanner.forbidOverlaps(draft, constraint, draft.uniqueKeys.getLast());
   }
 
@@ -109,22 +133,24 @@ public final class ConstraintPlanner {
   static List<Integer> keyColumns(TableDraft draft, SqlNodeList names) {
     List<Integer> columns = CatalogNames.columns(draft.definition(), names);
     for (int i = 0; i < columns.size(); i++) {
-      DataType type = draft.columns.get(columns.get(i)).type();
-      DataType element = type;
-      while (element.component() != null) {
-        element = element.component();
-      }
-      // Equal values of JSONB have one spelling.
-      switch (element.equals(DataType.JSONB) ? TypeKind.VARCHAR : element.kind()) {
-        case VECTOR, JSON ->
-            throw StatementErrors.at(
-                names.get(i),
-                SqlState.DATATYPE_MISMATCH,
-                "a column of type " + type + " cannot be part of a key or index");
-        default -> {}
-      }
+      requireEquality(names.get(i), draft.columns.get(columns.get(i)).type());
     }
     return columns;
+  }
+
+  /** Refuses a type without equality in a key or an index (42804). */
+  static void requireEquality(SqlNode place, DataType type) {
+    DataType element = type;
+    while (element.component() != null) {
+      element = element.component();
+    }
+    // Equal values of JSONB have one spelling.
+    if (element.kind() == TypeKind.VECTOR || element.equals(DataType.JSON)) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          "a column of type " + type + " cannot be part of a key or index");
+    }
   }
 
   private void addCheck(TableDraft draft, TableConstraint constraint, @Nullable String column) {

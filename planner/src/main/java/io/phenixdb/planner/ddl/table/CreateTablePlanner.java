@@ -82,9 +82,11 @@ public final class CreateTablePlanner {
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
     draft.onCommit = onCommit(statement);
+    CompanionKeys.reconcile(scope, draft);
     new GenerationPlanner(scope).check(statement, draft.definition());
     changes.add(new CatalogChange.CreateTable(draft.definition()));
     changes.addAll(after);
+    draft.newIndexes.forEach(index -> changes.add(new CatalogChange.CreateIndex(index)));
     return DdlScope.changed(statement.title(), changes);
   }
 

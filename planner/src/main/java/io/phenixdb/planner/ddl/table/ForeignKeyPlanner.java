@@ -64,7 +64,8 @@ final class ForeignKeyPlanner {
             action(reference.onUpdate()),
             constraint.timing().deferred(),
             constraint.timing().deferrable(),
-            constraint.timing().notValid()));
+            constraint.timing().notValid(),
+            reference.matchFull()));
   }
 
   private TableDefinition referenced(TableDraft draft, TableConstraint.Reference reference) {

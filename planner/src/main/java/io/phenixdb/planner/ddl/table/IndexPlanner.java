@@ -3,15 +3,18 @@ package io.phenixdb.planner.ddl.table;
 import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.IndexColumn;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -19,8 +22,8 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,21 +72,13 @@ public final class IndexPlanner {
     if (words != null) {
       return new TextIndexPlanner(scope).plan(statement, words);
     }
-    boolean inverted = method.equalsIgnoreCase("gin") && isInverted(statement, table);
-    if (!inverted && WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique()) {
-      return DdlScope.skipped(
-          statement.title(),
-          "there are no " + method + " indexes over this: queries give the same rows without one");
-    }
-    if (!inverted) {
+    boolean inverted = isInverted(statement, method.toLowerCase(Locale.ROOT), table);
+    boolean unbuilt = !inverted && WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique();
+    if (!inverted && !unbuilt) {
       refuseUnsupported(clauses);
     }
     TableDraft draft = new TableDraft(table);
-    IndexedColumns columns = columns(statement, draft, inverted);
-    if (clauses.unique() || !columns.added().isEmpty()) {
-      var unused =
-          scope.names().allStored(clauses.table(), "have unique, partial or expression indexes");
-    }
+    IndexedColumns columns = columns(statement, draft, inverted, unbuilt);
     QualifiedName name = name(clauses.name(), table, columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
@@ -91,25 +86,65 @@ public final class IndexPlanner {
       }
       throw taken(statement, name);
     }
-    List<CatalogChange> changes = new ArrayList<>();
-    if (!columns.added().isEmpty()) {
-      new GenerationPlanner(scope).check(statement, draft.definition());
-      changes.add(new CatalogChange.AlterTable(draft.definition()));
-    }
-    changes.add(
-        new CatalogChange.CreateIndex(
-            new IndexDefinition(
-                scope.newId(), name, table.id(), columns.ordinals(), clauses.unique())));
+    IndexClauses options =
+        new IndexClauses(
+            unbuilt || method.equalsIgnoreCase("hash") || method.equalsIgnoreCase("gist")
+                ? method.toLowerCase(Locale.ROOT)
+                : null,
+            unbuilt,
+            columns.keys(),
+            clauses.include() == null ? List.of() : CatalogNames.columns(table, clauses.include()),
+            Options.all(clauses.options()));
     if (clauses.unique()) {
       if (draft.isConstraint(name.name())) {
         throw taken(statement, name);
       }
-      draft.uniqueKeys.add(new KeyDefinition(name.name(), columns.ordinals()));
-      changes.add(new CatalogChange.AlterTable(draft.definition()));
+      draft.uniqueKeys.add(
+          new KeyDefinition(name.name(), columns.ordinals(), clauses.nullsNotDistinct(), false));
+      CompanionKeys.reconcile(scope, draft);
     }
-    return columns.added().isEmpty()
-        ? DdlScope.changed(statement.title(), changes)
-        : new Command.ChangeAndFill(changes, List.of(filling(table, columns.added())));
+    CatalogChange creation =
+        new CatalogChange.CreateIndex(
+            new IndexDefinition(
+                scope.newId(),
+                name,
+                table.id(),
+                columns.ordinals(),
+                clauses.unique(),
+                options,
+                null));
+    return command(
+        statement,
+        clauses.table(),
+        draft,
+        creation,
+        unbuilt
+            ? "there are no "
+                + method
+                + " indexes over this: queries give the same rows without one"
+            : null);
+  }
+
+  /** Creates an index together with the keys and hidden columns that a draft has gained for it. */
+  Command command(
+      Statement statement,
+      SqlIdentifier tableName,
+      TableDraft draft,
+      CatalogChange creation,
+      @Nullable String notice) {
+    TableDefinition table = scope.names().table(tableName);
+    if (draft.definition().equals(table)) {
+      return new Command.ChangeCatalog(statement.title(), List.of(creation), notice);
+    }
+    var unused = scope.names().allStored(tableName, "have unique, partial or expression indexes");
+    List<CatalogChange> changes =
+        List.of(new CatalogChange.AlterTable(draft.definition()), creation);
+    List<String> added = IndexedColumns.added(table, draft);
+    if (added.isEmpty()) {
+      return new Command.ChangeCatalog(statement.title(), changes, notice);
+    }
+    new GenerationPlanner(scope).check(statement, draft.definition());
+    return new Command.ChangeAndFill(changes, List.of(filling(table, added)));
   }
 
   /** The index of a partition is a partial one of its table. */
@@ -144,18 +179,27 @@ public final class IndexPlanner {
             clauses.columns(),
             clauses.include(),
             clauses.options(),
-            StoredSql.expression(partition.condition())));
+            StoredSql.expression(partition.condition()),
+            clauses.nullsNotDistinct()));
   }
 
-  /** Whether an index of the method gin is over one JSON value or array. */
-  private boolean isInverted(CreateIndex statement, TableDefinition table) {
+  /** Whether an index is over the trigrams of one text, or is gin over one JSON value or array. */
+  private boolean isInverted(CreateIndex statement, String method, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
-    SqlIdentifier operatorClass = column.operatorClass();
-    return statement.columns().size() == 1
-        && !statement.clauses().unique()
-        && table.continuous() == null
-        && (operatorClass == null || OF_TERMS.contains(CatalogNames.last(operatorClass)))
-        && new IndexedColumns(scope, new TableDraft(table)).hasTerms(column.expression());
+    if (statement.columns().size() > 1
+        || statement.clauses().unique()
+        || table.continuous() != null) {
+      return false;
+    }
+    IndexedColumns columns = new IndexedColumns(scope, new TableDraft(table));
+    String operatorClass =
+        column.operatorClass() == null ? null : CatalogNames.last(column.operatorClass());
+    if (OF_WORDS.matcher(method).matches() && (method + "_trgm_ops").equals(operatorClass)) {
+      return columns.hasTrigrams(column.expression());
+    }
+    return method.equals("gin")
+        && (operatorClass == null || OF_TERMS.contains(operatorClass))
+        && columns.hasTerms(column.expression());
   }
 
   /** The only column of an index over all rows, if it may be of the type tsvector; else null. */
@@ -201,15 +245,18 @@ public final class IndexPlanner {
         place, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
   }
 
-  private IndexedColumns columns(CreateIndex statement, TableDraft draft, boolean inverted) {
+  private IndexedColumns columns(
+      CreateIndex statement, TableDraft draft, boolean inverted, boolean unbuilt) {
     IndexedColumns columns = new IndexedColumns(scope, draft);
     for (IndexColumn column : statement.columns()) {
       if (inverted) {
-        columns.addTerms(column.expression());
+        columns.addTerms(column);
         continue;
       }
       SqlIdentifier operatorClass = column.operatorClass();
-      if (operatorClass != null && !ORDER.matcher(CatalogNames.last(operatorClass)).matches()) {
+      if (!unbuilt
+          && operatorClass != null
+          && !ORDER.matcher(CatalogNames.last(operatorClass)).matches()) {
         throw StatementErrors.at(
             operatorClass,
             SqlState.UNDEFINED_OBJECT,
@@ -218,6 +265,10 @@ public final class IndexPlanner {
                 + "\" is not known for an ordinary index");
       }
       columns.add(column);
+      if (!unbuilt) {
+        ConstraintPlanner.requireEquality(
+            column, draft.columns.get(columns.ordinals().getLast()).type());
+      }
     }
     SqlNode condition = statement.clauses().where();
     if (condition != null) {

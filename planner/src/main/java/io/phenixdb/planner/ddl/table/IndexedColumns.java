@@ -2,14 +2,17 @@ package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.IndexColumn;
+import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.embedding.LaterEmbedding;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -23,8 +26,8 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.util.SqlShuttle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of an index in the making. An expression, the condition of a partial index and the
@@ -36,7 +39,7 @@ public final class IndexedColumns {
   private final TableDraft draft;
   private final List<Integer> ordinals = new ArrayList<>();
   private final List<String> words = new ArrayList<>();
-  private final List<String> added = new ArrayList<>();
+  private final List<IndexClauses.Key> keys = new ArrayList<>();
 
   IndexedColumns(DdlScope scope, TableDraft draft) {
     this.scope = scope;
@@ -53,25 +56,53 @@ public final class IndexedColumns {
     return words;
   }
 
-  /** The names of columns that the table gets for the index; rows that exist lack their values. */
-  List<String> added() {
-    return added;
+  /** What follows each key column. */
+  List<IndexClauses.Key> keys() {
+    return keys;
   }
 
+  /** The names of the hidden columns that a draft has gained; rows that exist lack their values. */
+  public static List<String> added(TableDefinition before, TableDraft draft) {
+    return draft.columns.stream()
+        .filter(column ->
+            column.isHidden() && column.isGenerated() && before.ordinalOf(column.id()) < 0)
+        .filter(column -> SystemVersioning.words(draft.definition(), column) == null)
+        .map(ColumnDefinition::name)
+        .toList();
+  }
+
+  /** Adds a key column. */
   void add(IndexColumn column) {
     SqlNode expression = column.expression();
-    SqlIdentifier name;
+    SqlIdentifier collationName = CollateOperator.nameOf(expression);
+    Collation collation = collationName == null ? null : scope.names().collation(collationName);
+    String collationText = null;
+    if (collation != null && collation.deterministic()) {
+      // An index keeps texts in the order of their bytes, and the same texts are equal.
+      collationText = CollateOperator.text((SqlCall) expression);
+      expression = ((SqlCall) expression).operand(0);
+    }
     if (expression instanceof SqlIdentifier own) {
-      name = own;
+      ordinals.add(CatalogNames.column(draft.definition(), own));
       words.add(CatalogNames.last(own));
     } else {
       int kept = kept(expression, ColumnDefinition.INDEX_EXPRESSION);
-      name = new SqlIdentifier(draft.columns.get(kept).name(), expression.getParserPosition());
+      if (collation != null && !collation.deterministic()) {
+        draft.columns.set(kept, draft.columns.get(kept).withCollation(collation));
+      }
+      ordinals.add(kept);
       words.add(word(expression));
     }
-    ordinals.addAll(
-        ConstraintPlanner.keyColumns(
-            draft, new SqlNodeList(List.of(name), name.getParserPosition())));
+    keys.add(key(column, collationText));
+  }
+
+  private static IndexClauses.Key key(IndexColumn column, @Nullable String collation) {
+    SqlIdentifier operatorClass = column.operatorClass();
+    return new IndexClauses.Key(
+        collation,
+        operatorClass == null ? null : CatalogNames.last(operatorClass),
+        column.descending(),
+        column.nullsFirst());
   }
 
   /** Whether an inverted index can be made over an expression: JSON, or an array of scalars. */
@@ -83,8 +114,15 @@ public final class IndexedColumns {
         : element.component() == null && element.kind() != TypeKind.JSON;
   }
 
-  /** Adds the terms of an expression that {@link #hasTerms}. */
-  void addTerms(SqlNode expression) {
+  /** Whether a trigram index can be made over an expression. */
+  boolean hasTrigrams(SqlNode expression) {
+    return typeOf(GenerationPlanner.text(expression, draft.name.name())).kind() == TypeKind.VARCHAR;
+  }
+
+  /** Adds the terms of an expression that {@link #hasTerms} or {@link #hasTrigrams}. */
+  void addTerms(IndexColumn column) {
+    SqlNode expression = column.expression();
+    keys.add(key(column, null));
     ordinals.add(kept(expression, ColumnDefinition.INDEX_TERMS));
     words.add(
         expression instanceof SqlIdentifier name ? CatalogNames.last(name) : word(expression));
@@ -115,7 +153,7 @@ public final class IndexedColumns {
   }
 
   /** The ordinal of the column that keeps an expression, which is made where there is none. */
-  private int kept(SqlNode expression, String prefix) {
+  int kept(SqlNode expression, String prefix) {
     String sql = withoutGenerated(GenerationPlanner.text(expression, draft.name.name()));
     for (int i = 0; i < draft.columns.size(); i++) {
       ColumnDefinition column = draft.columns.get(i);
@@ -124,7 +162,7 @@ public final class IndexedColumns {
       }
     }
     DataType type = typeOf(sql);
-    if (prefix.equals(ColumnDefinition.INDEX_TERMS) && type.kind() == TypeKind.JSON) {
+    if (prefix.equals(ColumnDefinition.INDEX_TERMS) && type.component() == null) {
       type = DataType.array(DataType.BIGINT);
     }
     int slot = freeSlot();
@@ -145,7 +183,7 @@ public final class IndexedColumns {
     } else {
       draft.columns.set(slot, column);
     }
-    added.add(column.name());
+
     return slot;
   }
 

@@ -119,7 +119,9 @@ final class LikePlanner {
         sequence == null ? 0 : sequence.id(),
         like.includes(Part.COMMENTS) ? column.comment() : null,
         generated ? column.generationSql() : null,
-        column.domainId());
+        column.domainId(),
+        null,
+        column.collation());
   }
 
   private @Nullable SequenceDefinition sequence(ColumnDefinition column) {
@@ -163,12 +165,13 @@ final class LikePlanner {
       draft.primaryKey = new KeyDefinition(name, moved(primaryKey.columns()));
     }
     for (KeyDefinition key : model.uniqueKeys()) {
-      if (isConstraint(key)) {
+      if (!key.companion() && isConstraint(key)) {
         List<Integer> columns = moved(key.columns());
+
         String name =
             Naming.free(
                 Naming.joined(draft.name.name(), draft.names(columns), "key"), draft::isConstraint);
-        draft.uniqueKeys.add(new KeyDefinition(name, columns));
+        draft.uniqueKeys.add(key.named(name).withColumns(columns));
       }
     }
     indexes().forEach(index -> addIndex(index, after));
@@ -189,17 +192,17 @@ final class LikePlanner {
                                 && other.index().name().name().equals(free))
                     || scope.isIndex(new QualifiedName(draft.name.schema(), free)));
     List<Integer> columns = moved(columns(index));
-    if (index.unique()) {
-      draft.uniqueKeys.add(new KeyDefinition(name, columns));
-    }
+
+    model.declaredKeys().stream()
+        .filter(key -> key.name().equals(index.name().name()))
+        .forEach(key -> draft.uniqueKeys.add(key.named(name).withColumns(columns)));
     after.add(
         new CatalogChange.CreateIndex(
-            new IndexDefinition(
+            index.moved(
                 scope.newId(),
                 new QualifiedName(draft.name.schema(), name),
                 draft.id,
-                columns,
-                index.unique())));
+                inModel -> moved(inModel.equals(index.columns()) ? columns(index) : inModel))));
   }
 
   private List<Integer> moved(List<Integer> inModel) {

@@ -68,7 +68,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
         ColumnChanges.numbered(
             ColumnChanges.commented(ColumnChanges.identified(column, IdentityKind.NONE, 0), null),
             draft.columns.size());
-    return column.identity() == IdentityKind.BY_DEFAULT
+    return column.identity() == IdentityKind.SERIAL
             && scope.catalog().sequence(column.sequenceId()) instanceof SequenceDefinition sequence
         ? ColumnChanges.defaulted(
             plain, "NEXTVAL(" + ObjectText.literal(ObjectText.name(sequence.name())) + ")")

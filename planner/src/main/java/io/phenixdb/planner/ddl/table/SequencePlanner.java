@@ -181,7 +181,7 @@ public final class SequencePlanner {
   /** A sequence with other options; those that the text leaves open stay. */
   public static SequenceDefinition altered(
       SqlNode place, SequenceDefinition sequence, SequenceOptions options, long ownerTableId) {
-    TypeKind before = type(sequence);
+    TypeKind before = sequence.kind();
     String type = options.type();
     TypeKind after = type == null ? before : TypeKind.valueOf(type);
     SequenceDefinition typed = widened(sequence, before, after);
@@ -197,16 +197,6 @@ public final class SequencePlanner {
   private static SequenceOptions kept(
       SequenceOptions options, Option option, @Nullable Long value) {
     return options.has(option) ? options : options.with(option, value);
-  }
-
-  /** The smallest type that has one of the sequence's bounds at its end. */
-  private static TypeKind type(SequenceDefinition sequence) {
-    for (TypeKind kind : List.of(TypeKind.SMALLINT, TypeKind.INTEGER)) {
-      if (sequence.minValue() == leastOf(kind) || sequence.maxValue() == -(leastOf(kind) + 1)) {
-        return kind;
-      }
-    }
-    return TypeKind.BIGINT;
   }
 
   /** The sequence of an identity column that gets a larger type: bounds of the old type grow. */

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.OnCommit;
@@ -47,6 +48,9 @@ public final class TableDraft {
 
   /** The CHECK constraints. */
   public final List<CheckDefinition> checks;
+
+  /** The indexes of exclusion constraints and deferrable keys that are to be created. */
+  public final List<IndexDefinition> newIndexes = new ArrayList<>();
 
   /** Null where the database decides. */
   public @Nullable TieringDefinition tiering;
@@ -150,7 +154,8 @@ public final class TableDraft {
     return (primaryKey != null && primaryKey.name().equals(constraint))
         || uniqueKeys.stream().anyMatch(key -> key.name().equals(constraint))
         || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint))
-        || checks.stream().anyMatch(check -> check.name().equals(constraint));
+        || checks.stream().anyMatch(check -> check.name().equals(constraint))
+        || newIndexes.stream().anyMatch(index -> index.name().name().equals(constraint));
   }
 
   /** Makes columns refuse NULL. */

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.ddl.CreateVectorIndex;
-import io.phenixdb.parser.tree.OptionEntry;
+import io.phenixdb.parser.ddl.IndexColumn;
 import io.phenixdb.parser.vector.DistanceMetric;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -18,7 +18,6 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import io.phenixdb.storage.vector.Distance;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlNode;
@@ -42,19 +41,24 @@ public final class VectorIndexPlanner {
   public Command plan(CreateVectorIndex statement) {
     CreateVectorIndex.Clauses clauses = statement.clauses();
     TableDefinition table = scope.names().table(clauses.table());
-    int column = CatalogNames.column(table, clauses.column());
-    DataType type = table.columns().get(column).type();
+    TableDraft draft = new TableDraft(table);
+    IndexedColumns columns = new IndexedColumns(scope, draft);
+    columns.add(
+        new IndexColumn(
+            clauses.column().getParserPosition(), clauses.column(), null, false, false));
+    int column = columns.ordinals().getFirst();
+    DataType type = draft.columns.get(column).type();
     if (type.kind() != TypeKind.VECTOR) {
       throw StatementErrors.at(
           clauses.column(),
           SqlState.DATATYPE_MISMATCH,
           "a vector index needs a VECTOR column; \""
-              + table.columns().get(column).name()
+              + draft.columns.get(column).title()
               + "\" is "
               + type);
     }
-    String columnName = table.columns().get(column).name();
-    QualifiedName name = new IndexPlanner(scope).name(clauses.name(), table, List.of(columnName));
+
+    QualifiedName name = new IndexPlanner(scope).name(clauses.name(), table, columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
         return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
@@ -62,7 +66,7 @@ public final class VectorIndexPlanner {
       throw StatementErrors.at(
           statement, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
     }
-    Map<String, String> options = options(clauses.options());
+    Map<String, String> options = Options.all(clauses.options());
     VectorIndexDefinition.Method method =
         VectorIndexDefinition.Method.valueOf(clauses.method().name());
     if (method == VectorIndexDefinition.Method.HNSW) {
@@ -80,7 +84,9 @@ public final class VectorIndexPlanner {
             distance(clauses.metric()),
             accuracy(clauses.targetAccuracyPercent()),
             options);
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateVectorIndex(index)));
+    return new IndexPlanner(scope)
+        .command(
+            statement, clauses.table(), draft, new CatalogChange.CreateVectorIndex(index), null);
   }
 
   private static Distance distance(@Nullable DistanceMetric metric) {
@@ -121,19 +127,5 @@ public final class VectorIndexPlanner {
         percent,
         SqlState.INVALID_ARGUMENT,
         "the target accuracy is " + percent + "; it must be a whole number from 1 to 100");
-  }
-
-  private static Map<String, String> options(@Nullable SqlNodeList nodes) {
-    Map<String, String> options = new LinkedHashMap<>();
-    if (nodes != null) {
-      for (SqlNode node : nodes) {
-        OptionEntry option = (OptionEntry) node;
-        if (options.put(Options.name(option), Options.text(option)) != null) {
-          throw StatementErrors.at(
-              option, SqlState.SYNTAX_ERROR, "option " + option.name() + " appears twice");
-        }
-      }
-    }
-    return options;
   }
 }

@@ -123,7 +123,7 @@ final class PreparedText implements AutoCloseable {
     boolean same = current.size() == columns.size();
     for (int i = 0; same && current != columns && i < columns.size(); i++) {
       same =
-          WireType.oid(current.get(i).type()) == WireType.oid(columns.get(i).type())
+          ResultWriter.oid(current.get(i)) == ResultWriter.oid(columns.get(i))
               && current.get(i).label().equals(columns.get(i).label());
     }
     if (!same) {

@@ -2,6 +2,7 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
@@ -36,11 +37,25 @@ final class ResultWriter implements RowWriter {
     boolean number = own == PostgresType.OID || own == PostgresType.XID;
     ValueForm oid = (out, values, row) -> out.int32((int) ((LongColumn) values).get(row));
     DataType element = column.type().component();
+    if (binary && element != null && column.enumerationId() != 0) {
+      return ValueForm.ofArrays(
+          (int) ObjectIds.of(column.enumerationId()),
+          ValueForm.of(DataType.VARCHAR, true, datetimes));
+    }
     if (own != null && element != null) {
       return ValueForm.ofArrays(
           (int) own.oid(), number ? oid : ValueForm.of(element, true, datetimes));
     }
     return number ? oid : ValueForm.of(column.type(), binary, datetimes);
+  }
+
+  /** The type that a column is described with. Labels travel as texts, in both forms. */
+  static int oid(ResultColumn column) {
+    if (column.enumerationId() == 0) {
+      return WireType.oid(column.type());
+    }
+    long oid = ObjectIds.of(column.enumerationId());
+    return (int) (column.type().component() == null ? oid : ObjectIds.arrayOf(oid));
   }
 
   /**
@@ -59,7 +74,7 @@ final class ResultWriter implements RowWriter {
       out.string(columns.get(i).label())
           .int32((int) origin.tableOid())
           .int16(origin.number())
-          .int32(own == null ? WireType.oid(type) : (int) (array ? own.arrayOid() : own.oid()))
+          .int32(own == null ? oid(columns.get(i)) : (int) (array ? own.arrayOid() : own.oid()))
           .int16(own == null || array ? WireType.lengthBytes(type) : own.lengthBytes())
           .int32(PostgresType.modifier(type))
           .int16(formats.binary(i) ? 1 : 0);

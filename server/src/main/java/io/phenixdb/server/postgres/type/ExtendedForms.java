@@ -9,6 +9,7 @@ import io.phenixdb.executor.value.extended.BinaryInput;
 import io.phenixdb.executor.value.extended.BinaryOutput;
 import io.phenixdb.executor.value.extended.NumericCodec;
 import io.phenixdb.executor.value.extended.TypeCodec;
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -103,6 +104,15 @@ final class ExtendedForms {
     public @Nullable String valueText(long oid) {
       int length = in.int32();
       return length < 0 ? null : textOf(ParameterValue.ofBinary(in.part(length), (int) oid));
+    }
+
+    @Override
+    public @Nullable String fieldText(long oid, DataType type) {
+      if (oid < ObjectIds.FIRST_OWN) {
+        return valueText(oid);
+      }
+      int length = in.int32();
+      return length < 0 ? null : textOf(ParameterValue.ofBinary(in.part(length), type));
     }
 
     private static @Nullable String textOf(@Nullable Object value) {

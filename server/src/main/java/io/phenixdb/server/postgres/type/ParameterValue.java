@@ -16,8 +16,8 @@ import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +49,17 @@ public final class ParameterValue {
 
   /** A value in the binary form of one of our types. That of an enumeration is its label. */
   public static @Nullable Object ofBinary(ClientMessage value, DataType type) {
-    if (Objects.requireNonNullElse(type.component(), type).enumeration() == null) {
+    DataType element =
+        type.parts().filter(part -> part.component() == null).findFirst().orElseThrow();
+    if (element.definedId() == 0) {
       return ofBinary(value, WireType.oid(type));
     }
-    return type.component() == null ? value.text(value.remaining()) : array(value, true);
+    if (type.component() != null) {
+      return array(value, element);
+    }
+    return type.enumeration() != null
+        ? value.text(value.remaining())
+        : ExtendedForms.read(value, type);
   }
 
   /**
@@ -64,7 +71,7 @@ public final class ParameterValue {
   public static @Nullable Object ofBinary(ClientMessage value, int oid) {
     boolean array = WireType.elementOf(oid) != null || PostgresType.elementOf(oid) != null;
     try {
-      Object read = array ? array(value, false) : scalar(value, oid);
+      Object read = array ? array(value, null) : scalar(value, oid);
       if (value.remaining() == 0) {
         return read;
       }
@@ -200,11 +207,13 @@ public final class ParameterValue {
         "a binary value announces " + count + " elements and has fewer");
   }
 
-  private static @Nullable Object[] array(ClientMessage value, boolean ofTexts) {
+  /** An array whose elements are of a type that users have defined, or else of the one it names. */
+  private static @Nullable Object[] array(ClientMessage value, @Nullable DataType defined) {
     int dimensions = value.int32();
     value.int32();
     int named = value.int32();
-    int oid = ofTexts ? WireType.TEXT.oid() : named;
+    Function<ClientMessage, @Nullable Object> element =
+        part -> defined == null ? ofBinary(part, named) : ofBinary(part, defined);
     if (dimensions == 0) {
       return new Object[0];
     }
@@ -221,19 +230,22 @@ public final class ParameterValue {
       HeapLimits.requireFew(count, "elements in the array");
       value.int32();
     }
-    return elements(value, oid, lengths, 0);
+    return elements(value, element, lengths, 0);
   }
 
   private static @Nullable Object[] elements(
-      ClientMessage value, int oid, int[] lengths, int dimension) {
+      ClientMessage value,
+      Function<ClientMessage, @Nullable Object> element,
+      int[] lengths,
+      int dimension) {
     @Nullable Object[] elements =
         new @Nullable Object[boundedCount(lengths[dimension], value, Integer.BYTES)];
     for (int i = 0; i < elements.length; i++) {
       if (dimension + 1 < lengths.length) {
-        elements[i] = elements(value, oid, lengths, dimension + 1);
+        elements[i] = elements(value, element, lengths, dimension + 1);
       } else {
         int length = value.int32();
-        elements[i] = length < 0 ? null : ofBinary(value.part(length), oid);
+        elements[i] = length < 0 ? null : element.apply(value.part(length));
       }
     }
     return elements;

@@ -12,20 +12,31 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ALTER [COLUMN] name [SET DATA] TYPE type [USING expression]}. */
+/** {@code ALTER [COLUMN] name [SET DATA] TYPE type [COLLATE name] [USING expression]}. */
 public final class SetColumnType extends SyntaxNode {
 
   private final SqlIdentifier column;
   private final SqlDataTypeSpec type;
   private final @Nullable SqlNode using;
+  private final @Nullable SqlIdentifier collation;
 
   /** Creates the node. */
   public SetColumnType(
-      SqlParserPos position, SqlIdentifier column, SqlDataTypeSpec type, @Nullable SqlNode using) {
+      SqlParserPos position,
+      SqlIdentifier column,
+      SqlDataTypeSpec type,
+      @Nullable SqlIdentifier collation,
+      @Nullable SqlNode using) {
     super(position);
     this.column = column;
     this.type = type;
     this.using = using;
+    this.collation = collation;
+  }
+
+  /** Returns the new collation, or null for the default. */
+  public @Nullable SqlIdentifier collation() {
+    return collation;
   }
 
   /** Returns the simple name. */
@@ -50,13 +61,17 @@ public final class SetColumnType extends SyntaxNode {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(column, type, using);
+    return Arrays.asList(column, type, using, collation);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new SetColumnType(
-        position, children.name(0), children.get(1, SqlDataTypeSpec.class), children.findNode(2));
+        position,
+        children.name(0),
+        children.get(1, SqlDataTypeSpec.class),
+        children.findName(3),
+        children.findNode(2));
   }
 
   @Override
@@ -64,6 +79,7 @@ public final class SetColumnType extends SyntaxNode {
     writer.keyword(title());
     Texts.write(writer, column);
     Texts.clause(writer, "SET DATA TYPE", type);
+    Texts.clause(writer, "COLLATE", collation);
     Texts.clause(writer, "USING", using);
   }
 }

@@ -1,0 +1,84 @@
+package io.phenixdb.executor.function.text;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.ibm.icu.text.Collator;
+import com.ibm.icu.text.RawCollationKey;
+import com.ibm.icu.util.ULocale;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.builtin.CollationFunction;
+import io.phenixdb.storage.type.ExtendedValues;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.IntFunction;
+
+/** Makes values that compare as ICU compares their texts. Confined to one batch. */
+public final class CollationKeys {
+  private static final int CACHED_LOCALES = 64;
+  private static final LoadingCache<String, Collator> COLLATORS =
+      Caffeine.newBuilder().maximumSize(CACHED_LOCALES).build(CollationKeys::collator);
+
+  private final Collator collator;
+  private final RawCollationKey key = new RawCollationKey();
+  private final byte[] keyOfEmptyText;
+
+  private CollationKeys(String locale) {
+    // A frozen collator locks for each call.
+    this.collator = COLLATORS.get(locale).cloneAsThawed();
+    this.keyOfEmptyText = sortKey("");
+  }
+
+  /** The computation of a function. */
+  public static RowFunction.Factory of(CollationFunction function) {
+    return args -> {
+      IntFunction<CollationKeys> keys = args.meaning(1, CollationKeys::new);
+      return (row, out) -> {
+        boolean deterministic = args.longAt(2, row) != 0;
+        if (function == CollationFunction.COLLATION_KEY) {
+          BoxedValues.append(out, keys.apply(row).value(args.string(0, row), deterministic));
+          return;
+        }
+        for (String text : args.strings(0, row)) {
+          BoxedValues.append(
+              out.elements(), text == null ? null : keys.apply(row).value(text, deterministic));
+        }
+        out.endArray();
+      };
+    };
+  }
+
+  /** The collator of a language tag, or of ICU's older form with keywords behind an at sign. */
+  private static Collator collator(String locale) {
+    try {
+      return Collator.getInstance(
+              locale.contains("@")
+                  ? new ULocale(locale)
+                  : ULocale.forLanguageTag(locale.replace('_', '-')))
+          .freeze();
+    } catch (IllegalArgumentException | UnsupportedOperationException e) {
+      throw Errors.invalidArgument("the locale '" + locale + "' is not valid: " + e.getMessage());
+    }
+  }
+
+  private byte[] sortKey(String text) {
+    collator.getRawCollationKey(text, key);
+    return Arrays.copyOf(key.bytes, key.size);
+  }
+
+  /** A deterministic collation breaks ties by the bytes. The empty text must have an empty key. */
+  private byte[] value(String text, boolean deterministic) {
+    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    byte[] order = sortKey(text);
+    if (text.isEmpty() || (!deterministic && Arrays.equals(order, keyOfEmptyText))) {
+      return ExtendedValues.of(new byte[0], utf8);
+    }
+    return ExtendedValues.of(
+        deterministic
+            ? ByteBuffer.allocate(order.length + utf8.length).put(order).put(utf8).array()
+            : order,
+        utf8);
+  }
+}

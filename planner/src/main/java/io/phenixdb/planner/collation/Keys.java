@@ -1,0 +1,87 @@
+package io.phenixdb.planner.collation;
+
+import io.phenixdb.planner.builtin.CollationFunction;
+import io.phenixdb.planner.function.BuiltinOperator;
+import io.phenixdb.planner.function.ConversionOperator;
+import io.phenixdb.planner.function.ExpressionBuilder;
+import io.phenixdb.planner.type.PhenixTypeFactory;
+import io.phenixdb.storage.catalog.Collation;
+import io.phenixdb.storage.type.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the expressions that turn texts into their collation keys, and back. */
+record Keys(ExpressionBuilder builder) {
+  /** The key of a text or the keys of an array; the value itself without a collation. */
+  RexNode of(RexNode value, @Nullable Collation collation) {
+    if (collation == null) {
+      return value;
+    }
+    boolean array = value.getType().getComponentType() != null;
+    RelDataType type =
+        type(
+            array ? DataType.array(DataType.CITEXT) : DataType.CITEXT,
+            value.getType().isNullable());
+    return builder.makeCall(
+        type,
+        new BuiltinOperator(
+            array ? CollationFunction.COLLATION_KEYS : CollationFunction.COLLATION_KEY, type),
+        List.of(
+            value,
+            builder.makeConstant(
+                collation.locale().getBytes(StandardCharsets.UTF_8), type(DataType.VARCHAR, false)),
+            builder.makeLiteral(collation.deterministic())));
+  }
+
+  /** A value in the type that it had before it became a key. */
+  RexNode restored(RexNode value, RelDataType type) {
+    return value.getType().equals(type)
+        ? value
+        : builder.makeCall(type, new ConversionOperator(type, false), List.of(value));
+  }
+
+  /** The type of the keys of a type. */
+  RelDataType typeOfKeys(RelDataType texts) {
+    return type(DataType.CITEXT, texts.isNullable());
+  }
+
+  private RelDataType type(DataType type, boolean nullable) {
+    return ((PhenixTypeFactory) builder.getTypeFactory()).of(type, nullable);
+  }
+
+  /** The rows with keys in the place of the fields for which a function gives a collation. */
+  RelNode of(RelNode rel, IntFunction<@Nullable Collation> collations) {
+    return project(
+        rel,
+        IntStream.range(0, rel.getRowType().getFieldCount())
+            .mapToObj(i -> of(builder.makeInputRef(rel, i), collations.apply(i)))
+            .toList(),
+        rel.getRowType().getFieldNames());
+  }
+
+  /** The rows with the fields that they had before some became keys. */
+  RelNode restored(RelNode rel, RelDataType rowType) {
+    return project(
+        rel,
+        rowType.getFieldList().stream()
+            .map(field -> restored(builder.makeInputRef(rel, field.getIndex()), field.getType()))
+            .toList(),
+        rowType.getFieldNames());
+  }
+
+  /** A projection, or the input where that changes nothing. */
+  static RelNode project(RelNode rel, List<RexNode> values, @Nullable List<String> names) {
+    return RexUtil.isIdentity(values, rel.getRowType())
+        ? rel
+        : LogicalProject.create(rel, List.of(), values, names, Set.of());
+  }
+}

@@ -1,0 +1,92 @@
+package io.phenixdb.planner.ddl.table;
+
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.storage.catalog.Collation;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/**
+ * Keeps the companions of a table's keys in step with them. A key compares bytes and passes over
+ * NULL. Where it has NULLS NOT DISTINCT or a column with a nondeterministic collation, a second key
+ * of the same name is over hidden columns that hold what counts as equal. Stateless.
+ */
+public final class CompanionKeys {
+  private CompanionKeys() {}
+
+  /** Gives a draft the companions that it needs, and frees the columns of the others. */
+  public static void reconcile(DdlScope scope, TableDraft draft) {
+    TableDefinition before = scope.catalog().table(draft.id);
+    List<KeyDefinition> companions = new ArrayList<>();
+    for (KeyDefinition key : draft.definition().declaredKeys()) {
+      List<Integer> columns =
+          key.columns().stream()
+              .map(ordinal -> compared(scope, draft, ordinal, key.nullsNotDistinct()))
+              .toList();
+      if (!columns.equals(key.columns())) {
+        companions.add(new KeyDefinition(key.name(), columns, false, true));
+      }
+    }
+    draft.uniqueKeys.removeIf(key -> key.companion() && !companions.remove(key));
+    draft.uniqueKeys.addAll(companions);
+    if (before != null) {
+      freeUnused(scope, draft, before);
+    }
+  }
+
+  /** The ordinal of the column whose bytes are equal when the values of another one are. */
+  private static int compared(
+      DdlScope scope, TableDraft draft, int ordinal, boolean nullsNotDistinct) {
+    ColumnDefinition column = draft.columns.get(ordinal);
+    SqlParserPos position = SqlParserPos.ZERO;
+    SqlNode value = new SqlIdentifier(column.name(), position);
+    if (column.collation() instanceof Collation collation && !collation.deterministic()) {
+      value =
+          FunctionOperator.call(
+              column.type().component() == null ? "collation_key" : "collation_keys",
+              position,
+              List.of(
+                  value,
+                  SqlLiteral.createCharString(collation.locale(), position),
+                  SqlLiteral.createBoolean(false, position)));
+    }
+    if (nullsNotDistinct && !column.isIndexCondition()) {
+      value = SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(position, value);
+    }
+    return value instanceof SqlIdentifier
+        ? ordinal
+        : new IndexedColumns(scope, draft).kept(value, ColumnDefinition.INDEX_EXPRESSION);
+  }
+
+  private static void freeUnused(DdlScope scope, TableDraft draft, TableDefinition before) {
+    Set<Integer> unused = new HashSet<>();
+    before.keys().stream()
+        .filter(KeyDefinition::companion)
+        .forEach(key -> unused.addAll(ids(before.columns(), key.columns())));
+    scope
+        .catalog()
+        .indexesOf(draft.id)
+        .forEach(index -> unused.removeAll(ids(before.columns(), index.columns())));
+    draft.definition().keys().forEach(key -> unused.removeAll(ids(draft.columns, key.columns())));
+    for (int i = 0; i < draft.columns.size(); i++) {
+      if (draft.columns.get(i).isHidden() && unused.contains(draft.columns.get(i).id())) {
+        IndexedColumns.free(scope, draft, i);
+      }
+    }
+  }
+
+  private static Set<Integer> ids(List<ColumnDefinition> columns, List<Integer> ordinals) {
+    return ordinals.stream().map(ordinal -> columns.get(ordinal).id()).collect(Collectors.toSet());
+  }
+}

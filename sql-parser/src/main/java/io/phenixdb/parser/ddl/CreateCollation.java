@@ -1,0 +1,76 @@
+package io.phenixdb.parser.ddl;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code CREATE COLLATION [IF NOT EXISTS] name {(option = value, ...) | FROM other}}. */
+public final class CreateCollation extends Statement {
+  private final SqlIdentifier name;
+  private final boolean ifNotExists;
+  private final SqlNode source;
+
+  /** Creates the node. */
+  public CreateCollation(
+      SqlParserPos position, SqlIdentifier name, boolean ifNotExists, SqlNode source) {
+    super(position);
+    this.name = name;
+    this.ifNotExists = ifNotExists;
+    this.source = source;
+  }
+
+  /** Returns the new name. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  /** Returns whether an existing collation of the name is no error. */
+  public boolean ifNotExists() {
+    return ifNotExists;
+  }
+
+  /** Returns a list of options, or the name of the collation that is copied. */
+  public SqlNode source() {
+    return source;
+  }
+
+  @Override
+  public String title() {
+    return "CREATE COLLATION";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name, source);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new CreateCollation(position, children.name(0), ifNotExists, children.node(1));
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(ifNotExists);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.wordsIf(ifNotExists, writer, "IF NOT EXISTS");
+    Texts.write(writer, name);
+    if (source instanceof SqlNodeList options) {
+      Texts.parenthesized(writer, options);
+    } else {
+      Texts.clause(writer, "FROM", source);
+    }
+  }
+}

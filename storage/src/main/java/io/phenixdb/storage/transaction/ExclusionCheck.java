@@ -1,0 +1,186 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.IndexConstraint;
+import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.ErrorSubject;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.type.RangeKey;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Looks for two rows that violate an {@link IndexConstraint}. Rows are grouped by the columns that
+ * must be equal. A group is sorted by its first range, so that only overlapping rows are compared.
+ * Used for one check.
+ */
+final class ExclusionCheck {
+  private static final int FETCHED_ROWS = 2_048;
+
+  private final TransactionReader reader;
+  private final TableDefinition table;
+  private final IndexDefinition index;
+  private final IndexConstraint constraint;
+  private final List<Integer> equal;
+  private final List<Integer> different;
+  private final List<Integer> overlapping;
+  private final KeyEncoder encoder = new KeyEncoder();
+
+  /** The rows that count. */
+  interface Rows {
+    /** Those that have a key in some columns. */
+    long[] find(KeyProbe probe, ColumnVector[] key, int row);
+
+    /** All of them. */
+    long[] all();
+  }
+
+  /** The values of a row that are not compared for equality. */
+  private record Member(long rowId, List<RangeKey> ranges, List<ByteBuffer> others) {
+    boolean conflictsWith(Member other) {
+      return IntStream.range(0, ranges.size())
+              .allMatch(i -> ranges.get(i).overlaps(other.ranges.get(i)))
+          && IntStream.range(0, others.size())
+              .noneMatch(i -> others.get(i).equals(other.others.get(i)));
+    }
+  }
+
+  ExclusionCheck(TransactionReader reader, IndexDefinition index) {
+    this.reader = reader;
+    this.table = reader.table();
+    this.index = index;
+    this.constraint = Objects.requireNonNull(index.constraint());
+    this.equal = constraint.columns(index, IndexConstraint.Operator.EQUAL);
+    this.different = constraint.columns(index, IndexConstraint.Operator.NOT_EQUAL);
+    this.overlapping = constraint.columns(index, IndexConstraint.Operator.OVERLAPS);
+  }
+
+  /**
+   * Checks the groups that some rows belong to.
+   *
+   * @throws DatabaseException 23P01, or 23505 for a key
+   */
+  void check(long[] rowIds, Rows rows) {
+    if (equal.isEmpty()) {
+      checkGroup(rowIds.length == 0 ? rowIds : rows.all());
+      return;
+    }
+    KeyProbe probe = new KeyProbe(table, equal);
+    Set<Long> checked = new HashSet<>();
+    for (int from = 0; from < rowIds.length; from += FETCHED_ROWS) {
+      long[] part = part(rowIds, from);
+      ColumnVector[] key = fetch(part, equal);
+      for (int row = 0; row < part.length; row++) {
+        if (!ForeignKeys.anyNull(key, row) && !checked.remove(part[row])) {
+          long[] group = rows.find(probe, key, row);
+          if (group.length > 1) {
+            checkGroup(group);
+            Arrays.stream(group).forEach(checked::add);
+          }
+        }
+      }
+    }
+  }
+
+  private static long[] part(long[] rowIds, int from) {
+    return Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + FETCHED_ROWS));
+  }
+
+  private ColumnVector[] fetch(long[] rowIds, List<Integer> ordinals) {
+    int[] columns = ordinals.stream().mapToInt(Integer::intValue).toArray();
+    return TransactionReader.columns(
+        reader.peek(rowIds, rowIds.length, columns, new ScanStatistics()));
+  }
+
+  private void checkGroup(long[] rowIds) {
+    List<Member> members = members(rowIds);
+    if (!overlapping.isEmpty()) {
+      members.sort((left, right) -> left.ranges.getFirst().compareLower(right.ranges.getFirst()));
+    }
+    for (int i = 0; i < members.size(); i++) {
+      Member first = members.get(i);
+      for (Member second : members.subList(i + 1, members.size())) {
+        if (!overlapping.isEmpty() && !first.ranges.getFirst().overlaps(second.ranges.getFirst())) {
+          break;
+        }
+        if (first.conflictsWith(second)) {
+          // An own row has a negative id, and its values are no secret of another user.
+          throw violation(Math.min(first.rowId, second.rowId));
+        }
+      }
+    }
+  }
+
+  /** The rows that can conflict: those without NULL and without an empty range. */
+  private List<Member> members(long[] rowIds) {
+    List<Member> members = new ArrayList<>();
+    for (int from = 0; from < rowIds.length; from += FETCHED_ROWS) {
+      long[] part = part(rowIds, from);
+      ColumnVector[] ranges = fetch(part, overlapping);
+      ColumnVector[] others = fetch(part, different);
+      for (int row = 0; row < part.length; row++) {
+        if (!ForeignKeys.anyNull(ranges, row) && !ForeignKeys.anyNull(others, row)) {
+          Member member = new Member(part[row], ranges(ranges, row), keys(others, row));
+          if (member.ranges.size() == ranges.length) {
+            members.add(member);
+          }
+        }
+      }
+    }
+    return members;
+  }
+
+  /** The ranges of a row that are not empty. */
+  private static List<RangeKey> ranges(ColumnVector[] columns, int row) {
+    List<RangeKey> ranges = new ArrayList<>(columns.length);
+    for (ColumnVector column : columns) {
+      BytesColumn values = (BytesColumn) column;
+      RangeKey range =
+          RangeKey.of(values.type(), values.bytes(), values.start(row), values.keyEnd(row));
+      if (range != null) {
+        ranges.add(range);
+      }
+    }
+    return ranges;
+  }
+
+  private List<ByteBuffer> keys(ColumnVector[] columns, int row) {
+    List<ByteBuffer> keys = new ArrayList<>(columns.length);
+    for (ColumnVector column : columns) {
+      keys.add(ByteBuffer.wrap(encoder.clear().append(column.type(), column, row).before()));
+    }
+    return keys;
+  }
+
+  private DatabaseException violation(long rowId) {
+    List<Integer> columns = index.columns().subList(0, constraint.operators().size());
+    ColumnVector[] values = fetch(new long[] {rowId}, columns);
+    String name = index.name().name();
+    if (constraint.kind() != IndexConstraint.Kind.EXCLUDE) {
+      return UniqueKeys.violation(table, new KeyDefinition(name, columns), values, 0);
+    }
+    return new DatabaseException(
+            SqlState.EXCLUSION_VIOLATION,
+            "the key "
+                + KeyText.of(values, 0)
+                + " conflicts with another row of table "
+                + table.name()
+                + " (exclusion constraint "
+                + name
+                + ")")
+        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", name));
+  }
+}

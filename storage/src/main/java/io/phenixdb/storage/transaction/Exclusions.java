@@ -1,0 +1,179 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.IndexConstraint;
+import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.StoredIndex;
+import io.phenixdb.storage.table.TableScan;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.transaction.WriteSet.Operation;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Decides when exclusion constraints and deferrable keys are checked: at the end of a statement
+ * unless they are deferred, else before the commit; and at the commit against the rows that others
+ * have committed meanwhile. Stateless.
+ */
+final class Exclusions {
+  private Exclusions() {}
+
+  /** Checks the rows written since a position against the constraints that are not deferred. */
+  static void completeStatement(EngineTransaction transaction, int position) {
+    check(transaction, position, false);
+  }
+
+  /** Checks all written rows against the deferrable constraints. */
+  static void completeTransaction(EngineTransaction transaction) {
+    check(transaction, 0, true);
+  }
+
+  private static void check(EngineTransaction transaction, int position, boolean atCommit) {
+    WriteSet writes = transaction.writeSet();
+    if (!writes.catalog().hasConstraintIndexes()) {
+      return;
+    }
+    written(writes, position)
+        .forEach((tableId, builder) -> {
+          TableDefinition table = Objects.requireNonNull(writes.catalog().table(tableId));
+          TransactionReader reader = transaction.reader(table);
+          long[] rowIds = builder.build().toArray();
+          for (IndexDefinition index : writes.catalog().constraintIndexesOf(tableId)) {
+            IndexConstraint constraint = Objects.requireNonNull(index.constraint());
+            boolean deferred =
+                constraint.deferrable()
+                    && transaction
+                        .constraintModes()
+                        .defers(table, index.name().name(), constraint.deferred());
+            if (atCommit ? constraint.deferrable() : !deferred) {
+              new ExclusionCheck(reader, index).check(rowIds, new Visible(reader));
+            }
+          }
+        });
+  }
+
+  /** The rows written since a position that still stand, for each table that has constraints. */
+  private static Map<Long, LongStream.Builder> written(WriteSet writes, int position) {
+    Map<Long, LongStream.Builder> written = new LinkedHashMap<>();
+    for (int i = position; i < writes.position(); i++) {
+      if (writes.operation(i) instanceof Operation.Inserted inserted
+          && !writes.catalog().constraintIndexesOf(inserted.table().tableId()).isEmpty()) {
+        IntStream.range(inserted.from(), inserted.to())
+            .filter(inserted.table()::standing)
+            .mapToLong(TableWriteSet::rowId)
+            .forEach(
+                written.computeIfAbsent(inserted.table().tableId(), id -> LongStream.builder()));
+      }
+    }
+    return written;
+  }
+
+  /** Checks all rows of a table against a new constraint. */
+  static void checkAll(
+      EngineTransaction transaction, TableDefinition table, IndexDefinition index) {
+    TransactionReader reader = transaction.reader(table);
+    Visible rows = new Visible(reader);
+    new ExclusionCheck(reader, index).check(rows.all(), rows);
+  }
+
+  /** Checks what a transaction is about to commit against the rows that are committed by now. */
+  static void validate(
+      DatabaseState state,
+      EngineTransaction transaction,
+      TableWriteSet own,
+      TableDefinition table) {
+    TableStore store = state.table(table.id());
+    List<IndexDefinition> indexes =
+        transaction.writeSet().catalog().constraintIndexesOf(table.id());
+    if (store != null && !indexes.isEmpty()) {
+      Latest rows = new Latest(store, table, own, state.published().timestamp());
+      for (IndexDefinition index : indexes) {
+        new ExclusionCheck(transaction.reader(table), index).check(own.standingRowIds(), rows);
+      }
+    }
+  }
+
+  private static LongStream.Builder rowIds(BatchCursor scan) {
+    LongStream.Builder rowIds = LongStream.builder();
+    try (scan) {
+      for (Batch batch = scan.next(); batch != null; batch = scan.next()) {
+        Arrays.stream(((LongColumn) batch.column(0)).values(), 0, batch.size()).forEach(rowIds);
+      }
+    }
+    return rowIds;
+  }
+
+  /** The rows that a transaction sees. */
+  private record Visible(TransactionReader reader) implements ExclusionCheck.Rows {
+    @Override
+    public long[] find(KeyProbe probe, ColumnVector[] key, int row) {
+      return reader.findAll(probe, key, row);
+    }
+
+    @Override
+    public long[] all() {
+      return rowIds(reader.scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics()))
+          .build()
+          .toArray();
+    }
+  }
+
+  /** The rows that will stand once a transaction has committed. */
+  private record Latest(TableStore store, TableDefinition table, TableWriteSet own, long timestamp)
+      implements ExclusionCheck.Rows {
+    @Override
+    public long[] find(KeyProbe probe, ColumnVector[] key, int row) {
+      LongStream.Builder found = LongStream.builder();
+      KeyEncoder encoder = new KeyEncoder();
+      // Without an index the constraint is new, and any concurrent change is a conflict already.
+      if (store.keys().find(probe.columns) instanceof StoredIndex index) {
+        index
+            .index()
+            .forEach(
+                key,
+                row,
+                encoder,
+                id -> {
+                  if (store.standing(id) && !own.hasEnded(id)) {
+                    found.add(id);
+                  }
+                });
+      }
+      own.forEach(
+          probe.columns, key, row, encoder, ordinal -> found.add(TableWriteSet.rowId(ordinal)));
+      return found.build().toArray();
+    }
+
+    @Override
+    public long[] all() {
+      ScanRequest request = ScanRequest.of(ScanRequest.ROW_ID);
+      LongStream.Builder found =
+          rowIds(
+              new TableScan(
+                  store,
+                  table,
+                  ColumnSelection.of(table, request.columns()),
+                  timestamp,
+                  own::hasEnded,
+                  request,
+                  new ScanStatistics()));
+      Arrays.stream(own.standingRowIds()).forEach(found);
+      return found.build().toArray();
+    }
+  }
+}
