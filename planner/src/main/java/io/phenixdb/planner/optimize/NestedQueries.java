@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimize;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -21,6 +22,21 @@ final class NestedQueries extends RelHomogeneousShuttle {
 
   NestedQueries(UnaryOperator<RelNode> rewrite) {
     this.rewrite = rewrite;
+  }
+
+  /** Whether a plan has a lateral join, or a subquery in an expression. */
+  static boolean areIn(RelNode rel) {
+    boolean[] found = {rel instanceof Correlate};
+    var unused =
+        rel.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                found[0] = true;
+                return subquery;
+              }
+            });
+    return found[0] || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
   }
 
   RelNode rewritten(RelNode plan) {

@@ -26,10 +26,6 @@ import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
-import org.apache.calcite.rex.RexSubQuery;
-import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 
@@ -96,7 +92,7 @@ public final class QueryOptimizer {
     RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
     if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
-      rel = new RelFieldTrimmer(null, builder).trim(rel);
+      rel = new ColumnPruner(builder).trim(rel);
     }
     rel = TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
     rel = Rules.apply(rel, new FirstPlacesRule());
@@ -112,7 +108,8 @@ public final class QueryOptimizer {
 
   /** Subqueries as joins: what every query needs. */
   private RelNode decorrelated(RelNode plan, RelBuilder builder) {
-    RelNode rel = hasSubquery(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
+    RelNode rel =
+        NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
     // Of two filters that read one outer row the decorrelator would forget that it is one.
     rel = Rules.apply(rel, JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
     // A search for each outer row is made for those alone that a condition leaves.
@@ -152,21 +149,6 @@ public final class QueryOptimizer {
         .accept(new LateralAggregates())
         .accept(new OperandSubqueries())
         .accept(new RowMembership());
-  }
-
-  /** Whether a plan has a lateral join, or a subquery in an expression. */
-  private static boolean hasSubquery(RelNode rel) {
-    boolean[] found = {rel instanceof Correlate};
-    var unused =
-        rel.accept(
-            new RexShuttle() {
-              @Override
-              public RexNode visitSubQuery(RexSubQuery subquery) {
-                found[0] = true;
-                return subquery;
-              }
-            });
-    return found[0] || rel.getInputs().stream().anyMatch(QueryOptimizer::hasSubquery);
   }
 
   private static boolean computes(Join join) {

@@ -56,6 +56,9 @@ public final class SubqueryParameters {
   /** The plan with parameters in place of its uncorrelated scalar and EXISTS subqueries. */
   public RelNode extract(RelNode plan) {
 
+    if (!NestedQueries.areIn(plan)) {
+      return plan;
+    }
     RexBuilder builder = plan.getCluster().getRexBuilder();
     RexShuttle extractor =
         new RexShuttle() {
