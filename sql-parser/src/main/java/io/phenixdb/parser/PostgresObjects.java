@@ -110,6 +110,7 @@ final class PostgresObjects {
                   "SET UNLOGGED",
                   "SET TABLESPACE",
                   "ALTER COLUMN",
+                  "ATTACH PARTITION",
                   "SET (",
                   "RESET (")
               == null

@@ -59,7 +59,7 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public boolean returnsRows() {
-    return !plan.columns().isEmpty();
+    return !plan.columns().isEmpty() || plan.planned() instanceof PlannedStatement.Query;
   }
 
   @Override

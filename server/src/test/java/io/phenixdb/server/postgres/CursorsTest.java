@@ -12,8 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** SQL cursors move in both directions. */
+/** How rows are fetched: by cursors that move in both directions, and without columns. */
 class CursorsTest {
   private static final String NUMBERS = " CURSOR FOR SELECT * FROM generate_series(1, 5)";
 
@@ -58,6 +60,17 @@ class CursorsTest {
       assertEquals(List.of(3), fetch(statement, "ABSOLUTE 3"));
       assertEquals(
           "55000", assertThrows(SQLException.class, () -> fetch(statement, "PRIOR")).getSQLState());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "extended"})
+  void aQueryWithoutColumnsHasRows(String mode) throws SQLException {
+    try (Connection connection = server.connect("preferQueryMode", mode);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT FROM generate_series(1, 1)")) {
+      assertEquals(0, rows.getMetaData().getColumnCount());
+      assertEquals(List.of(true, false), List.of(rows.next(), rows.next()));
     }
   }
 

@@ -162,7 +162,13 @@ public final class AlterTablePlanner {
       apply(alteration, action);
     }
     new GenerationPlanner(scope).check(statement, alteration.draft.definition());
-    if (statement.actions().stream().anyMatch(AlterTablePlanner::concernsDependents)) {
+    // A query that groups by a primary key may select any column of its table.
+    boolean losesKey =
+        table.primaryKey() != null
+            && alteration.draft.primaryKey == null
+            && statement.actions().stream()
+                .anyMatch(action -> action instanceof DropConstraint drop && !drop.cascade());
+    if (losesKey || statement.actions().stream().anyMatch(AlterTablePlanner::concernsDependents)) {
       followDependents(statement, alteration);
     }
     return alteration.command(statement.title());

@@ -113,10 +113,10 @@ final class PreparedQueries implements AutoCloseable {
         out.int32(oid);
       }
       out.end();
-      describe(columns(prepared), ResultFormats.TEXT);
+      describe(prepared, ResultFormats.TEXT);
     } else {
       Portal portal = portal(message.string());
-      describe(columns(portal.prepared()), portal.formats());
+      describe(portal.prepared(), portal.formats());
     }
   }
 
@@ -145,8 +145,13 @@ final class PreparedQueries implements AutoCloseable {
         : column;
   }
 
-  private void describe(List<ResultColumn> columns, ResultFormats formats) {
-    if (columns.isEmpty()) {
+  private void describe(PreparedText prepared, ResultFormats formats) {
+    List<ResultColumn> columns = columns(prepared);
+    boolean queryWithoutColumns =
+        prepared.statement() instanceof PreparedStatement statement
+            && statement.returnsRows()
+            && statement.columns().isEmpty();
+    if (columns.isEmpty() && !queryWithoutColumns) {
       out.begin('n').end();
     } else {
       runner.describe(columns, formats);

@@ -80,7 +80,7 @@ final class StatementRunner {
     }
     result.warnings().forEach(warning -> ErrorReport.notice(out, warning));
     copyIn.finish();
-    if (!result.columns().isEmpty()) {
+    if (!result.columns().isEmpty() || statement.returnsRows()) {
       if (!described && !isCopy(statement)) {
         describe(result.columns(), portal.formats());
       }
