@@ -316,6 +316,8 @@ SqlNode ParenthesizedCondition() :
 TableConstraint.Reference ForeignKeyReference() :
 {
     boolean matchFull = false;
+    final List<String> setOnDelete = new ArrayList<String>();
+    SqlNodeList set;
     final SqlIdentifier table;
     SqlNodeList columns = null;
     TableConstraint.ReferentialAction onDelete = TableConstraint.ReferentialAction.NO_ACTION;
@@ -327,11 +329,16 @@ TableConstraint.Reference ForeignKeyReference() :
     [ LOOKAHEAD(2) <MATCH> ( <SIMPLE> | <FULL> { matchFull = true; } ) ]
     (
         LOOKAHEAD(2) <ON> <DELETE> onDelete = ReferentialActionWords()
+        [
+            LOOKAHEAD({ getToken(1).kind == LPAREN && onDelete.name().startsWith("SET_") })
+            set = ParenthesizedSimpleIdentifierList()
+            { for (SqlNode name : set) { setOnDelete.add(((SqlIdentifier) name).getSimple()); } }
+        ]
     |
         LOOKAHEAD(2)
         <ON> <UPDATE> onUpdate = ReferentialActionWords()
     )*
-    { return new TableConstraint.Reference(table, columns, onDelete, onUpdate, matchFull); }
+    { return new TableConstraint.Reference(table, columns, onDelete, onUpdate, matchFull, setOnDelete); }
 }
 
 TableConstraint.ReferentialAction ReferentialActionWords() :

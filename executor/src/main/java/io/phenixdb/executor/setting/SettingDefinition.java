@@ -324,6 +324,7 @@ public record SettingDefinition(
         free("escape_string_warning", "on", "Accepted; has no effect."),
         free("synchronize_seqscans", "on", "Accepted; has no effect."),
         free("transaction_timeout", "0", "Accepted; has no effect."),
+        free("constraint_exclusion", "partition", "Accepted; has no effect."),
         free("jit", "off", "Accepted; has no effect."),
         free("maintenance_work_mem", "64MB", "Accepted; has no effect."),
         free("plan_cache_mode", "auto", "Accepted; has no effect."),

@@ -68,13 +68,15 @@ public final class TableConstraint extends SyntaxNode {
    * The target of a foreign key.
    *
    * @param columns the referenced columns, or null for the primary key
+   * @param setOnDelete the columns behind SET NULL or SET DEFAULT of ON DELETE; empty for all
    */
   public record Reference(
       SqlIdentifier table,
       @Nullable SqlNodeList columns,
       ReferentialAction onDelete,
       ReferentialAction onUpdate,
-      boolean matchFull) {}
+      boolean matchFull,
+      List<String> setOnDelete) {}
 
   /**
    * When a constraint is checked.
@@ -266,7 +268,8 @@ public final class TableConstraint extends SyntaxNode {
                 children.findList(4),
                 reference.onDelete(),
                 reference.onUpdate(),
-                reference.matchFull());
+                reference.matchFull(),
+                reference.setOnDelete());
     return new TableConstraint(
         position,
         kind,
@@ -283,7 +286,13 @@ public final class TableConstraint extends SyntaxNode {
   protected List<Object> attributes() {
     return reference == null
         ? List.of(kind, timing, options)
-        : List.of(kind, timing, reference.onDelete(), reference.onUpdate(), reference.matchFull());
+        : List.of(
+            kind,
+            timing,
+            reference.onDelete(),
+            reference.onUpdate(),
+            reference.matchFull(),
+            reference.setOnDelete());
   }
 
   @Override
@@ -360,6 +369,14 @@ public final class TableConstraint extends SyntaxNode {
     Texts.wordsIf(reference.matchFull(), writer, "MATCH FULL");
     if (reference.onDelete() != ReferentialAction.NO_ACTION) {
       writer.keyword("ON DELETE " + reference.onDelete().words);
+      if (!reference.setOnDelete().isEmpty()) {
+        listClause(
+            writer,
+            "",
+            reference.setOnDelete().stream()
+                .map(name -> new SqlIdentifier(name, SqlParserPos.ZERO))
+                .collect(SqlNode.toList()));
+      }
     }
     if (reference.onUpdate() != ReferentialAction.NO_ACTION) {
       writer.keyword("ON UPDATE " + reference.onUpdate().words);

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param deferrable whether SET CONSTRAINTS may defer it; true where it is deferred
  * @param notValid whether rows that are older than it were not checked
  * @param matchFull whether the columns must be all NULL or all have values
+ * @param setOnDelete positions in {@code columns} of those that a deletion sets to NULL or to their
+ *     defaults; null for all
  */
 public record ForeignKeyDefinition(
     String name,
@@ -27,7 +29,8 @@ public record ForeignKeyDefinition(
     boolean deferred,
     boolean deferrable,
     boolean notValid,
-    boolean matchFull) {
+    boolean matchFull,
+    @Nullable List<Integer> setOnDelete) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
@@ -51,7 +54,8 @@ public record ForeignKeyDefinition(
         false,
         false,
         false,
-        false);
+        false,
+        null);
   }
 
   /** The same over columns at other places. */
@@ -66,7 +70,13 @@ public record ForeignKeyDefinition(
         deferred,
         deferrable,
         notValid,
-        matchFull);
+        matchFull,
+        setOnDelete);
+  }
+
+  /** The ordinals of the columns that a deletion sets to NULL or to their defaults. */
+  public List<Integer> columnsSetOnDelete() {
+    return setOnDelete == null ? columns : setOnDelete.stream().map(columns::get).toList();
   }
 
   /** The same under another name. */
@@ -81,7 +91,8 @@ public record ForeignKeyDefinition(
         deferred,
         deferrable,
         notValid,
-        matchFull);
+        matchFull,
+        setOnDelete);
   }
 
   /** The same, checked at another time. */
@@ -96,7 +107,8 @@ public record ForeignKeyDefinition(
         isDeferred,
         isDeferrable,
         notValid,
-        matchFull);
+        matchFull,
+        setOnDelete);
   }
 
   /** The same for all rows. */
@@ -111,7 +123,8 @@ public record ForeignKeyDefinition(
         deferred,
         deferrable,
         false,
-        matchFull);
+        matchFull,
+        setOnDelete);
   }
 
   /** What happens to referencing rows. */

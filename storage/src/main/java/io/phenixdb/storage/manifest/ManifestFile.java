@@ -226,8 +226,11 @@ public final class ManifestFile {
 
   private static boolean hasConstraintMode(CatalogContents catalog) {
     return foreignKeys(catalog)
-            .anyMatch(
-                key -> key.notValid() || key.matchFull() || key.deferrable() != key.deferred())
+            .anyMatch(key ->
+                key.notValid()
+                    || key.matchFull()
+                    || key.setOnDelete() != null
+                    || key.deferrable() != key.deferred())
         || catalog.tables().stream()
             .flatMap(table -> table.checks().stream())
             .anyMatch(CheckDefinition::notValid);

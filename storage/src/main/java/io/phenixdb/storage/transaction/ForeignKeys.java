@@ -261,11 +261,16 @@ final class ForeignKeys {
         if (successor < 0) {
           transaction.rowRules().delete(transaction, reference.child(), users);
         } else {
-          refer(reference, users, newKey(reference, successor), false);
+          refer(reference, users, key.columns(), newKey(reference, successor), false);
         }
       }
-      case SET_NULL -> refer(reference, users, null, false);
-      case SET_DEFAULT -> refer(reference, users, null, true);
+      case SET_NULL, SET_DEFAULT ->
+          refer(
+              reference,
+              users,
+              successor < 0 ? key.columnsSetOnDelete() : key.columns(),
+              null,
+              action == ReferentialAction.SET_DEFAULT);
     }
   }
 
@@ -289,7 +294,11 @@ final class ForeignKeys {
    * @param toDefaults whether the defaults of the columns take the place of the key
    */
   private void refer(
-      Reference reference, long[] users, ColumnVector @Nullable [] key, boolean toDefaults) {
+      Reference reference,
+      long[] users,
+      List<Integer> ordinals,
+      ColumnVector @Nullable [] key,
+      boolean toDefaults) {
     TableDefinition child = reference.child();
     int[] all = new int[child.columns().size()];
     for (int i = 0; i < all.length; i++) {
@@ -297,7 +306,6 @@ final class ForeignKeys {
     }
     Batch old = transaction.reader(child).fetch(users, users.length, all, new ScanStatistics());
     ColumnVector[] changed = TransactionReader.columns(old);
-    List<Integer> ordinals = reference.key().columns();
     for (int i = 0; i < ordinals.size(); i++) {
       DataType type = child.columns().get(ordinals.get(i)).type();
       if (key == null) {

@@ -283,7 +283,8 @@ class ManifestFormatTest {
                     false,
                     false,
                     false,
-                    false)),
+                    false,
+                    null)),
             List.of(),
             null,
             null);

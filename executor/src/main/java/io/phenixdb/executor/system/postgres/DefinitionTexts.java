@@ -98,6 +98,7 @@ final class DefinitionTexts {
         + (key.matchFull() ? " MATCH FULL" : "")
         + action(" ON UPDATE ", key.onUpdate())
         + action(" ON DELETE ", key.onDelete())
+        + (key.setOnDelete() == null ? "" : " (" + names(table, key.columnsSetOnDelete()) + ")")
         + DdlText.timing(key);
   }
 

@@ -237,6 +237,9 @@ public final class DdlText {
     return text
         + (key.matchFull() ? " MATCH FULL" : "")
         + action("DELETE", key.onDelete())
+        + (key.setOnDelete() == null
+            ? ""
+            : " " + ObjectText.columns(table, key.columnsSetOnDelete()))
         + action("UPDATE", key.onUpdate())
         + timing(key);
   }

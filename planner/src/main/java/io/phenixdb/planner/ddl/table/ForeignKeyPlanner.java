@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,28 @@ final class ForeignKeyPlanner {
             constraint.timing().deferred(),
             constraint.timing().deferrable(),
             constraint.timing().notValid(),
-            reference.matchFull()));
+            reference.matchFull(),
+            setOnDelete(draft, constraint, ordered)));
+  }
+
+  private static @Nullable List<Integer> setOnDelete(
+      TableDraft draft, TableConstraint constraint, List<Integer> columns) {
+    List<String> names = requireNonNull(constraint.reference()).setOnDelete();
+    List<Integer> positions = new ArrayList<>();
+    for (String name : names) {
+      int position =
+          columns.indexOf(
+              CatalogNames.column(
+                  draft.definition(), new SqlIdentifier(name, constraint.getParserPosition())));
+      if (position < 0) {
+        throw StatementErrors.at(
+            constraint,
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "column \"" + name + "\" of ON DELETE SET is not part of the foreign key");
+      }
+      positions.add(position);
+    }
+    return names.isEmpty() ? null : positions.stream().distinct().toList();
   }
 
   private TableDefinition referenced(TableDraft draft, TableConstraint.Reference reference) {
