@@ -267,6 +267,10 @@ public final class StatementScope implements QueryPlanning {
               ResultColumns.shown(
                   relations.collecting(before, () -> binding.apply(withNames(body))),
                   binder.expressions());
+          if (bound.columns().isEmpty() && !context.postgresNames()) {
+            throw StatementErrors.unsupported(
+                body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
+          }
           PhysicalPlan plan = plan(before, bound.rel());
           return new PlannedStatement.Query(
               plan, ResultColumns.of(bound, plan, context.catalog()), parameters());

@@ -13,6 +13,7 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.apache.calcite.util.mapping.Mappings;
 
 /**
  * Removes the columns that nothing reads.
@@ -47,5 +48,13 @@ public final class ColumnPruner extends RelFieldTrimmer {
   /** Called by the superclass. */
   public TrimResult trimFields(LogicalJoin rel, ImmutableBitSet used, Set<RelDataTypeField> extra) {
     return trimFields((Join) rel, used, extra);
+  }
+
+  /** Called by the superclass. Volatile columns stay, because their calls may have effects. */
+  public TrimResult trimFields(
+      VolatileBarrier barrier, ImmutableBitSet used, Set<RelDataTypeField> extra) {
+    ImmutableBitSet kept = barrier.volatileColumns();
+    TrimResult input = trimChild(barrier, barrier.getInput(), used.union(kept), extra);
+    return result(new VolatileBarrier(input.left, Mappings.apply(input.right, kept)), input.right);
   }
 }

@@ -137,8 +137,7 @@ public final class QueryOptimizer {
   }
 
   private RelNode prepared(RelNode query, RelBuilder builder) {
-    return query
-        .accept(new MatchedColumns(context.catalog()))
+    return VolatileBarrier.placed(query.accept(new MatchedColumns(context.catalog())))
         .accept(new SimplifiedConditions())
         .accept(new ConstantGroups(builder));
   }
@@ -169,6 +168,7 @@ public final class QueryOptimizer {
         CoreRules.FILTER_INTO_JOIN,
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
+        new FilterBarrierRule(),
         CoreRules.FILTER_AGGREGATE_TRANSPOSE,
         CoreRules.FILTER_SET_OP_TRANSPOSE,
         CoreRules.FILTER_MERGE,

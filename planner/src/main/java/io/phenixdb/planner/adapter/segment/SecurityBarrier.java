@@ -1,10 +1,10 @@
 package io.phenixdb.planner.adapter.segment;
 
-import io.phenixdb.planner.convention.PhenixConvention;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
@@ -16,7 +16,7 @@ import org.apache.calcite.rel.SingleRel;
 public final class SecurityBarrier extends SingleRel implements PhenixRel {
   /** A barrier over an input. */
   public SecurityBarrier(RelNode input) {
-    super(input.getCluster(), input.getCluster().traitSetOf(PhenixConvention.INSTANCE), input);
+    super(input.getCluster(), input.getCluster().traitSetOf(Convention.NONE), input);
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
@@ -53,8 +54,18 @@ final class Ordering {
    * A query before it is sorted.
    *
    * @param rel has the outputs, followed by sort keys that are not among them
+   * @param afterSort computes the outputs that wait for the sort and the limit
    */
-  record Unordered(RelNode rel, List<BoundQuery.Output> outputs, List<RelFieldCollation> keys) {}
+  record Unordered(
+      RelNode rel,
+      List<BoundQuery.Output> outputs,
+      List<RelFieldCollation> keys,
+      UnaryOperator<RelNode> afterSort) {
+
+    Unordered(RelNode rel, List<BoundQuery.Output> outputs, List<RelFieldCollation> keys) {
+      this(rel, outputs, keys, UnaryOperator.identity());
+    }
+  }
 
   Ordering(ExpressionBinder binder) {
     this.binder = binder;
@@ -116,6 +127,7 @@ final class Ordering {
           LogicalSort.create(
               rel, collation(query.keys()), known(skipped, offset), known(limit, fetch));
     }
+    rel = query.afterSort().apply(rel);
     int width = Math.max(1, query.outputs().size());
     if (rel.getRowType().getFieldCount() > width) {
       Relation rows = algebra.relation(rel);

@@ -234,6 +234,12 @@ final class SelectBinder {
       }
       keys.add(key.at(columns.indexOf(key.value())));
     }
+    if (!keys.isEmpty() && !select.isDistinct()) {
+      VolatileOutputs postponed = new VolatileOutputs(binder, rows, columns, names, keys);
+      if (!postponed.isEmpty()) {
+        return new Ordering.Unordered(postponed.beforeSort(), outputs, keys, postponed::afterSort);
+      }
+    }
     RelNode rel = algebra.project(rows, columns, names);
     return new Ordering.Unordered(select.isDistinct() ? Algebra.distinct(rel) : rel, outputs, keys);
   }

@@ -57,6 +57,9 @@ final class ValuesBinder {
     }
     List<BoundQuery.Output> outputs = new ArrayList<>();
     List<RexNode> first = rows.getFirst();
+    if (first.isEmpty()) {
+      throw StatementErrors.unsupported(values, "a row of VALUES needs a column", "add a value");
+    }
     for (int i = 0; i < first.size(); i++) {
       boolean untyped = open && rows.size() == 1 && Untyped.of(first.get(i)) != null;
       outputs.add(
