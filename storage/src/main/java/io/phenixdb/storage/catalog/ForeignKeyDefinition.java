@@ -35,6 +35,8 @@ public record ForeignKeyDefinition(
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
     deferrable |= deferred;
+    // A manifest without the list is read as having an empty one.
+    setOnDelete = setOnDelete == null || setOnDelete.isEmpty() ? null : List.copyOf(setOnDelete);
   }
 
   /** A foreign key that refuses other keys at the end of each statement. */
