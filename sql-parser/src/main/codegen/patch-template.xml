@@ -989,7 +989,7 @@
       <replacevalue><![CDATA[name = SimpleIdentifier() ( <NAMED_ARGUMENT_ASSIGNMENT> | <COLON_EQUALS> )]]></replacevalue>
     </change-template>
 
-    <change-template why="SUBSTRING(text SIMILAR pattern ESCAPE character) and SUBSTRING(text FOR length).">
+    <change-template why="SUBSTRING(text SIMILAR pattern ESCAPE character).">
       <replacetoken><![CDATA[        <SUBSTRING> { s = span(); }
         <LPAREN>
         AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
@@ -1001,10 +1001,6 @@
             <SIMILAR> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
             <ESCAPE> AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
             <RPAREN> { return FunctionOperator.call("substring_similar", s.end(this), args); }
-        |
-            <FOR> { args.add(SqlLiteral.createExactNumeric("1", getPos())); }
-            AddExpression(args, ExprContext.ACCEPT_SUB_QUERY)
-            <RPAREN> { return SqlStdOperatorTable.SUBSTRING.createCall(s.end(this), args); }
         ]
 ]]></replacevalue>
     </change-template>
