@@ -96,7 +96,9 @@ public final class RowLock extends SyntaxNode {
             query.getParserPosition().plus(position),
             query,
             mode,
-            names.stream().map(name -> name.names.getLast()).toList());
+            items.size() == 1
+                ? List.of()
+                : names.stream().map(name -> name.names.getLast()).toList());
   }
 
   private static Stream<SqlNode> items(@Nullable SqlNode from) {

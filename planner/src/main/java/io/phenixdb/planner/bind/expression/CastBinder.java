@@ -100,6 +100,7 @@ final class CastBinder {
     boolean subarray =
         typeOf(value).component() != null
             && !(array.getElementTypeName() instanceof JsonTypeNameSpec)
+            && !(array.getElementTypeName() instanceof SqlCollectionTypeNameSpec)
             && !(array.getElementTypeName() instanceof VectorTypeNameSpec);
     RexNode cast = cast(value, subarray ? array : array.getElementTypeName(), false, place);
     return Untyped.of(cast) == null ? cast : coercion.like(cast, type(array.getElementTypeName()));

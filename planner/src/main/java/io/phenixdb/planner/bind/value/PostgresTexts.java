@@ -32,6 +32,8 @@ final class PostgresTexts {
     return isInterval(type)
         || type.layout() == Layout.DOUBLE
         || type.kind() == TypeKind.VECTOR
+        || type.is(ExtendedKind.VECTOR)
+        || type.is(ExtendedKind.HALFVEC)
         || (type.kind() == TypeKind.ARRAY && !ObjectNames.isShownAsText(value.getType()));
   }
 

@@ -100,9 +100,8 @@ final class CursorPosition {
       write(++position, writer);
     }
     if (count < rows) {
-      portal.writeBy(keeping(writer));
       long wanted = rows - count;
-      long fetched = portal.fetch(rows == Long.MAX_VALUE ? 0 : wanted);
+      long fetched = portal.fetchTo(keeping(writer), rows == Long.MAX_VALUE ? 0 : wanted);
       position = fetched < wanted ? read + 1 : read;
       count += fetched;
     }

@@ -60,9 +60,15 @@ final class Portal implements AutoCloseable {
     return statement().columns();
   }
 
-  /** Gives the next rows to another writer. */
-  void writeBy(RowWriter other) {
+  /** Like {@link #fetch(long)}, but gives these rows to another writer. */
+  long fetchTo(RowWriter other, long most) {
+    RowWriter own = writer;
     writer = other;
+    try {
+      return fetch(most);
+    } finally {
+      writer = own;
+    }
   }
 
   PreparedText prepared() {
