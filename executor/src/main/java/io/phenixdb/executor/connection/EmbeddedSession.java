@@ -467,6 +467,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public void setIsolation(IsolationLevel isolation) {
+    locked(() -> transactions.requireCanBecome(isolation));
     setIsolation(isolation, true);
   }
 
@@ -526,6 +527,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public void setReadOnly(boolean readOnly) {
+    locked(() -> transactions.requireCanBecomeReadOnly(readOnly));
     setReadOnly(readOnly, true);
   }
 

@@ -287,9 +287,9 @@ final class SessionOptions {
           session.setIsolation(IsolationNames.parse(value), false);
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
           session.setIsolation(IsolationNames.parse(value), true);
-      case SettingDefinition.TRANSACTION_READ_ONLY,
-          SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
-          session.setReadOnly(value.equals("on"));
+      case SettingDefinition.TRANSACTION_READ_ONLY -> session.setReadOnly(value.equals("on"));
+      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
+          session.setReadOnly(value.equals("on"), true);
       case SettingDefinition.SYNCHRONOUS_COMMIT ->
           session.locked(() -> {
             ownDurability = canonical != null;

@@ -306,6 +306,21 @@ final class TransactionScope {
     return ofSession && autoCommit && steps > 0;
   }
 
+  /** Raises 25001 if the open transaction is used and has another level. */
+  void requireCanBecome(IsolationLevel level) {
+    Transaction transaction = open;
+    if (transaction != null && transaction.isolation() != level) {
+      requireUnused("the isolation level");
+    }
+  }
+
+  /** Raises 25001 if the open transaction is used and has the other access mode. */
+  void requireCanBecomeReadOnly(boolean onlyRead) {
+    if (open != null && readOnly() != onlyRead) {
+      requireUnused("read only");
+    }
+  }
+
   private void requireUnused(String what) {
     if (steps > 0) {
       throw new DatabaseException(

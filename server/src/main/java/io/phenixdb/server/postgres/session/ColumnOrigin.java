@@ -9,6 +9,7 @@ import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +47,8 @@ record ColumnOrigin(long tableOid, int number, @Nullable PostgresType type) {
   }
 
   /**
-   * What a column of pg_catalog holds where it is an OID, a name or a single letter; for an array
-   * of its values, what the elements are.
+   * What a column of pg_catalog holds where it is an OID, a name, a single letter or an int2vector;
+   * for an array of its values, what the elements are.
    */
   static @Nullable PostgresType ownType(ResultColumn column) {
     SystemTable table =
@@ -60,6 +61,9 @@ record ColumnOrigin(long tableOid, int number, @Nullable PostgresType type) {
     }
     SystemTable.Column found = table.columns().get(ordinal);
     PostgresType type = found.postgres();
+    if (type == PostgresType.INT2VECTOR && column.type().equals(DataType.VARCHAR)) {
+      return type;
+    }
     return type != null
             && (found.type().equals(column.type())
                 || found.type().equals(column.type().component()))

@@ -8,6 +8,7 @@ import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
 import io.phenixdb.server.postgres.type.WireType;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
@@ -46,7 +47,29 @@ final class ResultWriter implements RowWriter {
       return ValueForm.ofArrays(
           (int) own.oid(), number ? oid : ValueForm.of(element, true, datetimes));
     }
+    if (own == PostgresType.CHAR) {
+      return ResultWriter::letter;
+    }
+    if (own == PostgresType.INT2VECTOR) {
+      return ResultWriter::int2vector;
+    }
     return number ? oid : ValueForm.of(column.type(), binary, datetimes);
+  }
+
+  /** The binary form of {@code "char"} always has one byte, which is 0 for the empty text. */
+  private static void letter(ServerOutput out, ColumnVector values, int row) {
+    String text = ((BytesColumn) values).string(row);
+    out.int8(text.isEmpty() ? 0 : text.charAt(0));
+  }
+
+  /** The binary form of an int2vector, given as text: an array whose first element is at 0. */
+  private static void int2vector(ServerOutput out, ColumnVector values, int row) {
+    String text = ((BytesColumn) values).string(row);
+    String[] numbers = text.isEmpty() ? new String[0] : text.split(" ", -1);
+    out.int32(1).int32(0).int32((int) PostgresType.INT2.oid()).int32(numbers.length).int32(0);
+    for (String number : numbers) {
+      out.int32(Short.BYTES).int16(Short.parseShort(number));
+    }
   }
 
   /** The type that a column is described with. Labels travel as texts, in both forms. */
