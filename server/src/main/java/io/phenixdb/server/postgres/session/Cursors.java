@@ -43,6 +43,9 @@ final class Cursors {
           }
           case CursorCommand.Fetch fetch -> {
             Portal portal = portals.get(fetch.name());
+            if (!portal.isSuspended() && !portal.isDone() && !portal.columns().isEmpty()) {
+              runner.open(portal); // Bind made it, and no Execute has run it.
+            }
             RowWriter writer =
                 fetch.move() ? RowWriter.NOWHERE : runner.writer(portal, formats, described);
             long rows =
