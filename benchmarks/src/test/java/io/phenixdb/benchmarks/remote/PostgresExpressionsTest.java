@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random expressions on PhenixDB and on PostgreSQL, where that is installed. With {@code
- * -Dphenix.test.scale=200} it compares a million. All differences are listed in the file {@value
+ * -Dphenix.test.scale=200} it compares a million, which needs {@code -Djunit.jupiter.execution.timeout.mode=disabled}. All differences are listed in the file {@value
  * #REPORT}.
  */
 @Tag("long")
@@ -39,11 +39,13 @@ class PostgresExpressionsTest {
               "^ARRAY\\[.*\\[]\\)",
               // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
               "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST).*real",
+              "^(?=.* AS real\\)).* \\|\\| .*\\(_float8\\), not .*\\(_float4\\)",
               "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
               "^NULLIF",
               "^COTD\\(CAST\\('-0'",
               // PostgreSQL 15 overflows here, and its table of zones has other local mean times.
               "^RIGHT.*-2147483648",
+              "^WIDTH_BUCKET.*1e308.* not -2147483648",
               "BC' AS date\\)",
               // An interval carries whole days, and a bare number in its place counts days.
               "'24:00' AS time\\).* gave -?1 day",
@@ -53,6 +55,10 @@ class PostgresExpressionsTest {
               // The words of a text, and dates without a year.
               "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
               "^TO_(DATE|TIMESTAMP)\\(.* not 0001-.* BC",
+              // The digits of a double, letters as the format of a number, and a time's date.
+              "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
+              "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('(UTC|[^)]*[a-z][^)]*)' AS ",
+              "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
               // An untyped parameter is a position, and a size is a whole number of bytes.
               "^SUBSTRING.* as UNTYPED_PARAMETER",
               "^PG_SIZE_PRETTY.*numeric"));

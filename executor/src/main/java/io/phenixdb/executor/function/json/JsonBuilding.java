@@ -102,7 +102,11 @@ final class JsonBuilding {
         continue;
       }
       text.append(text.length() == 1 ? "" : ", ");
-      JsonText.quote(text, name);
+      if (args.type(i).kind() == TypeKind.TIMESTAMP || args.type(i).kind() == TypeKind.TIMESTAMP_TZ) {
+        value(text, args, i, row); // ISO 8601, as a value has it
+      } else {
+        JsonText.quote(text, name);
+      }
       text.append(": ");
       value(text, args, i + 1, row);
     }

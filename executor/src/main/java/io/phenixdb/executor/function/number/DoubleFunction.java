@@ -58,8 +58,8 @@ public final class DoubleFunction implements Evaluator {
       case COTD -> unary(x -> Trigonometry.cosd(x) / Trigonometry.sind(x) + 0.0, arguments);
       case ASIND -> unary(x -> Trigonometry.asind(unit(x, "ASIND")), arguments);
       case ACOSD -> unary(x -> Trigonometry.acosd(unit(x, "ACOSD")), arguments);
-      case ATAND -> unary(x -> Math.toDegrees(Math.atan(x)), arguments);
-      case ATAN2D -> binary((y, x) -> Math.toDegrees(Math.atan2(y, x)), arguments);
+      case ATAND -> unary(x -> Trigonometry.degrees(Math.atan(x)), arguments);
+      case ATAN2D -> binary((y, x) -> Trigonometry.degrees(Math.atan2(y, x)), arguments);
       case DEGREES -> unary(Math::toDegrees, arguments);
       case RADIANS -> unary(Math::toRadians, arguments);
     };

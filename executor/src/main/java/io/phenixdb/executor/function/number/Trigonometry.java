@@ -35,6 +35,11 @@ final class Trigonometry {
     return Math.abs(x) == 0.5 ? 90 - 60 * x : Math.toDegrees(Math.acos(x));
   }
 
+  /** An angle in degrees, exact at multiples of 45. */
+  static double degrees(double radians) {
+    return radians / (Math.PI / 4) * 45;
+  }
+
   static double asinh(double x) {
     double size = Math.abs(x);
     return Math.copySign(

@@ -134,8 +134,9 @@ public final class TextFunctions {
     ZoneId zone = args.context().zone();
     return (row, out) -> {
       String format = args.string(1, row);
-      if (args.column(0) instanceof LongColumn
-          && Infinity.is(args.type(0).kind(), args.longAt(0, row))) {
+      if ((format.isEmpty() && !args.type(0).isNumeric())
+          || (args.column(0) instanceof LongColumn
+          && Infinity.is(args.type(0).kind(), args.longAt(0, row)))) {
         out.appendNull();
         return;
       }

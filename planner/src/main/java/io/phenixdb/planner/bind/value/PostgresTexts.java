@@ -56,11 +56,11 @@ final class PostgresTexts {
         call.place());
   }
 
-  /** A function writes a BOOLEAN or an INET as a result has it, not as a cast does. */
+  /** A function writes a BOOLEAN, a CHAR or an INET as a result has it, not as a cast does. */
   private static RexNode written(Coercion coercion, RexNode value, boolean asText) {
     DataType type = Expressions.typeOf(value);
     if (asText
-        && (differs(value) || type.kind() == TypeKind.BOOLEAN || type.is(ExtendedKind.INET))) {
+        && (differs(value) || type.kind() == TypeKind.BOOLEAN || type.kind() == TypeKind.CHAR || type.is(ExtendedKind.INET))) {
       return of(coercion.make(), value);
     }
     return isInterval(type) ? coercion.convert(value, DataType.VARCHAR) : value;
