@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random expressions on PhenixDB and on PostgreSQL, where that is installed. With {@code
- * -Dphenix.test.scale=200} it compares a million, which needs {@code -Djunit.jupiter.execution.timeout.mode=disabled}. All differences are listed in the file {@value
+ * -Dphenix.test.scale=200} it compares a million, which needs {@code
+ * -Djunit.jupiter.execution.timeout.mode=disabled}. All differences are listed in the file {@value
  * #REPORT}.
  */
 @Tag("long")

@@ -48,6 +48,8 @@ class ExtendedTypesTest {
           '1 day 02:03:04'::interval::interval minute               # 1 day 02:03:00         # interval
           ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
           concat(100::float8, ' ', INTERVAL '1 day', true)          # 100 1 dayt             # text
+          concat_ws('-', 'a'::char(3), 'b')                         # a  -b                  # text
+          log(2, 8)                                                 # 3.0000000000000000     # numeric
           to_json(INTERVAL '1 day')                                 # "1 day"                # json
           """)
   void anExpressionHasPostgresTextAndType(String expression, String text, String type)

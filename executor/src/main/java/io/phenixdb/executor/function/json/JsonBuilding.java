@@ -102,7 +102,8 @@ final class JsonBuilding {
         continue;
       }
       text.append(text.length() == 1 ? "" : ", ");
-      if (args.type(i).kind() == TypeKind.TIMESTAMP || args.type(i).kind() == TypeKind.TIMESTAMP_TZ) {
+      if (args.type(i).kind() == TypeKind.TIMESTAMP
+          || args.type(i).kind() == TypeKind.TIMESTAMP_TZ) {
         value(text, args, i, row); // ISO 8601, as a value has it
       } else {
         JsonText.quote(text, name);

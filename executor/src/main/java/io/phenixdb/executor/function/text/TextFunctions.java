@@ -136,7 +136,7 @@ public final class TextFunctions {
       String format = args.string(1, row);
       if ((format.isEmpty() && !args.type(0).isNumeric())
           || (args.column(0) instanceof LongColumn
-          && Infinity.is(args.type(0).kind(), args.longAt(0, row)))) {
+              && Infinity.is(args.type(0).kind(), args.longAt(0, row)))) {
         out.appendNull();
         return;
       }

@@ -60,7 +60,10 @@ final class PostgresTexts {
   private static RexNode written(Coercion coercion, RexNode value, boolean asText) {
     DataType type = Expressions.typeOf(value);
     if (asText
-        && (differs(value) || type.kind() == TypeKind.BOOLEAN || type.kind() == TypeKind.CHAR || type.is(ExtendedKind.INET))) {
+        && (differs(value)
+            || type.kind() == TypeKind.BOOLEAN
+            || type.kind() == TypeKind.CHAR
+            || type.is(ExtendedKind.INET))) {
       return of(coercion.make(), value);
     }
     return isInterval(type) ? coercion.convert(value, DataType.VARCHAR) : value;

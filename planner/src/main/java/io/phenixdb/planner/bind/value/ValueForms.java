@@ -152,7 +152,10 @@ final class ValueForms {
     return functions.call(call.to("TO_CHAR", functions.call(call.to("CLOCK_TIMESTAMP")), format));
   }
 
-  /** For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC, as is a logarithm of integers with a base. */
+  /**
+   * For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC, as is a
+   * logarithm of integers with a base.
+   */
   private static @Nullable RexNode exactly(Functions functions, Call call) {
     List<DataType> types = call.arguments().stream().map(Expressions::typeOf).toList();
     boolean hasBase = call.name().equals("LOG") && types.size() == 2;
