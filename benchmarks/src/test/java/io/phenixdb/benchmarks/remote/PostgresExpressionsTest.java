@@ -40,13 +40,15 @@ class PostgresExpressionsTest {
               "^ARRAY\\[.*\\[]\\)",
               // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
               "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST).*real",
-              "^(?=.* AS real\\)).* \\|\\| .*\\(_float8\\), not .*\\(_float4\\)",
+              "AS real\\).*\\(_float8\\), not .*\\(_float4\\)",
+              "AS numeric\\S* (NOT )?IN \\(.* AS real\\)",
               "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
               "^NULLIF",
               "^COTD\\(CAST\\('-0'",
-              // PostgreSQL 15 overflows here, and its table of zones has other local mean times.
+              // PostgreSQL 15 overflows or rounds here, and its table of zones has other local mean
+              // times.
               "^RIGHT.*-2147483648",
-              "^WIDTH_BUCKET.*1e308.* not -2147483648",
+              "^WIDTH_BUCKET.*(1e308.* not -2147483648|'1e-20' AS numeric)",
               "BC' AS date\\)",
               // An interval carries whole days, and a bare number in its place counts days.
               "'24:00' AS time\\).* gave -?1 day",
@@ -55,10 +57,13 @@ class PostgresExpressionsTest {
               "AS ts(vector|query)\\)|^(TSVECTOR_TO_ARRAY|STRIP|SETWEIGHT|TS_DELETE).*bytea",
               // The words of a text, and dates without a year.
               "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
-              "^TO_(DATE|TIMESTAMP)\\(.* not 0001-.* BC",
-              // The digits of a double, letters as the format of a number, and a time's date.
+              "^TO_(DATE|TIMESTAMP)\\(.*( not 0001-.* BC|, CAST\\('it''s')",
+              // A string beside a date that is no date, and the type of a NULL.
+              "^(CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(text\\), not",
+              "^PG_TYPEOF\\(CAST\\(NULL AS char",
+              // The digits of a double, other texts as the format of a number, and a time's date.
               "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
-              "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('(UTC|[^)]*[a-z][^)]*)' AS ",
+              "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-z][^)]*|[^09]*)' AS ",
               "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
               // An untyped parameter is a position, and a size is a whole number of bytes.
               "^SUBSTRING.* as UNTYPED_PARAMETER",

@@ -127,7 +127,10 @@ public final class JavaValueTypes {
       case Byte _, Short _ -> DataType.SMALLINT;
       case Integer _ -> DataType.INTEGER;
       case Long _ -> DataType.BIGINT;
-      default -> decimal(wholeDigits(exact), exact.scale());
+      default ->
+          wholeDigits(exact) + Math.max(0, exact.scale()) > DataType.MAX_DECIMAL_PRECISION
+              ? DataType.NUMERIC
+              : decimal(wholeDigits(exact), exact.scale());
     };
   }
 

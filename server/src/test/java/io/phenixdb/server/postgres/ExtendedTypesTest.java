@@ -49,6 +49,9 @@ class ExtendedTypesTest {
           ARRAY['a', 'b c']::text                                   # {a,"b c"}              # text
           concat(100::float8, ' ', INTERVAL '1 day', true)          # 100 1 dayt             # text
           concat_ws('-', 'a'::char(3), 'b')                         # a  -b                  # text
+          concat_ws('-'::char(3), 'a', 'b')                         # a-b                    # text
+          hashtext('a'::char(3))                                    # 1075015857             # int4
+          age('2024-01-02 00:00+00', '2024-01-01 00:00+05')         # 1 day 05:00:00         # interval
           log(2, 8)                                                 # 3.0000000000000000     # numeric
           to_json(INTERVAL '1 day')                                 # "1 day"                # json
           """)

@@ -102,6 +102,16 @@ class ParameterValueTest extends BothUrls {
   }
 
   @Test
+  void aValueWithMoreDigitsThanADecimalHasIsNotRounded() throws SQLException {
+    String justAbove = "100." + "0".repeat(50) + "1";
+    check("", "SELECT id FROM item WHERE price = ?", exact(justAbove));
+    check("", "SELECT id FROM item WHERE price >= ?", justAbove);
+    check("2", "SELECT id FROM item WHERE price + ? > 100", exact("1e-300"));
+    check("1 2", "SELECT id FROM item WHERE id < ? ORDER BY 1", exact("1e50"));
+    check("", "SELECT price FROM rate WHERE price = ?", exact("1.01" + "0".repeat(50) + "1"));
+  }
+
+  @Test
   void aKeyIsFoundByEqualValuesAlone() throws SQLException {
     check("7", "SELECT n FROM item WHERE id = ?", exact("1.0"));
     check("", "SELECT n FROM item WHERE id = ?", exact("1.4"));

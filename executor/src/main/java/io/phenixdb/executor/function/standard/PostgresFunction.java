@@ -21,6 +21,7 @@ import io.phenixdb.storage.text.WordList;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -66,13 +67,16 @@ public enum PostgresFunction implements ComputedFunction {
           case FLOAT8SEND ->
               (args, row) ->
                   bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
-          case HASHTEXT -> (args, row) -> (int) Lookup3.hash(args.value(0, row), 0);
-          case HASHTEXTEXTENDED ->
-              (args, row) -> Lookup3.hash(args.value(0, row), args.longAt(1, row));
+          case HASHTEXT -> (args, row) -> (int) hash(args.string(0, row), 0);
+          case HASHTEXTEXTENDED -> (args, row) -> hash(args.string(0, row), args.longAt(1, row));
           case INTEGER_OF_BYTES -> (args, row) -> integer(args.value(0, row), args.intAt(1, row));
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();
+  }
+
+  private static long hash(String text, long seed) {
+    return Lookup3.hash(text.getBytes(StandardCharsets.UTF_8), seed);
   }
 
   private static byte[] bigEndian(long bits, int length) {

@@ -6,6 +6,8 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 
@@ -50,10 +52,11 @@ final class PostgresTexts {
     if (!texts && !OF_JSON.contains(call.name())) {
       return call;
     }
-    return new Call(
-        call.name(),
-        call.arguments().stream().map(value -> written(coercion, value, texts)).toList(),
-        call.place());
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    // A separator or a format is an ordinary text argument.
+    int first = texts && !call.name().equals("CONCAT") ? Math.min(1, arguments.size()) : 0;
+    arguments.subList(first, arguments.size()).replaceAll(value -> written(coercion, value, texts));
+    return new Call(call.name(), arguments, call.place());
   }
 
   /** A function writes a BOOLEAN, a CHAR or an INET as a result has it, not as a cast does. */

@@ -108,6 +108,7 @@ final class ValueForms {
     for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
       forms.put(name, ValueForms::exactly);
     }
+    forms.put("AGE", ValueForms::age);
     for (ExtendedKind kind :
         List.of(ExtendedKind.INET, ExtendedKind.CIDR, ExtendedKind.MACADDR, ExtendedKind.CITEXT)) {
       forms.put(
@@ -165,6 +166,21 @@ final class ValueForms {
       return null;
     }
     return ofNumerics(functions, call);
+  }
+
+  /** For PostgreSQL's clients AGE reads untyped arguments as timestamps with a time zone. */
+  private static @Nullable RexNode age(Functions functions, Call call) {
+    if (!functions.coercion().hasPostgresTypes()
+        || call.arguments().stream().anyMatch(value -> Untyped.of(value) == null)) {
+      return null;
+    }
+    return functions.declared(
+        new Call(
+            call.name(),
+            call.arguments().stream()
+                .map(value -> functions.coercion().convert(value, DataType.TIMESTAMP_TZ))
+                .toList(),
+            call.place()));
   }
 
   private static RexNode ofNumerics(Functions functions, Call call) {
