@@ -19,6 +19,7 @@ public enum IntervalFunction implements ExtendedFunction {
   INTERVAL_ADD(takes(INTERVAL, INTERVAL).gives(INTERVAL).named("+")),
   INTERVAL_SUBTRACT(takes(INTERVAL, INTERVAL).gives(INTERVAL).named("-")),
   INTERVAL_NEGATE(takes(INTERVAL).gives(INTERVAL).named("-")),
+  INTERVAL_ABS(takes(INTERVAL).gives(INTERVAL).named("ABS")),
   /** A fraction of a month becomes days, and a fraction of a day becomes time. */
   INTERVAL_TIMES_NUMBER(takes(INTERVAL, DOUBLE).gives(INTERVAL).named("*")),
   NUMBER_TIMES_INTERVAL(takes(DOUBLE, INTERVAL).gives(INTERVAL).named("*")),

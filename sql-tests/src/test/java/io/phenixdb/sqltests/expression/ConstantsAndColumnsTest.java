@@ -23,6 +23,8 @@ class ConstantsAndColumnsTest {
               "^(ROUND|TRUNC|TRUNCATE)\\(.*\\(DECIMAL\\), not .*\\(DECIMAL\\)",
               // A literal interval carries whole days.
               "^(EXTRACT|DATE_TRUNC|JUSTIFY|TO_CHAR|ROW).*'25 hours'",
+              // It is also one number of microseconds, and overflows as a number does.
+              "gave 22003 .* INTERVAL DAY TO SECOND, not 22008",
               // Only a column keeps the padding of CHAR.
               "char\\(.* gave (.*) \\(VARCHAR\\), not \\1 +\\(",
               "^PG_TYPEOF.* char\\("));

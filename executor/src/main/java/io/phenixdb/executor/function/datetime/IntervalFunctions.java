@@ -27,6 +27,7 @@ public final class IntervalFunctions {
       case INTERVAL_SUBTRACT ->
           giving((args, row) -> args.interval(0, row).minus(args.interval(1, row)));
       case INTERVAL_NEGATE -> unary(Interval::negated);
+      case INTERVAL_ABS -> unary(value -> value.signum() < 0 ? value.negated() : value);
       case INTERVAL_TIMES_NUMBER ->
           giving((args, row) ->
               IntervalArithmetic.times(args.interval(0, row), args.doubleAt(1, row)));
