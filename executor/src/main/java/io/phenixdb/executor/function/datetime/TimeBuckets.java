@@ -54,7 +54,8 @@ final class TimeBuckets {
         && args.constant(0)
         && !args.isNull(0, 0)
         && !isMonths(args, 0, 0)
-        && args.type(1).kind() != TypeKind.DATE) {
+        && args.type(1).kind() != TypeKind.DATE
+        && args.type(1).kind() != TypeKind.TIME) {
       return even(args);
     }
     IntFunction<ZoneId> zones = zoned ? args.meaning(2, TimeZones::require) : row -> ZoneOffset.UTC;
@@ -67,7 +68,7 @@ final class TimeBuckets {
         return;
       }
       long moment = micros(args, 1, row, null);
-      long from = hasOrigin ? micros(args, origin, row, zone) : months ? FIRST_OF_YEAR : MONDAY;
+      long from = hasOrigin ? micros(args, origin, row, zone) : defaultOrigin(args, months);
       Interval shift = hasOffset ? args.interval(last, row) : Interval.ZERO;
       if (shift.months() != 0 && !months) {
         throw Errors.notSupported(
@@ -81,6 +82,14 @@ final class TimeBuckets {
       long start = zone == null ? localStart : moment(localStart, local, moment, zone);
       out.appendLong(out.type().kind() == TypeKind.DATE ? DateTimes.day(start) : start);
     };
+  }
+
+  /** The buckets of a time of day start at midnight. */
+  private static long defaultOrigin(Arguments args, boolean months) {
+    if (args.type(1).kind() == TypeKind.TIME) {
+      return 0;
+    }
+    return months ? FIRST_OF_YEAR : MONDAY;
   }
 
   /** Whether a width counts months. */

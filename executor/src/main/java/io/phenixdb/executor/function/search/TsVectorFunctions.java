@@ -141,7 +141,7 @@ final class TsVectorFunctions {
   }
 
   static RowFunction without(Arguments args) {
-    boolean one = args.type(1).isCharacter();
+    boolean one = args.type(1).component() == null;
     return giving(row ->
         first(args, row).without(one ? List.of(args.string(1, row)) : texts(args, 1, row, true)));
   }

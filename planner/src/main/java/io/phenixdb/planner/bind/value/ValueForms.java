@@ -85,6 +85,7 @@ final class ValueForms {
                         .anyMatch(value ->
                             Expressions.isFlexible(value)
                                 || Expressions.typeOf(value).layout() == Layout.DOUBLE
+                                || Expressions.typeOf(value).isCharacter()
                                 || Expressions.typeOf(value).extension() != null)
                     ? ofNumerics(functions, call)
                     : null));
@@ -189,7 +190,7 @@ final class ValueForms {
             call.name(),
             call.arguments().stream()
                 .map(value ->
-                    Expressions.typeOf(value).isNumeric() || Expressions.isFlexible(value)
+                    Expressions.typeOf(value).isNumeric() || Expressions.typeOf(value).isCharacter() || Expressions.isFlexible(value)
                         ? functions.coercion().convert(value, DataType.NUMERIC)
                         : value)
                 .toList(),
