@@ -190,7 +190,9 @@ final class ValueForms {
             call.name(),
             call.arguments().stream()
                 .map(value ->
-                    Expressions.typeOf(value).isNumeric() || Expressions.typeOf(value).isCharacter() || Expressions.isFlexible(value)
+                    Expressions.typeOf(value).isNumeric()
+                            || Expressions.typeOf(value).isCharacter()
+                            || Expressions.isFlexible(value)
                         ? functions.coercion().convert(value, DataType.NUMERIC)
                         : value)
                 .toList(),
