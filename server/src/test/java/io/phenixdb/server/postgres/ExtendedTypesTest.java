@@ -52,6 +52,8 @@ class ExtendedTypesTest {
           concat_ws('-'::char(3), 'a', 'b')                         # a-b                    # text
           hashtext('a'::char(3))                                    # 1075015857             # int4
           age('2024-01-02 00:00+00', '2024-01-01 00:00+05')         # 1 day 05:00:00         # interval
+          age(DATE '2024-01-02', '2024-01-01 00:00+05') = age(DATE '2024-01-02', TIMESTAMPTZ '2024-01-01 00:00+05') # t # bool
+          width_bucket(0::float8, 1e-300::float8, 1e308::float8, 2) # 0                      # int4
           log(2, 8)                                                 # 3.0000000000000000     # numeric
           to_json(INTERVAL '1 day')                                 # "1 day"                # json
           """)

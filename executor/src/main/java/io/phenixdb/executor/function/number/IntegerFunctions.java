@@ -99,7 +99,9 @@ final class IntegerFunctions {
           "WIDTH_BUCKET needs two different finite bounds and at least one bucket");
     }
     double share = (value - low) / (high - low);
-    long bucket = share < 0 ? 0 : share >= 1 ? count + 1 : (long) Math.floor(share * count) + 1;
+    // The share of a value just outside the bounds can round to zero.
+    boolean before = low < high ? value < low : value > low;
+    long bucket = before ? 0 : share >= 1 ? count + 1 : (long) Math.floor(share * count) + 1;
     Integers.check(bucket, DataType.INTEGER);
     return bucket;
   }

@@ -169,10 +169,15 @@ final class ValueForms {
     return ofNumerics(functions, call);
   }
 
-  /** For PostgreSQL's clients AGE reads untyped arguments as timestamps with a time zone. */
+  /**
+   * For PostgreSQL's clients AGE reads an untyped argument with a time zone, also beside a date.
+   */
   private static @Nullable RexNode age(Functions functions, Call call) {
     if (!functions.coercion().hasPostgresTypes()
-        || call.arguments().stream().anyMatch(value -> Untyped.of(value) == null)) {
+        || call.arguments().stream().allMatch(value -> Untyped.of(value) == null)
+        || call.arguments().stream()
+            .anyMatch(value ->
+                Untyped.of(value) == null && Expressions.typeOf(value).kind() != TypeKind.DATE)) {
       return null;
     }
     return functions.declared(
