@@ -45,7 +45,7 @@
     <calcite.version>1.42.0</calcite.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <derby.version>10.17.1.0</derby.version>
-    <duckdb.version>1.4.1.0</duckdb.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <jgrapht.version>1.5.2</jgrapht.version>
@@ -80,6 +80,8 @@
     <postgresql.version>42.7.13</postgresql.version>
     <sqlite.version>3.50.3.0</sqlite.version>
     <sqlline.version>1.12.0</sqlline.version>
+    <tpcds.version>1.7</tpcds.version>
+    <tpcds-templates.version>0.4</tpcds-templates.version>
     <tpch.version>1.4</tpch.version>
     <zstd.version>1.5.7-28</zstd.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -174,6 +176,8 @@
         <groupId>net.hydromatic</groupId><artifactId>sql-logic-test</artifactId><version>${sql-logic-test.version}</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>io.trino.tpcds</groupId><artifactId>tpcds</artifactId><version>${tpcds.version}</version></dependency>
+      <dependency><groupId>net.hydromatic</groupId><artifactId>tpcds</artifactId><version>${tpcds-templates.version}</version></dependency>
       <dependency>
         <groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version>
       </dependency>

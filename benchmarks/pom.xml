@@ -16,6 +16,9 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
+    <!-- The data generator of TPC-DS, and its query templates; never shipped. -->
+    <dependency><groupId>io.trino.tpcds</groupId><artifactId>tpcds</artifactId></dependency>
+    <dependency><groupId>net.hydromatic</groupId><artifactId>tpcds</artifactId></dependency>
     <!-- Peers that are measured in the same run; never shipped. -->
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
     <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId></dependency>

@@ -84,7 +84,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--scale",
       paramLabel = "FACTOR",
-      description = "scale factor of TPC-H in the sql suite (default: 0.1)")
+      description = "scale factor of TPC-H and TPC-DS in the sql suite (default: 0.1)")
   private @Nullable Double scaleFactor;
 
   @Option(

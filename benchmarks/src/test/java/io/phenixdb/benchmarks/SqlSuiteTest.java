@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,7 +16,8 @@ class SqlSuiteTest {
 
   @Test
   void everyBenchmarkRunsWithItsPeersAndItsAnswersAreRight() throws IOException {
-    SuiteRun run = SuiteRun.of("sql", folder, "--query-limit", "1");
+    String others = "tpch,tpch-warm,column-scan,operators,csv-copy,planning";
+    SuiteRun run = SuiteRun.of("sql", folder, "--query-limit", "1", "--only", others);
     run.assertPositive();
     Set<String> engines = run.engines();
     Set<String> names = run.names();
@@ -33,6 +35,23 @@ class SqlSuiteTest {
                 "hash join, a tenth of the rows",
                 "COPY of a CSV file",
                 "planning, TPC-H query 8, p50")),
+        names::toString);
+  }
+
+  /** The benchmark fails when an answer differs from DuckDB's. */
+  @Test
+  void theAnswersOfTpcdsAndTheDashboardEqualThoseOfDuckDb() throws IOException {
+    SuiteRun run = SuiteRun.of("sql", folder, "--only", "tpcds,dashboard");
+    run.assertPositive();
+    Set<String> names = run.names();
+    String ratio = "TPC-DS, [0-9]+[ab]?, times the time of DuckDB";
+    assertEquals(103, names.stream().filter(name -> name.matches(ratio)).count());
+    assertTrue(
+        names.containsAll(
+            Set.of(
+                "TPC-DS, sum of first executions when warm",
+                "dashboard, range join, times the time of DuckDB",
+                "dashboard, geometric mean, times the time of DuckDB")),
         names::toString);
   }
 }

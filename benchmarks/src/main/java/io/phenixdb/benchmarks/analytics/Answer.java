@@ -4,7 +4,8 @@ import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,9 @@ import java.util.Optional;
 record Answer(List<List<String>> rows) {
   /** Databases divide and average decimals to different scales; sums must be equal. */
   private static final double TOLERANCE = 1e-6;
+
+  /** A number with more digits after the point is a quotient, which DuckDB computes as a double. */
+  private static final int EXACT_SCALE = 8;
 
   Answer {
     rows = List.copyOf(rows);
@@ -48,21 +52,20 @@ record Answer(List<List<String>> rows) {
     return Optional.empty();
   }
 
-  /** By columns that are no fractions: these may differ in their last digits. */
+  /** First by the values that are not fractions, since those may differ in their last digits. */
   private List<List<String>> sorted() {
-    List<List<String>> out = new ArrayList<>(rows);
-    Collections.sort(
-        out,
-        (a, b) -> {
-          for (int i = 0; i < a.size(); i++) {
-            int order = fraction(a.get(i)) ? 0 : a.get(i).compareTo(b.get(i));
-            if (order != 0) {
-              return order;
-            }
-          }
-          return 0;
-        });
-    return out;
+    record Keyed(String[] texts, double[] fractions, List<String> row) {}
+    return rows.stream()
+        .map(row ->
+            new Keyed(
+                row.stream().map(text -> fraction(text) ? "" : text).toArray(String[]::new),
+                row.stream().filter(Answer::fraction).mapToDouble(Double::parseDouble).toArray(),
+                row))
+        .sorted(
+            Comparator.comparing(Keyed::texts, Arrays::compare)
+                .thenComparing(Keyed::fractions, Arrays::compare))
+        .map(Keyed::row)
+        .toList();
   }
 
   private static boolean fraction(String text) {
@@ -82,7 +85,7 @@ record Answer(List<List<String>> rows) {
     }
     BigDecimal wanted = new BigDecimal(expected);
     BigDecimal had = new BigDecimal(found);
-    if (wanted.scale() == had.scale()) {
+    if (wanted.scale() == had.scale() && wanted.scale() <= EXACT_SCALE) {
       return wanted.equals(had);
     }
     BigDecimal lastDigit = BigDecimal.ONE.movePointLeft(Math.min(wanted.scale(), had.scale()));

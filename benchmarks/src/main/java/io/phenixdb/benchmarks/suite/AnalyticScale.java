@@ -3,8 +3,9 @@ package io.phenixdb.benchmarks.suite;
 /**
  * How much the sql suite measures.
  *
- * @param scaleFactor of TPC-H; 1 has six million line items
- * @param rows of the tables that are grouped, joined and sorted
+ * @param scaleFactor of TPC-H and TPC-DS; at 1, TPC-H has six million line items
+ * @param rows of the tables that are grouped, joined and sorted; the dashboard has a fifth as many
+ *     events
  * @param limitSeconds after which a query of another database is given up
  */
 public record AnalyticScale(double scaleFactor, int rows, int limitSeconds) {

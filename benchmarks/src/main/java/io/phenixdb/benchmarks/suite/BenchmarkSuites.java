@@ -4,6 +4,7 @@ import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
 import io.phenixdb.benchmarks.analytics.PlanningBenchmark;
+import io.phenixdb.benchmarks.analytics.QuerySetBenchmark;
 import io.phenixdb.benchmarks.analytics.TpchBenchmark;
 import io.phenixdb.benchmarks.graph.ActivationBenchmark;
 import io.phenixdb.benchmarks.graph.KroneckerBenchmark;
@@ -111,11 +112,13 @@ public final class BenchmarkSuites {
             List.of(new PostgresPortBenchmark(), new PgbenchBenchmark())),
         new BenchmarkSuite(
             "sql",
-            "TPC-H, scans, groups, joins, sorts, imports and planning, beside DuckDB, H2, HSQLDB,"
-                + " Derby and SQLite",
+            "TPC-H, TPC-DS, dashboard queries, scans, groups, joins, sorts, imports and planning,"
+                + " beside DuckDB, H2, HSQLDB, Derby and SQLite",
             List.of(
                 new TpchBenchmark(false),
                 new TpchBenchmark(true),
+                QuerySetBenchmark.tpcds(),
+                QuerySetBenchmark.dashboard(),
                 new ColumnScanBenchmark(),
                 new OperatorBenchmark(),
                 new CsvCopyBenchmark(),
