@@ -2,6 +2,10 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.routine.TriggerCall;
+import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.error.DatabaseException;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -21,10 +25,10 @@ final class DeferredTriggers {
   }
 
   boolean isEmpty() {
-    return waiting.isEmpty();
-  }
+ return waiting.isEmpty();
+}
 
-  /** Keeps a trigger, until it fires or the statement that has set it off is undone. */
+/** Keeps a trigger, until it fires or the statement that has set it off is undone. */
   void add(TriggerCall call) {
     long number = ++lastNumber;
     waiting.put(number, call);
@@ -43,6 +47,18 @@ final class DeferredTriggers {
         waiting.remove(key);
         atEnd.accept(() -> waiting.put(key, call));
         routines.fire(call);
+      }
+    }
+  }
+
+  /** Fires all of them. When one fails, the open transaction is rolled back. */
+  void fireBeforeCommit(Session session, TransactionScope transactions) {
+    if (!waiting.isEmpty() && transactions.open() != null) {
+      try (PreparedStatement immediate = session.prepare("SET CONSTRAINTS ALL IMMEDIATE")) {
+        immediate.execute(List.of(), 0, 0).close();
+      } catch (DatabaseException failure) {
+        transactions.rollback();
+        throw failure;
       }
     }
   }

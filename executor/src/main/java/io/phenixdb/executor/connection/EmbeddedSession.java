@@ -2,11 +2,9 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
-import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
-import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.routine.RoutineCache;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CopySource;
@@ -18,15 +16,9 @@ import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
-import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.spill.SpillFiles;
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.parameter.ParameterCasts;
-import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -53,12 +45,16 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedSession implements Session, SessionInfo {
   private final long id;
   private final String user;
-  private volatile String role;
+  private final SessionRole role;
+  private final SessionSchemas schemas;
+  private final LeaderRequirement leader;
+  private final LocalSettings localSettings;
   private final long connectedMillis;
   private final SessionServices services;
   private final SessionSettings settings;
   private final SessionOptions options;
-  private final TransactionEffects effects;
+  private final StatementLimits limits;
+
   private final SessionSubscriptions channels;
   private final TransactionScope transactions;
   private final TemporaryTables temporaryTables;
@@ -70,12 +66,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final ReentrantLock lock = new ReentrantLock();
   private SessionView view;
   private ValueConversion values;
-  private volatile String schema = Catalog.DEFAULT_SCHEMA;
-  private volatile SearchPath searchPath = SearchPath.of(Catalog.DEFAULT_SCHEMA);
-
-  /** The schemas of the search path that exist. */
-  private volatile List<String> schemas = List.of(Catalog.DEFAULT_SCHEMA);
-
   private volatile String applicationName = "";
   private volatile boolean inTransaction;
   private volatile long transactionMillis;
@@ -91,11 +81,8 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final SessionLocks locks;
   private final DeferredTriggers deferredTriggers;
 
-  /** Whether a SECURITY DEFINER function runs. */
-  private boolean acting;
-
   private volatile boolean closed;
-  private volatile boolean leaderOnly;
+
   private volatile String endReason = "the session is closed";
 
   /**
@@ -106,12 +93,13 @@ public final class EmbeddedSession implements Session, SessionInfo {
   public EmbeddedSession(SessionServices services, String user, Runnable onClose) {
     this.services = services;
     this.settings = new SessionSettings(services.defaults());
+    this.limits = new StatementLimits(services, settings, requestCancel);
     this.user = user;
-    this.role = user;
+    this.leader = new LeaderRequirement(services.engine());
     this.onClose = onClose;
     this.id = services.registry().newId();
     this.connectedMillis = services.clock().millis();
-    this.effects = new TransactionEffects(services.registry().channels());
+    TransactionEffects effects = new TransactionEffects(services.registry().channels());
     this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
     this.routines = new RoutineCache(services.planner(), services.runner());
 
@@ -123,8 +111,11 @@ public final class EmbeddedSession implements Session, SessionInfo {
             services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
-    this.values = services.values().in(datetimeInput());
+    this.values = services.values().in(settings.datetimeInput(services.clock()));
     this.preparer = new StatementPreparer(services, planning, user, temporaryTables.schema());
+    this.role = new SessionRole(user, preparer, this::catalog, this::renewView);
+    this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
+    this.localSettings = new LocalSettings(this, effects, services.engine());
     this.options = new SessionOptions(this, services, settings, transactions, preparer);
     this.view = newView();
     this.recorder = new StatementRecorder(this, services.registry().history());
@@ -133,15 +124,15 @@ public final class EmbeddedSession implements Session, SessionInfo {
     services.registry().add(this);
   }
 
-  private DatetimeInput datetimeInput() {
-    return new DatetimeInput(settings.zone(), settings.dateOrder(), services.clock());
+  private void renewView() {
+    view = newView();
   }
 
   private SessionView newView() {
     return new SessionView(
-        role,
+        role.current(),
         user,
-        schema,
+        schema(),
         services.databaseName(),
         services.version(),
         settings.zone(),
@@ -153,10 +144,28 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   // What statements need of their session.
 
-  /** Whether the session's user, or the role that it has set, passes every check. */
-  boolean isSuperuser(String name) {
-    Catalog catalog = catalog();
-    return catalog.access().isSuperuser(preparer.rightsOf(name, catalog));
+  SessionRole roles() {
+    return role;
+  }
+
+  SessionSchemas schemas() {
+    return schemas;
+  }
+
+  SessionSettings settings() {
+    return settings;
+  }
+
+  LocalSettings localSettings() {
+    return localSettings;
+  }
+
+  LeaderRequirement leader() {
+    return leader;
+  }
+
+  TemporaryTables temporaryTables() {
+    return temporaryTables;
   }
 
   SessionView view() {
@@ -167,24 +176,8 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return running;
   }
 
-  /** What the next statement may use; the caller closes it. */
-  StatementResources newResources() {
-    return new StatementResources(
-        services.memory().child("the statement", Long.MAX_VALUE),
-        new SpillFiles(services.temporaryFolder(), settings.temporaryFileLimitBytes()),
-        settings.workMemoryBytes(services.memory().limitBytes()),
-        services.workers(),
-        settings.parallelism(services.workers().threads()));
-  }
-
-  /**
-   * What stops the next piece of a statement's work; 57014 when the request is cancelled already.
-   *
-   * @param timeoutMillis 0 for the session's statement_timeout
-   */
-  Cancellation newCancellation(long timeoutMillis) {
-    long limit = timeoutMillis > 0 ? timeoutMillis : settings.statementTimeoutMillis();
-    return requestCancel.of(Cancellation.after(limit));
+  StatementLimits limits() {
+    return limits;
   }
 
   RoutineRunner newRoutines(RunningStatement statement) {
@@ -209,36 +202,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
     noticeListener = listener;
   }
 
-  /** Runs statements in the name of a function's owner; gives what ends that. */
-  Runnable actAs(String owner) {
-    String before = role;
-    boolean wasActing = acting;
-    act(owner, true);
-    return () -> act(before, wasActing);
-  }
-
-  private void act(String name, boolean ofDefiner) {
-    role = name;
-    acting = ofDefiner;
-    preparer.actAs(name);
-    view = newView();
-  }
-
-  /**
-   * Fires the triggers that wait for the commit of the open transaction; when one fails, it is
-   * rolled back.
-   */
-  private void fireDeferred() {
-    if (!deferredTriggers.isEmpty() && transactions.open() != null) {
-      try (PreparedStatement immediate = prepare("SET CONSTRAINTS ALL IMMEDIATE")) {
-        immediate.execute(List.of(), 0, 0).close();
-      } catch (DatabaseException failure) {
-        transactions.rollback();
-        throw failure;
-      }
-    }
-  }
-
   PlanningWatch planning() {
     return planning;
   }
@@ -250,50 +213,15 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   /** The plan of a statement whose parameters have other types; see {@link ParameterBinder}. */
   PreparedPlan planWithCasts(PreparedPlan plan, ParameterCasts casts, @Nullable PreparedPlan own) {
-    return preparer.withCasts(plan, casts, catalog(), schema, transactions.open(), own);
+    return preparer.withCasts(plan, casts, catalog(), schema(), transactions.open(), own);
   }
 
   SessionOptions options() {
     return options;
   }
 
-  boolean hasTemporaryTables() {
-    return catalog().schemas().contains(temporaryTables.schema());
-  }
-
   StatementRecorder recorder() {
     return recorder;
-  }
-
-  /** From how many milliseconds on a statement is noted; negative for never. */
-  long slowStatementMillis() {
-    return settings.slowStatementMillis();
-  }
-
-  /** How long a statement waits for a locked row; 0 for no limit. */
-  long lockTimeoutMillis() {
-    return settings.lockTimeoutMillis();
-  }
-
-  /** Whether it is of use only on the machine that leads. */
-  void requireLeader(boolean required) {
-    if (required && !services.engine().mayWrite()) {
-      throw new DatabaseException(
-          SqlState.READ_ONLY_TRANSACTION, "this node does not lead the cluster; try the others");
-    }
-    leaderOnly = required;
-  }
-
-  private boolean hasLostLeader() {
-    return leaderOnly && !services.engine().mayWrite();
-  }
-
-  private void checkLeader() {
-    if (hasLostLeader()) {
-      throw new DatabaseException(
-          SqlState.SHUTTING_DOWN,
-          "this node does not lead the cluster; connect again to reach the one that does");
-    }
   }
 
   /** Runs a call under the lock of an open session, and shows its effects to other threads. */
@@ -304,11 +232,9 @@ public final class EmbeddedSession implements Session, SessionInfo {
         throw new DatabaseException(
             SqlState.CONNECTION_DOES_NOT_EXIST, endReason + "; connect again");
       }
-      checkLeader();
+      leader.check();
       options.follow();
-      if (searchPath.names().size() > 1 || schemas.isEmpty()) {
-        resolveSearchPath();
-      }
+      schemas.follow();
       return call.get();
     } finally {
       publish();
@@ -323,7 +249,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   boolean lockForRead() {
     lock.lock();
     if (closed
-        || hasLostLeader()
+        || leader.isBroken()
         || transactions.seesLatest()
         || (!transactions.autoCommit() && !transactions.isOpen())) {
       lock.unlock();
@@ -394,10 +320,10 @@ public final class EmbeddedSession implements Session, SessionInfo {
         ParameterBinder binder = new ParameterBinder(this, preparer, how.declaredTypes());
         PreparedPlan plan =
             how.once()
-                ? preparer.prepareOnce(sql, catalog(), schema, transactions.open(), values())
+                ? preparer.prepareOnce(sql, catalog(), schema(), transactions.open(), values())
                 : binder.plan(casts ->
                     preparer.prepare(
-                        sql, how.generatedKeys(), casts, catalog(), schema, transactions.open()));
+                        sql, how.generatedKeys(), casts, catalog(), schema(), transactions.open()));
         EmbeddedStatement statement = new EmbeddedStatement(this, services, executor, binder, plan);
         requestCancel.check();
         return statement;
@@ -419,7 +345,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   public void setAutoCommit(boolean autoCommit) {
     locked(() -> {
       if (autoCommit && !transactions.autoCommit()) {
-        fireDeferred();
+        deferredTriggers.fireBeforeCommit(this, transactions);
       }
       transactions.setAutoCommit(autoCommit);
     });
@@ -428,7 +354,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   @Override
   public void commit() {
     locked(() -> {
-      fireDeferred();
+      deferredTriggers.fireBeforeCommit(this, transactions);
       transactions.commit();
     });
   }
@@ -480,39 +406,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return channels.inbox();
   }
 
-  /** Makes a change of a setting that is undone when the transaction ends. */
-  <T> T changeLocally(String setting, Supplier<T> change) {
-    return locked(() -> {
-      Runnable restorer = options.restorer(setting);
-      T result = change.get();
-      effects.add(new TransactionEffects.LocalSetting(SettingDefinition.nameOf(setting), restorer));
-      return result;
-    });
-  }
-
-  void keepSetting(String setting) {
-    effects.keep(SettingDefinition.nameOf(setting));
-  }
-
-  /** What {@code set_config} does. */
-  String change(String name, @Nullable String value, boolean local) {
-    String setting = SettingDefinition.nameOf(name);
-    return locked(() -> {
-      Runnable restorer = local ? options.restorer(setting) : null;
-      options.change(setting, value);
-      if (restorer == null) {
-        effects.keep(setting);
-      } else {
-        effects.add(new TransactionEffects.LocalSetting(setting, restorer));
-      }
-      services
-          .engine()
-          .journal()
-          .audit("SETTING", user, SecretMasking.ofSetting("SET", setting, value));
-      return options.valueOf(setting);
-    });
-  }
-
   void setIsolation(IsolationLevel isolation, boolean ofSession) {
     locked(() -> {
       transactions.setIsolation(isolation, ofSession);
@@ -537,64 +430,16 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public String schema() {
-    return schema;
-  }
-
-  /** The text of the setting search_path. */
-  String searchPath() {
-    return searchPath.text();
-  }
-
-  List<String> schemas() {
-    return schemas;
+    return schemas.current();
   }
 
   Databases databases() {
     return services.databases();
   }
 
-  /**
-   * Sets the search path. One schema alone must exist, except for PostgreSQL's clients, which may
-   * create it later.
-   */
-  void setSearchPath(SearchPath path) {
-    locked(() -> {
-      boolean lenient =
-          option(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES);
-      if (path.names().size() == 1
-          && !lenient
-          && path.schemas(catalog(), role).isEmpty()
-          && !path.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
-        throw new DatabaseException(
-            SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + path.fallback() + "'");
-      }
-      searchPath = path;
-      resolveSearchPath();
-    });
-  }
-
-  /** Schemas of the path may have been created or dropped. */
-  private void resolveSearchPath() {
-    schemas = searchPath.schemas(catalog(), role);
-    String first = schemas.isEmpty() ? searchPath.fallback() : schemas.getFirst();
-    preparer.setLaterSchemas(schemas.stream().skip(1).toList());
-    if (!first.equals(schema)) {
-      schema = first;
-      view = newView();
-    }
-  }
-
   @Override
   public void setSchema(String name) {
-    locked(() -> {
-      String found = name.isEmpty() ? Catalog.DEFAULT_SCHEMA : name;
-      if (!catalog().schemas().contains(found) && !SystemTableDefinitions.isSystemSchema(found)) {
-        throw new DatabaseException(
-            SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + name + "'");
-      }
-      searchPath = SearchPath.of(name);
-      resolveSearchPath();
-    });
+    locked(() -> schemas.setSchema(name));
   }
 
   @Override
@@ -604,32 +449,12 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public String role() {
-    return role;
+    return role.current();
   }
 
   @Override
   public void setRole(@Nullable String name) {
-    locked(() -> {
-      if (acting) {
-        throw new DatabaseException(
-            SqlState.INSUFFICIENT_PRIVILEGE,
-            "permission denied: a SECURITY DEFINER function cannot set the role");
-      }
-      String wanted = name == null ? user : name;
-      AccessControl access = catalog().access();
-      if (name != null && access.role(name) == null) {
-        throw new DatabaseException(
-            SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
-      }
-      if (!isSuperuser(user) && !access.withMemberships(user).contains(wanted)) {
-        throw new DatabaseException(
-            SqlState.INSUFFICIENT_PRIVILEGE,
-            "permission denied: user " + user + " is no member of role " + wanted);
-      }
-      role = wanted;
-      preparer.setUser(wanted);
-      view = newView();
-    });
+    locked(() -> role.set(name));
   }
 
   @Override
@@ -652,18 +477,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
     options.usePosixOffsets();
   }
 
-  void resetOption(String name) {
-    options.reset(name);
-  }
-
-  void resetAll() {
-    options.resetAll();
-  }
-
-  void dropTemporaryTables() {
-    temporaryTables.drop();
-  }
-
   /** Lets statements and other threads see the settings as they are now. */
   void showSettings() {
     idleTransactionLimitMillis = settings.idleTransactionLimitMillis();
@@ -672,7 +485,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     }
     applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
     view = newView();
-    values = values.in(datetimeInput());
+    values = values.in(settings.datetimeInput(services.clock()));
   }
 
   @Override
@@ -747,7 +560,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   @Override
   public boolean isOpen() {
-    return !closed && !hasLostLeader();
+    return !closed && !leader.isBroken();
   }
 
   @Override

@@ -58,7 +58,7 @@ public enum LeaderNeed {
    * tables, advisory locks, statements named by PREPARE, or channels that it listens to.
    */
   public static boolean isBoundToNode(EmbeddedSession session) {
-    return session.hasTemporaryTables()
+    return session.catalog().schemas().contains(session.temporaryTables().schema())
         || !session.locks().isEmpty()
         || session.options().hasNamedStatements()
         || !session.channels().listening().isEmpty();

@@ -54,7 +54,7 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public String change(String setting, @Nullable String value, boolean local) {
-    return session.change(setting, value, local);
+    return session.localSettings().setConfig(setting, value, local);
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
@@ -64,9 +64,7 @@ final class OtherSessions implements SessionControl {
             .filter(Objects::nonNull)
             .findAny()
             .orElse(null);
-    if (other != null
-        && !other.user().equals(session.user())
-        && !session.isSuperuser(session.role())) {
+    if (other != null && !other.user().equals(session.user()) && !session.roles().isSuperuser()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "session "
@@ -88,6 +86,6 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public List<String> searchPath() {
-    return session.schemas();
+    return session.schemas().existing();
   }
 }

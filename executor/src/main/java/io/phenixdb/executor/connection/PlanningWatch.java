@@ -27,7 +27,7 @@ final class PlanningWatch {
 
   /** Parses or plans a statement; 57014 when it is cancelled or takes too long. */
   <T> T watch(String sql, Supplier<T> planning) {
-    Cancellation cancellation = session.newCancellation(timeoutMillis);
+    Cancellation cancellation = session.limits().newCancellation(timeoutMillis);
     StatementActivity activity = new StatementActivity(sql, clock.millis(), cancellation);
     session.activities().add(activity);
     try {

@@ -28,7 +28,7 @@ public final class RetentionRowRules implements RowRules {
     StatementActivity activity =
         new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
     try (EmbeddedSession session = new EmbeddedSession(services, AccessControl.NO_USER, () -> {});
-        StatementResources resources = session.newResources()) {
+        StatementResources resources = session.limits().newResources()) {
       ExecutionContext context =
           new ExecutionContext(
               transaction,

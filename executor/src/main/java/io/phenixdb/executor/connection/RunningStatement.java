@@ -62,7 +62,7 @@ final class RunningStatement {
     this.plan = plan;
     this.recorder = session.recorder();
     this.start = start;
-    this.resources = session.newResources();
+    this.resources = session.limits().newResources();
     this.unit = unit;
     this.newRoutines = session::newRoutines;
     this.deferred = session.deferredTriggers();

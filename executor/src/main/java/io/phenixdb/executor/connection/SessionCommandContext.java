@@ -137,27 +137,27 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public void keepSetting(String setting) {
-    session.keepSetting(setting);
+    session.localSettings().keep(setting);
   }
 
   @Override
   public <T> T changeLocally(String setting, Supplier<T> change) {
-    return session.changeLocally(setting, change);
+    return session.localSettings().change(setting, change);
   }
 
   @Override
   public void resetOption(String name) {
-    session.resetOption(name);
+    session.options().reset(name);
   }
 
   @Override
   public void resetAll() {
-    session.resetAll();
+    session.options().resetAll();
   }
 
   @Override
   public void dropTemporaryTables() {
-    session.dropTemporaryTables();
+    session.temporaryTables().drop();
   }
 
   @Override

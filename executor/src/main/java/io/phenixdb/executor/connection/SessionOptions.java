@@ -81,7 +81,7 @@ final class SessionOptions {
           "the setting '" + name + "' has no value; SET " + name + " = '...' gives it one");
     }
     return switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> session.searchPath();
+      case SettingDefinition.SEARCH_PATH -> session.schemas().pathText();
       case SettingDefinition.AUTOCOMMIT -> onOff(session.autoCommit());
       case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(session.isolation());
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
@@ -245,12 +245,12 @@ final class SessionOptions {
   private void apply(SettingDefinition setting, @Nullable String canonical) {
     String value = canonical == null ? defaultOf(setting) : canonical;
     switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> session.setSearchPath(SearchPath.parse(value));
+      case SettingDefinition.SEARCH_PATH -> setSearchPath(SearchPath.parse(value));
       case SettingDefinition.AUTOCOMMIT -> session.setAutoCommit(value.equals("on"));
       case SettingDefinition.REPLICATION_ROLE ->
           session.locked(() -> {
             boolean unchecked = value.equals(SettingDefinition.REPLICA);
-            if (unchecked && !session.isSuperuser(session.role())) {
+            if (unchecked && !session.roles().isSuperuser()) {
               throw new DatabaseException(
                   SqlState.INSUFFICIENT_PRIVILEGE,
                   "only a superuser may leave foreign keys unchecked");
@@ -280,7 +280,7 @@ final class SessionOptions {
             settings.set(setting, canonical);
           });
       case SettingDefinition.REQUIRE_LEADER -> {
-        session.requireLeader(value.equals("on"));
+        session.leader().set(value.equals("on"));
         session.locked(() -> settings.set(setting, canonical));
       }
       case SettingDefinition.TRANSACTION_ISOLATION ->
@@ -308,6 +308,16 @@ final class SessionOptions {
             session.showSettings();
           });
     }
+  }
+
+  /** PostgreSQL's clients may name a schema that they create later. */
+  private void setSearchPath(SearchPath path) {
+    session.locked(() ->
+        session
+            .schemas()
+            .setPath(
+                path,
+                get(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES)));
   }
 
   private void setDurability(String value) {

@@ -76,8 +76,9 @@ final class SessionRoutineHost implements RoutineHost {
     Command command = (Command) planned;
     if (command instanceof Command.SetLocal set && !session.inTransaction()) {
       // The statement's own transaction is the one that the setting lasts for.
-      return session.changeLocally(
-          set.setting(), () -> SettingCommands.change(set.change(), context));
+      return session
+          .localSettings()
+          .change(set.setting(), () -> SettingCommands.change(set.change(), context));
     }
     boolean ofSession =
         command instanceof Command.SetOption
@@ -144,7 +145,7 @@ final class SessionRoutineHost implements RoutineHost {
     Deque<Runnable> restorers = new ArrayDeque<>();
     try {
       if (user != null) {
-        restorers.push(session.actAs(user));
+        restorers.push(session.roles().actAs(user));
       }
       settings.forEach((name, value) -> {
         String setting = SettingDefinition.nameOf(name);

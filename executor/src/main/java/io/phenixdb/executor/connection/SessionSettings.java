@@ -5,7 +5,9 @@ import io.phenixdb.executor.setting.ByteSizes;
 import io.phenixdb.executor.setting.SessionDefaults;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.DateStyle;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
+import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.TreeMap;
@@ -144,5 +146,10 @@ final class SessionSettings {
   /** How long a statement waits for a locked row; 0 means no limit. */
   long lockTimeoutMillis() {
     return lockTimeoutMillis;
+  }
+
+  /** How dates and times are read. */
+  DatetimeInput datetimeInput(Clock clock) {
+    return new DatetimeInput(zone(), dateOrder(), clock);
   }
 }

@@ -42,7 +42,7 @@ public record SessionState(
     }
     before.keySet().stream()
         .filter(name -> !settings.containsKey(name))
-        .forEach(session::resetOption);
+        .forEach(session.options()::reset);
     settings.forEach((name, value) -> {
       if (value.equals(before.get(name))) {
         return;

@@ -72,7 +72,7 @@ final class StatementExecutor {
 
   /** Runs a plan once. A modification that loses a race for a row is run again where it may be. */
   Result execute(PreparedPlan prepared, List<? extends @Nullable Object> values, Limits limits) {
-    Cancellation cancellation = session.newCancellation(limits.timeoutMillis());
+    Cancellation cancellation = session.limits().newCancellation(limits.timeoutMillis());
     return racing(
         prepared, cancellation, () -> executeOnce(prepared, values, limits, cancellation));
   }
@@ -289,7 +289,7 @@ final class StatementExecutor {
       unit.transaction()
           .setCaller(
               Caller.current(),
-              new StatementLockWait(cancellation, turn, session.lockTimeoutMillis()),
+              new StatementLockWait(cancellation, turn, session.settings().lockTimeoutMillis()),
               transactions.eachCommits());
     }
     return unit;
@@ -330,7 +330,7 @@ final class StatementExecutor {
     if (!(prepared.body() instanceof ModificationBody)) {
       return executeEach(prepared, binder, valueLists);
     }
-    Cancellation cancellation = session.newCancellation(0);
+    Cancellation cancellation = session.limits().newCancellation(0);
     try {
       return racing(
           prepared,

@@ -25,7 +25,7 @@ final class StatementRecorder {
 
   /** A statement has ended well. */
   void completed(PreparedPlan plan, long startedMillis, long elapsedNanos) {
-    long threshold = session.slowStatementMillis();
+    long threshold = session.settings().slowStatementMillis();
     if (threshold >= 0 && elapsedNanos >= TimeUnit.MILLISECONDS.toNanos(threshold)) {
       add(plan.sql(), startedMillis, elapsedNanos, null, plan(plan.planned()));
     }

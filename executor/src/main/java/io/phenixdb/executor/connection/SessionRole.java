@@ -1,0 +1,84 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user of a session and the role in whose name its statements run. Confined to the session, but
+ * for {@link #current}.
+ */
+final class SessionRole {
+  private final String user;
+  private final StatementPreparer preparer;
+  private final Supplier<Catalog> catalog;
+  private final Runnable onChange;
+  private volatile String current;
+
+  /** Whether a SECURITY DEFINER function runs. */
+  private boolean acting;
+
+  SessionRole(
+      String user, StatementPreparer preparer, Supplier<Catalog> catalog, Runnable onChange) {
+    this.user = user;
+    this.current = user;
+    this.preparer = preparer;
+    this.catalog = catalog;
+    this.onChange = onChange;
+  }
+
+  String current() {
+    return current;
+  }
+
+  /** Whether the current role passes every check. */
+  boolean isSuperuser() {
+    return isSuperuser(current);
+  }
+
+  private boolean isSuperuser(String name) {
+    Catalog now = catalog.get();
+    return now.access().isSuperuser(preparer.rightsOf(name, now));
+  }
+
+  /** SET ROLE; null returns to the user. */
+  void set(@Nullable String name) {
+    if (acting) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a SECURITY DEFINER function cannot set the role");
+    }
+    String wanted = name == null ? user : name;
+    AccessControl access = catalog.get().access();
+    if (name != null && access.role(name) == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
+    }
+    if (!isSuperuser(user) && !access.withMemberships(user).contains(wanted)) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: user " + user + " is no member of role " + wanted);
+    }
+    current = wanted;
+    preparer.setUser(wanted);
+    onChange.run();
+  }
+
+  /** Runs statements in the name of a function's owner; returns what ends that. */
+  Runnable actAs(String owner) {
+    String before = current;
+    boolean wasActing = acting;
+    act(owner, true);
+    return () -> act(before, wasActing);
+  }
+
+  private void act(String name, boolean ofDefiner) {
+    current = name;
+    acting = ofDefiner;
+    preparer.actAs(name);
+    onChange.run();
+  }
+}

@@ -1,0 +1,94 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.setting.SearchPath;
+import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The search path of a session and the schemas that it resolves to. Changed under the session's
+ * lock; any thread may read it.
+ */
+final class SessionSchemas {
+  private final StatementPreparer preparer;
+  private final Supplier<Catalog> catalog;
+  private final SessionRole role;
+  private final Runnable onChange;
+  private volatile SearchPath path = SearchPath.of(Catalog.DEFAULT_SCHEMA);
+  private volatile String current = Catalog.DEFAULT_SCHEMA;
+  private volatile List<String> existing = List.of(Catalog.DEFAULT_SCHEMA);
+
+  /** The default path; {@code onChange} runs when the current schema has changed. */
+  SessionSchemas(
+      StatementPreparer preparer, Supplier<Catalog> catalog, SessionRole role, Runnable onChange) {
+    this.preparer = preparer;
+    this.catalog = catalog;
+    this.role = role;
+    this.onChange = onChange;
+  }
+
+  /** The schema in which objects are created. */
+  String current() {
+    return current;
+  }
+
+  /** The text of the setting search_path. */
+  String pathText() {
+    return path.text();
+  }
+
+  /** The schemas of the search path that exist. */
+  List<String> existing() {
+    return existing;
+  }
+
+  /**
+   * Sets the search path.
+   *
+   * @param lenient whether a path of one schema may name one that does not exist yet
+   */
+  void setPath(SearchPath wanted, boolean lenient) {
+    if (wanted.names().size() == 1
+        && !lenient
+        && wanted.schemas(catalog.get(), role.current()).isEmpty()
+        && !wanted.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
+      throw missing(wanted.fallback());
+    }
+    path = wanted;
+    resolve();
+  }
+
+  /** Makes one schema, which must exist, the whole path. */
+  void setSchema(String name) {
+    String found = name.isEmpty() ? Catalog.DEFAULT_SCHEMA : name;
+    if (!catalog.get().schemas().contains(found) && !SystemTableDefinitions.isSystemSchema(found)) {
+      throw missing(name);
+    }
+    path = SearchPath.of(name);
+    resolve();
+  }
+
+  private static DatabaseException missing(String name) {
+    return new DatabaseException(SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + name + "'");
+  }
+
+  /** Takes up the schemas of the path that were created or dropped since the last statement. */
+  void follow() {
+    if (path.names().size() > 1 || existing.isEmpty()) {
+      resolve();
+    }
+  }
+
+  private void resolve() {
+    existing = path.schemas(catalog.get(), role.current());
+    String first = existing.isEmpty() ? path.fallback() : existing.getFirst();
+    preparer.setLaterSchemas(existing.stream().skip(1).toList());
+    if (!first.equals(current)) {
+      current = first;
+      onChange.run();
+    }
+  }
+}
