@@ -52,7 +52,7 @@ final class SessionProperties {
 
   private static int level(IsolationLevel isolation) {
     return switch (isolation) {
-      case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
+      case READ_UNCOMMITTED, READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
       case SNAPSHOT -> Connection.TRANSACTION_REPEATABLE_READ;
       case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;
     };

@@ -4,7 +4,6 @@ import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -133,7 +132,7 @@ final class BatchRun {
 
   /** A row was changed while the set waited for it; the next snapshot sees it as it is now. */
   private static boolean mayRunAgain(Throwable failure, Transaction transaction) {
-    return transaction.isolation() == IsolationLevel.READ_COMMITTED
+    return transaction.isolation().hasStatementSnapshots()
         && failure instanceof DatabaseException lost
         && lost.state() == SqlState.SERIALIZATION_FAILURE;
   }

@@ -13,7 +13,6 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.StatementTag;
-import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -161,8 +160,7 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public boolean takeSnapshot() {
-    if (statement.plan().readsTables()
-        || transaction().isolation() != IsolationLevel.READ_COMMITTED) {
+    if (statement.plan().readsTables() || !transaction().isolation().hasStatementSnapshots()) {
       return false;
     }
     transaction().startStatement();

@@ -207,7 +207,7 @@ final class TransactionScope {
     if (transaction == null) {
       return false;
     }
-    if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+    if (transaction.isolation().hasStatementSnapshots()) {
       return true;
     }
     if (steps > 1 || !savepoints.isEmpty()) {

@@ -12,16 +12,18 @@ public final class IsolationNames {
   /** The level as SHOW prints it. */
   public static String text(IsolationLevel level) {
     return switch (level) {
+      case READ_UNCOMMITTED -> "read uncommitted";
       case READ_COMMITTED -> "read committed";
       case SNAPSHOT -> "repeatable read";
       case SERIALIZABLE -> "serializable";
     };
   }
 
-  /** The level that a name asks for: READ UNCOMMITTED is served by READ COMMITTED; 22023. */
+  /** The level that a name asks for; 22023 for any other text. */
   public static IsolationLevel parse(String given) {
     return switch (given.trim().toLowerCase(Locale.ROOT).replace('_', ' ')) {
-      case "read uncommitted", "read committed" -> IsolationLevel.READ_COMMITTED;
+      case "read uncommitted" -> IsolationLevel.READ_UNCOMMITTED;
+      case "read committed" -> IsolationLevel.READ_COMMITTED;
       case "repeatable read", "snapshot" -> IsolationLevel.SNAPSHOT;
       case "serializable" -> IsolationLevel.SERIALIZABLE;
       default ->

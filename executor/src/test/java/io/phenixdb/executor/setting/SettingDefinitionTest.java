@@ -24,7 +24,7 @@ class SettingDefinitionTest {
     "autocommit, false, off",
     "client_encoding, utf-8, UTF8",
     "client_encoding, iso-8859-1, LATIN1",
-    "default_transaction_isolation, READ UNCOMMITTED, read committed",
+    "default_transaction_isolation, READ UNCOMMITTED, read uncommitted",
     "transaction_isolation, Serializable, serializable",
     "datestyle, 'ISO, DMY', 'ISO, DMY'"
   })

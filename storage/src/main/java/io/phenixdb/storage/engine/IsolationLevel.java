@@ -7,5 +7,12 @@ package io.phenixdb.storage.engine;
 public enum IsolationLevel {
   READ_COMMITTED,
   SNAPSHOT,
-  SERIALIZABLE
+  SERIALIZABLE,
+  /** Behaves as READ_COMMITTED, and is reported by its own name. */
+  READ_UNCOMMITTED;
+
+  /** Whether each statement takes a snapshot of its own. */
+  public boolean hasStatementSnapshots() {
+    return this == READ_COMMITTED || this == READ_UNCOMMITTED;
+  }
 }

@@ -257,7 +257,7 @@ final class EngineTransaction implements Transaction, RowSource {
   public void startStatement() {
     checkActive();
     traces.endStatement();
-    if (isolation == IsolationLevel.READ_COMMITTED) {
+    if (isolation.hasStatementSnapshots()) {
       DatabaseState.Published newest = state.published();
       // First, so that a transaction which has lost a row cannot go on by asking once more.
       changes.requireEndedStanding(pin.snapshot());

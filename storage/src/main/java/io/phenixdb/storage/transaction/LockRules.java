@@ -1,6 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -40,7 +39,7 @@ final class LockRules {
     if (recent.isEmpty()) {
       return;
     }
-    boolean eachStatementIsNew = transaction.isolation() == IsolationLevel.READ_COMMITTED;
+    boolean eachStatementIsNew = transaction.isolation().hasStatementSnapshots();
     for (Claim claim : transaction.locks().untaken()) {
       if (eachStatementIsNew && recent.forbid(claim, LockStrength.EXCLUSIVE, snapshot)) {
         throw conflict("locked what it has written");

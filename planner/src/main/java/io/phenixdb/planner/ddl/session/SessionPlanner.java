@@ -157,11 +157,12 @@ public final class SessionPlanner {
         isolation(mode.isolation()), mode.readOnly(), statement.session());
   }
 
-  /** READ UNCOMMITTED is served by READ COMMITTED, REPEATABLE READ by snapshot isolation. */
+  /** REPEATABLE READ is served by snapshot isolation. */
   private static @Nullable IsolationLevel isolation(TransactionMode.@Nullable Isolation level) {
     return switch (level) {
       case null -> null;
-      case READ_UNCOMMITTED, READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
+      case READ_UNCOMMITTED -> IsolationLevel.READ_UNCOMMITTED;
+      case READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
       case REPEATABLE_READ, SNAPSHOT -> IsolationLevel.SNAPSHOT;
       case SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
     };
