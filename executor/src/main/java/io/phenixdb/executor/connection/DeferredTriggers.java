@@ -25,10 +25,10 @@ final class DeferredTriggers {
   }
 
   boolean isEmpty() {
- return waiting.isEmpty();
-}
+    return waiting.isEmpty();
+  }
 
-/** Keeps a trigger, until it fires or the statement that has set it off is undone. */
+  /** Keeps a trigger, until it fires or the statement that has set it off is undone. */
   void add(TriggerCall call) {
     long number = ++lastNumber;
     waiting.put(number, call);

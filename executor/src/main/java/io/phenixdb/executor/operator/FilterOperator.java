@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record FilterOperator(Operator input, Evaluator condition) implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {
-    return filter(input.open(context), condition, context);
+    return rejectsAll(condition, context)
+        ? Cursors.empty()
+        : filter(input.open(context), condition, context);
   }
 
   @Override
@@ -20,10 +22,18 @@ public record FilterOperator(Operator input, Evaluator condition) implements Ope
 
   @Override
   public @Nullable Morsels split(ExecutionContext context, int most) {
+    if (rejectsAll(condition, context)) {
+      return Morsels.none();
+    }
     Morsels rows = input.split(context, most);
     return rows == null
         ? null
         : Morsels.through(rows, (cursor, own) -> filter(cursor, condition, own));
+  }
+
+  /** Whether a condition reads no row and is not true, so that the input need not be opened. */
+  public static boolean rejectsAll(Evaluator condition, ExecutionContext context) {
+    return condition.constant() && !(condition.value(context) instanceof Long truth && truth != 0);
   }
 
   /** A cursor over the rows of another that pass the condition; it owns the other. */

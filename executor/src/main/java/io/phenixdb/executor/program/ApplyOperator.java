@@ -38,6 +38,12 @@ public record ApplyOperator(
     private @Nullable BatchCursor rights;
     private boolean matched;
 
+    /** How many rows before the current one a left join has found no match for and not returned. */
+    private int unmatched;
+
+    /** Rows that are returned after the unmatched ones. */
+    private @Nullable Batch waiting;
+
     Rows(BatchCursor lefts, ExecutionContext context) {
       this.lefts = lefts;
       this.context = context;
@@ -45,6 +51,10 @@ public record ApplyOperator(
 
     @Override
     public @Nullable Batch next() {
+      if (waiting instanceof Batch rows) {
+        waiting = null;
+        return rows;
+      }
       while (true) {
         context.checkCancelled();
         if (batch == null || row == batch.size()) {
@@ -71,7 +81,12 @@ public record ApplyOperator(
       boolean pairs = kind == JoinKind.INNER || kind == JoinKind.LEFT;
       if (found != null && (pairs || found.size() == 0)) {
         matched |= found.size() > 0;
-        return found.size() == 0 ? null : paired(current, row, found);
+        Batch rows = found.size() == 0 ? null : paired(current, row, found);
+        if (rows == null || unmatched == 0) {
+          return rows;
+        }
+        waiting = rows;
+        return padded(current, row);
       }
       boolean any = matched || found != null;
       closeRight();
@@ -80,7 +95,16 @@ public record ApplyOperator(
       if (!pairs) {
         return any == (kind == JoinKind.SEMI) ? current.select(new int[] {done}, 1) : null;
       }
-      return kind == JoinKind.LEFT && !any ? paired(current, done, nulls()) : null;
+      unmatched += kind == JoinKind.LEFT && !any ? 1 : 0;
+      return unmatched > 0 && row == current.size() ? padded(current, row) : null;
+    }
+
+    /** The unmatched rows before a position, with NULL in the columns of the right side. */
+    private Batch padded(Batch current, int end) {
+      int count = unmatched;
+      unmatched = 0;
+      return JoinedRows.pairs(
+          current, IntStream.range(end - count, end).toArray(), nulls(), new int[count], count);
     }
 
     private @Nullable Object[] parameters(Batch current) {

@@ -135,6 +135,9 @@ public final class SegmentScanOperator implements Operator {
 
   /** What to read, or null for nothing. */
   private @Nullable ScanRequest request(ExecutionContext context) {
+    if (filter != null && FilterOperator.rejectsAll(filter, context)) {
+      return null;
+    }
     if (ranges.isEmpty()) {
       return plain;
     }

@@ -11,6 +11,8 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.RepeatUnion;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * CASE WHEN c THEN (SELECT e ...) END  =>  CASE WHEN c THEN (SELECT CASE WHEN c THEN e END ...) END
  * </pre>
+ *
+ * <p>A recursive subquery runs once for each outer row. It gets the condition as a filter, which is
+ * evaluated before the subquery starts.
  */
 final class GuardedSubqueries extends RelHomogeneousShuttle {
 
@@ -114,14 +119,20 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
     @Override
     public RexNode visitSubQuery(RexSubQuery subquery) {
       CorrelationId variable = variable(subquery);
-      if (conditions.isEmpty()
-          || variable == null
-          || subquery.getKind() != SqlKind.SCALAR_QUERY
+      if (conditions.isEmpty() || variable == null) {
+        return subquery;
+      }
+      RexNode guard = RexUtil.composeConjunction(builder, conditions).accept(outerFields(variable));
+      if (subquery.getKind() == SqlKind.SCALAR_QUERY
+          && isRecursive(subquery.rel)
+          && RexUtil.isDeterministic(guard)) {
+        return subquery.clone(LogicalFilter.create(subquery.rel, guard));
+      }
+      if (subquery.getKind() != SqlKind.SCALAR_QUERY
           || !(subquery.rel instanceof Project project)
           || !(project.getProjects().getFirst() instanceof RexCall value)) {
         return subquery;
       }
-      RexNode guard = RexUtil.composeConjunction(builder, conditions).accept(outerFields(variable));
       RexNode guarded =
           builder.makeCall(
               SqlStdOperatorTable.CASE, guard, value, builder.makeNullLiteral(value.getType()));
@@ -132,6 +143,10 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
               List.of(guarded),
               project.getRowType().getFieldNames(),
               project.getVariablesSet()));
+    }
+
+    private static boolean isRecursive(RelNode rel) {
+      return rel instanceof RepeatUnion || rel.getInputs().stream().anyMatch(Guards::isRecursive);
     }
 
     /** The variable by which a subquery reads the outer row, or null. */

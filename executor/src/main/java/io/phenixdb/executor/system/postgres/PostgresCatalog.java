@@ -10,6 +10,9 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.effects.CommitTimestamp;
 import io.phenixdb.storage.engine.StorageEngine;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * The tables of pg_catalog, and the functions about what they list. Thread-safe.
  *
  * <p>What follows from the catalog alone is computed once for each of its versions, as clients ask
- * dozens of questions when they begin. One version is kept.
+ * dozens of questions when they begin. The versions that were used last are kept, those of open
+ * transactions among them.
  */
 public final class PostgresCatalog {
   /** Tables about what the database does not have. */
@@ -71,10 +75,14 @@ public final class PostgresCatalog {
   /** The release of pgvector whose types and operators are understood. */
   private static final String PGVECTOR_VERSION = "0.7.0";
 
+  private static final int KEPT_VERSIONS = 4;
+
   private final StorageEngine engine;
   private final SessionRegistry sessions;
   private final BiFunction<ViewDefinition, ExecutionContext, List<ResultColumn>> viewColumns;
-  private volatile @Nullable Version latest;
+
+  /** Most recently used first; guarded by itself. */
+  private final Deque<Version> recent = new ArrayDeque<>();
 
   /**
    * The catalog of an engine's database.
@@ -99,16 +107,34 @@ public final class PostgresCatalog {
 
   private Version version(ExecutionContext context) {
     Catalog catalog = context.transaction().catalog();
-    Version known = latest;
-    if (known != null && known.objects().catalog() == catalog) {
-      return known;
+    Version version = kept(catalog);
+    if (version == null) {
+      version =
+          new Version(
+              new CatalogObjects(catalog, view -> viewColumns.apply(view, context)),
+              new ConcurrentHashMap<>());
+      synchronized (recent) {
+        recent.addFirst(version);
+        if (recent.size() > KEPT_VERSIONS) {
+          recent.removeLast();
+        }
+      }
     }
-    CatalogObjects objects = new CatalogObjects(catalog, view -> viewColumns.apply(view, context));
-    Version made = new Version(objects, new ConcurrentHashMap<>());
-    if (catalog.version() >= 0) {
-      latest = made;
+    return version;
+  }
+
+  private @Nullable Version kept(Catalog catalog) {
+    synchronized (recent) {
+      for (Iterator<Version> versions = recent.iterator(); versions.hasNext(); ) {
+        Version version = versions.next();
+        if (version.objects().catalog() == catalog) {
+          versions.remove();
+          recent.addFirst(version);
+          return version;
+        }
+      }
+      return null;
     }
-    return made;
   }
 
   /** The functions for one statement. */

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists what pg_class does. */
 final class RelationReader {
+  private static final List<Relation> SYSTEM_TABLES =
+      SystemTableDefinitions.all().stream().map(RelationReader::systemTable).toList();
+
   private final Catalog catalog;
   private final ColumnsOfView columnsOfView;
   private final List<Relation> relations = new ArrayList<>();
@@ -59,7 +62,7 @@ final class RelationReader {
           new GraphText(catalog::table).of(graph));
     }
     catalog.types().values().forEach(this::composite);
-    SystemTableDefinitions.all().forEach(this::systemTable);
+    relations.addAll(SYSTEM_TABLES);
     return relations;
   }
 
@@ -151,21 +154,20 @@ final class RelationReader {
         new Relation(index.oid(), index.name(), Relation.INDEX, null, columns, null, null, null));
   }
 
-  private void systemTable(SystemTable table) {
+  private static Relation systemTable(SystemTable table) {
     List<Attribute> columns = new ArrayList<>();
     for (SystemTable.Column column : table.visibleColumns()) {
       columns.add(
           Attribute.plain(columns.size() + 1, column.name(), column.typeOid(), column.type()));
     }
-    relations.add(
-        new Relation(
-            table.oid(),
-            new QualifiedName(table.schema(), table.name()),
-            table.base() ? Relation.TABLE : Relation.VIEW,
-            null,
-            columns,
-            null,
-            null,
-            null));
+    return new Relation(
+        table.oid(),
+        new QualifiedName(table.schema(), table.name()),
+        table.base() ? Relation.TABLE : Relation.VIEW,
+        null,
+        columns,
+        null,
+        null,
+        null);
   }
 }
