@@ -1,5 +1,8 @@
 package io.phenixdb.storage.transaction;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -214,7 +217,8 @@ final class ForeignKeys {
   }
 
   /**
-   * Looks for rows that refer to ended ones.
+   * Looks for rows that refer to ended ones. Only NO ACTION accepts another parent that has taken
+   * over the key of an updated one.
    *
    * @param firstNew the ordinal of the new version of the first row, or -1
    */
@@ -232,16 +236,22 @@ final class ForeignKeys {
     ColumnVector[] parentOrder = reference.inParentOrder(columns);
     KeyProbe parentProbe = new KeyProbe(reference.parent(), reference.parentKey().columns());
     KeyProbe childProbe = new KeyProbe(reference.child(), reference.key().columns());
-    for (int row = 0; row < rowIds.length; row++) {
-      if (parent.find(parentProbe, parentOrder, row) != 0) {
-        continue;
-      }
-      long[] users = child.findAll(childProbe, columns, row);
-      if (users.length > 0) {
-        act(reference, firstNew < 0 ? -1 : firstNew + row, users, columns, row);
-      }
-    }
+// An action may give rows the old key of another parent, so all are found before it runs.
+Map<Integer, long[]> users = new LinkedHashMap<>();
+boolean followsRow = firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
+for (int row = 0; row < rowIds.length; row++) {
+  long holder = parent.find(parentProbe, parentOrder, row);
+  boolean released = holder == 0 || (followsRow && holder != TableWriteSet.rowId(firstNew + row) && holder != parent.find(parentProbe, reference.inParentOrder(newKey(reference, firstNew + row)), 0));
+  if (released && child.findAll(childProbe, columns, row) instanceof long[] found && found.length > 0) {
+    users.put(row, found);
   }
+}
+users.forEach((row, found) -> act(reference, firstNew < 0 ? -1 : firstNew + row, found, columns, row));
+}
+
+private static ReferentialAction onUpdate(Reference reference) {
+  return Objects.requireNonNullElse(reference.key().onUpdate(), ReferentialAction.NO_ACTION);
+}
 
   private void act(
       Reference reference, int successor, long[] users, ColumnVector[] columns, int row) {
@@ -249,7 +259,7 @@ final class ForeignKeys {
     ReferentialAction action =
         successor < 0
             ? key.onDelete()
-            : Objects.requireNonNullElse(key.onUpdate(), ReferentialAction.NO_ACTION);
+            : onUpdate(reference);
     switch (action) {
       case NO_ACTION -> {
         if (isDue(reference)) {
