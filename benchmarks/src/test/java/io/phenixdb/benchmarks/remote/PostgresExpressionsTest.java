@@ -1,5 +1,8 @@
 package io.phenixdb.benchmarks.remote;
 
+import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,49 +28,64 @@ import org.junit.jupiter.api.Test;
 class PostgresExpressionsTest {
   private static final String REPORT = "target/expression-differences.txt";
 
-  /** The differences that docs/reference/postgresql-compatibility.md lists. */
-  private static final Pattern KNOWN =
-      Pattern.compile(
-          String.join(
-              "|",
-              // Blanks in JSON, and the spelling of floating-point numbers in it.
-              "^(JSON_BUILD_|JSON_STRIP_NULLS|TO_JSON\\(|ARRAY_TO_JSON|ROW_TO_JSON)",
-              "^(JSONB_BUILD_|TO_JSONB).*(real|double precision)",
-              // A DECIMAL(p, s) or CHAR(n) gives its scale or length to the values beside it.
-              "^(ARRAY|CASE|COALESCE|GREATEST|LEAST|NULLIF|SIGN).*(numeric\\(| char\\()",
-              "^(?=.*(numeric| char)\\(\\d).* \\|\\| .* gave \\{",
-              // An array of arrays keeps its empty and null elements.
-              "^ARRAY\\[.*\\[]\\)",
-              // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
-              "^(ARRAY\\[|CASE|COALESCE|GREATEST|LEAST).*real",
-              "AS real\\).*\\(_float8\\), not .*\\(_float4\\)",
-              "AS numeric\\S* (NOT )?IN \\(.* AS real\\)",
-              "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
-              "^NULLIF",
-              "^COTD\\(CAST\\('-0'",
-              // PostgreSQL 15 overflows or rounds here, and its table of zones has other local mean
-              // times.
-              "^RIGHT.*-2147483648",
-              "^WIDTH_BUCKET.*(1e308.* not -2147483648|'1e-20' AS numeric)",
-              "BC' AS date\\)",
-              // An interval carries whole days, and a bare number in its place counts days.
-              "'24:00' AS time\\).* gave -?1 day",
-              "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",
-              // Search values are ordered as their texts are, and have no escapes.
-              "AS ts(vector|query)\\)|^(TSVECTOR_TO_ARRAY|STRIP|SETWEIGHT|TS_DELETE).*bytea",
-              // The words of a text, and dates without a year.
-              "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
-              "^TO_(DATE|TIMESTAMP)\\(.*( not 0001-.* BC|, CAST\\('it''s')",
-              // A string beside a date that is no date, and the type of a NULL.
-              "^(CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(text\\), not",
-              "^PG_TYPEOF\\(CAST\\(NULL AS char",
-              // The digits of a double, other texts as the format of a number, and a time's date.
-              "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
-              "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-z][^)]*|[^09]*)' AS ",
-              "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
-              // An untyped parameter is a position, and a size is a whole number of bytes.
-              "^SUBSTRING.* as UNTYPED_PARAMETER",
-              "^PG_SIZE_PRETTY.*numeric"));
+  /** The other spellings of equal values that docs/reference/postgresql-compatibility.md lists. */
+  private static final Pattern KNOWN_SPELLINGS =
+      anyOf(
+          // Blanks in JSON, and floating-point numbers in it.
+          "^(JSONB?_BUILD_|JSON_STRIP_NULLS|TO_JSONB?\\(|ARRAY_TO_JSON|ROW_TO_JSON)",
+          // A DECIMAL(p, s) or CHAR(n) gives its scale or length to the values beside it.
+          "^(ARRAY|CASE|COALESCE|GREATEST|LEAST|NULLIF|SIGN).*(numeric\\(| char\\()",
+          "^(?=.*(numeric| char)\\(\\d).* \\|\\| .* gave \\{",
+          // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
+          "AS real\\).*\\(_?float8\\), not .*\\(_?float4\\)",
+          "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
+          "^NULLIF",
+          // A very small power has one more zero, and an interval carries whole days.
+          "(^POWER| \\^ ).* gave 0\\.0{16}",
+          "'24:00' AS time\\).* gave -?1 day");
+
+  /** The different values that the same page lists. */
+  private static final Pattern KNOWN_VALUES =
+      anyOf(
+          // A floating-point number as the name of a JSON member.
+          "^JSONB?_BUILD_OBJECT\\(CAST\\('[^']*' AS (real|double precision)\\)",
+          // An array of arrays keeps its empty and null elements.
+          "^ARRAY\\[.*\\[]\\).* not \\{}",
+          // A REAL beside an exact number is a DOUBLE. Rounding keeps the type.
+          "AS numeric\\S* (NOT )?IN \\(.* AS real\\)",
+          "^(CEIL|FLOOR|ROUND|TRUNC).*'3.4e38' AS real",
+          // PostgreSQL 15 overflows or rounds here, and its zones have other local mean times.
+          "^RIGHT.*-2147483648",
+          "^WIDTH_BUCKET.*(1e308.* not -2147483648|'1e-20' AS numeric)",
+          "BC' AS date\\).* in Europe/Oslo",
+          // A bare number in the place of an interval counts days.
+          "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",
+          // Search values are ordered as their texts are, have no escapes, and take in a text.
+          "^(GREATEST|LEAST).*AS ts(vector|query)\\)|AS ts(vector|query)\\) (<|>|(NOT )?BETWEEN)",
+          "(<=?|>=?|BETWEEN|AND) CAST\\('[^']*' AS ts(vector|query)\\).* gave [tf] .* not [tf] ",
+          "^(?=.*(AS ts(vector|query)\\)|^(TSVECTOR_TO_ARRAY|STRIP|SETWEIGHT|TS_DELETE))).*\\\\",
+          " \\|\\| .*\\(tsvector\\), not .*\\(text\\)",
+          // The words of a text, and dates without a year.
+          "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
+          "^TO_(DATE|TIMESTAMP)\\(.*( not 0001-.* BC|, CAST\\('it''s')",
+          // A string beside a date that is no date, and the type of a NULL.
+          "^(CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(text\\), not",
+          "^PG_TYPEOF\\(CAST\\(NULL AS char",
+          // The digits of a double, other texts as the format of a number, and a time's date.
+          "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
+          "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-z][^)]*|[^09]*)' AS ",
+          "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
+          // An untyped parameter is a position, and a size is a whole number of bytes.
+          "^SUBSTRING.* as UNTYPED_PARAMETER",
+          "^PG_SIZE_PRETTY.*numeric");
+
+  private static Pattern anyOf(String... patterns) {
+    return Pattern.compile(String.join("|", patterns));
+  }
+
+  private static String unknown(List<String> examples, Pattern known) {
+    return String.join("\n", examples.stream().filter(known.asPredicate().negate()).toList());
+  }
 
   @Test
   void noValueDiffersAndNoErrorIsInternal() throws Exception {
@@ -97,14 +115,9 @@ class PostgresExpressionsTest {
         Arrays.stream(Difference.values())
             .flatMap(kind -> campaign.found(kind).stream().map(example -> kind + " " + example))
             .toList());
-    assertEquals("", String.join("\n", campaign.found(Difference.INTERNAL_ERROR)), "seed " + seed);
-    assertEquals(
-        "",
-        String.join(
-            "\n",
-            campaign.found(Difference.VALUE).stream()
-                .filter(KNOWN.asPredicate().negate())
-                .toList()),
-        "seed " + seed);
-  }
+assertAll("seed " + seed,
+ () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
+ () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
+ () -> assertEquals("", unknown(campaign.found(Difference.SPELLING), KNOWN_SPELLINGS)));
+}
 }

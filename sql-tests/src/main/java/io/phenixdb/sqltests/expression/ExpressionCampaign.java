@@ -21,7 +21,9 @@ public final class ExpressionCampaign {
     INTERNAL_ERROR,
     /** Both have a value. */
     VALUE,
-    /** The values are equal. */
+    /** The texts differ, but the reference reads them as equal values. */
+    SPELLING,
+    /** The texts are equal. */
     TYPE,
     /** Both are errors. */
     SQLSTATE,
@@ -43,7 +45,10 @@ public final class ExpressionCampaign {
     this.generator = new ExpressionGenerator(seed);
   }
 
-  /** One example for each combination of an operation and types that differed in a way. */
+  /**
+   * The expressions that differed in a way: all whose values or texts did, and otherwise one for each
+   * combination of an operation and types.
+   */
   public List<String> found(Difference difference) {
     return List.copyOf(examples.getOrDefault(difference, Map.of()).values());
   }
@@ -71,7 +76,7 @@ public final class ExpressionCampaign {
                 && ofColumns.state().startsWith("22")
                 && expression.toString().contains("NULL AS");
         if (!spared) {
-          compare(expression, form, ofConstants, ofColumns);
+          compare(expression, form, ofConstants, ofColumns, runner);
         }
       }
     }
@@ -101,7 +106,7 @@ public final class ExpressionCampaign {
         }
         done++;
         if (expected.failed() || refused.contains(expression.shape())) {
-          compare(expression, form, runner.run(expression, form), expected);
+          compare(expression, form, runner.run(expression, form), expected, reference);
         } else {
           valid.add(expression);
           values.add(expected);
@@ -109,7 +114,7 @@ public final class ExpressionCampaign {
       }
       List<Outcome> actual = runner.run(valid, form);
       for (int i = 0; i < valid.size(); i++) {
-        compare(valid.get(i), form, actual.get(i), values.get(i));
+        compare(valid.get(i), form, actual.get(i), values.get(i), reference);
         if (actual.get(i).isRefusal()) {
           refused.add(valid.get(i).shape());
         }
@@ -125,16 +130,15 @@ public final class ExpressionCampaign {
     return expression;
   }
 
-  private void compare(RandomExpression expression, Form form, Outcome actual, Outcome expected) {
-    Difference difference = difference(actual, expected);
-    if (difference != null) {
-      examples
-          .computeIfAbsent(difference, _ -> new TreeMap<>())
-          .putIfAbsent(
-              expression.shape(),
-              expression + " as " + form + " gave " + actual + ", not " + expected);
-    }
+private void compare(RandomExpression expression, Form form, Outcome actual, Outcome expected, ExpressionRunner reference) {
+  Difference difference = difference(actual, expected);
+  if (difference != null) {
+    String example = expression + " as " + form + " gave " + actual + ", not " + expected;
+    boolean ofValue = difference == Difference.VALUE;
+    examples.computeIfAbsent(ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference, _ -> new TreeMap<>())
+      .putIfAbsent(ofValue ? example : expression.shape(), example);
   }
+}
 
   private static @Nullable Difference difference(Outcome actual, Outcome expected) {
     if (actual.state().startsWith("XX") || expected.state().startsWith("XX")) {

@@ -49,7 +49,7 @@ class ConstantsAndColumnsTest {
     List<String> found =
         Stream.of(
                 Difference.INTERNAL_ERROR,
-                Difference.VALUE,
+                Difference.VALUE, Difference.SPELLING,
                 Difference.REFUSED,
                 Difference.ACCEPTED,
                 Difference.SQLSTATE)
