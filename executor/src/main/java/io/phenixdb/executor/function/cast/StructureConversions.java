@@ -126,14 +126,9 @@ final class StructureConversions {
 
   private static void appendElements(
       ColumnVector elements, DataType component, EvaluationContext context, ColumnBuilder out) {
-    // Texts within ARRAY['a ', 'bcd'] are CHAR, too: their blanks are not the type's, and stay.
-    ColumnVector plain =
-        elements instanceof BytesColumn texts && elements.type().kind() == TypeKind.CHAR
-            ? texts.withType(DataType.VARCHAR)
-            : elements;
     ColumnVector converted =
-        new CastEvaluator(new ColumnEvaluator(0, plain.type()), component, false)
-            .evaluate(Batch.of(plain.size(), plain), context);
+        new CastEvaluator(new ColumnEvaluator(0, elements.type()), component, false)
+            .evaluate(Batch.of(elements.size(), elements), context);
     for (int i = 0; i < converted.size(); i++) {
       out.elements().appendFrom(converted, i);
     }

@@ -180,7 +180,7 @@ final class NumberFormat {
           }
           case "." -> {
             begin();
-            out.append(fractionPlaces > 0 ? "." : "");
+            out.append(fractionPlaces > 0 || whole.startsWith("#") ? "." : "");
           }
           case "," -> out.append(begin >= 0 ? "," : filled ? " " : "");
           case "S" -> {
