@@ -125,6 +125,19 @@ Statement CreateViewStatement(Span s, boolean replace, boolean temporary) :
     }
 }
 
+/** {SET | RESET} (options). */
+SqlNode ViewOptionsAction() :
+{
+    final Span s = Span.of();
+    final boolean reset;
+    final SqlNodeList options;
+}
+{
+    ( <SET> { reset = false; } | <RESET> { reset = true; } ) { s.add(this); }
+    options = OptionList()
+    { return new SetViewOptions(s.end(this), reset, options); }
+}
+
 /** [WITH [LOCAL | CASCADED] CHECK OPTION]. */
 CreateView.CheckOption ViewCheckOption() :
 {

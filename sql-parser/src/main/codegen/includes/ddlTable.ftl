@@ -598,6 +598,9 @@ SqlNode AlterTableAction() :
     |
         LOOKAHEAD({ lineageActionAhead() }) action = LineageAction()
     |
+        LOOKAHEAD({ (getToken(1).kind == SET || getToken(1).kind == RESET) && getToken(2).kind == LPAREN })
+        action = ViewOptionsAction()
+    |
         action = AddAction()
     |
         action = DropAction()
@@ -843,7 +846,7 @@ SqlNode NamedAction() :
     { return new NamedAction(s.end(this), kind, name); }
 }
 
-/** {VIEW | MATERIALIZED VIEW | INDEX | SEQUENCE} [IF EXISTS] name {RENAME ... | SET SCHEMA name}. */
+/** {VIEW | MATERIALIZED VIEW | INDEX | SEQUENCE} [IF EXISTS] name, and one action. */
 Statement AlterRelationStatement(Span s) :
 {
     final SchemaObject object;
@@ -853,7 +856,13 @@ Statement AlterRelationStatement(Span s) :
 }
 {
     object = RenamedRelation() ifExists = IfExists() name = CompoundIdentifier()
-    ( action = RenameAction() | action = NamedAction() )
+    (
+        LOOKAHEAD({ getToken(2).kind == LPAREN }) action = ViewOptionsAction()
+    |
+        action = RenameAction()
+    |
+        action = NamedAction()
+    )
     { return new AlterTable(s.end(this), object, name, ifExists, SqlNodeList.of(action)); }
 }
 

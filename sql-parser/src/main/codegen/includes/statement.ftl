@@ -38,7 +38,8 @@ SqlNode SqlStmt() :
         (
             statement = AlterTableStatement(s)
         |
-            LOOKAHEAD(RenamedRelation() IfExists() CompoundIdentifier() ( <RENAME> | <SET> <SCHEMA> ))
+            LOOKAHEAD(RenamedRelation() IfExists() CompoundIdentifier()
+                ( <RENAME> | <SET> ( <SCHEMA> | <LPAREN> ) | <RESET> ))
             statement = AlterRelationStatement(s)
         |
             LOOKAHEAD(AlterSequenceHead())

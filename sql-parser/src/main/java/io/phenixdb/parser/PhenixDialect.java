@@ -10,10 +10,13 @@ import io.phenixdb.parser.vector.AccurateFetch;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDialect;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +89,10 @@ public final class PhenixDialect extends SqlDialect {
         && isFunction(call.operand(0))) {
       Texts.write(writer, call.operand(0));
       writer.keyword("WITH ORDINALITY");
+    } else if (call.getOperator() instanceof SqlUnresolvedFunction function
+        && call.operandCount() > 1
+        && call.getOperandList().getLast() instanceof SqlNodeList order) {
+      writeOrderedCall(writer, function, call, order);
     } else {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
@@ -113,5 +120,20 @@ public final class PhenixDialect extends SqlDialect {
     return operand.getKind() == SqlKind.COLLECTION_TABLE
         || operand.getKind() == SqlKind.LATERAL
         || (operand instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE);
+  }
+
+  /** Calcite knows ORDER BY only in the calls of its own aggregates. */
+  private static void writeOrderedCall(
+      SqlWriter writer, SqlFunction function, SqlCall call, SqlNodeList order) {
+    Texts.write(writer, function.getNameAsId());
+    writer.setNeedWhitespace(false);
+    SqlWriter.Frame frame = writer.startList(SqlWriter.FrameTypeEnum.FUN_CALL, "(", ")");
+    if (call.getFunctionQuantifier() instanceof SqlLiteral quantifier) {
+      Texts.write(writer, quantifier);
+    }
+    Texts.commaList(writer, call.getOperandList().subList(0, call.operandCount() - 1));
+    writer.keyword("ORDER BY");
+    Texts.commaList(writer, order);
+    writer.endList(frame);
   }
 }

@@ -46,7 +46,8 @@ final class PostgresObjects {
     "DEFAULT PRIVILEGES"
   };
 
-  private static final Set<String> ROUTINES = Set.of("FUNCTION", "PROCEDURE", "ROUTINE");
+  private static final Set<String> ROUTINES =
+      Set.of("FUNCTION", "PROCEDURE", "ROUTINE", "AGGREGATE");
 
   /** Actions of ALTER TABLE on properties that nothing here depends on. */
   private static final String[] TABLE_PROPERTIES = {
@@ -59,6 +60,11 @@ final class PostgresObjects {
     "SET TABLESPACE",
     "SET LOGGED",
     "SET UNLOGGED"
+  };
+
+  /** ALTER TABLE sets these for a view. */
+  private static final String[] VIEW_OPTIONS = {
+    "SECURITY_BARRIER", "SECURITY_INVOKER", "CHECK_OPTION"
   };
 
   /** The forms of ALTER DATABASE that the grammar reads. */
@@ -145,7 +151,10 @@ final class PostgresObjects {
           ? null
           : unusedProperty();
     }
-    return cursor.takeAny(TABLE_PROPERTIES) == null ? null : unusedProperty();
+    String property = cursor.takeAny(TABLE_PROPERTIES);
+    return property == null || (property.endsWith("(") && cursor.takeAny(VIEW_OPTIONS) != null)
+        ? null
+        : unusedProperty();
   }
 
   private @Nullable Statement ofObject(String verb) {

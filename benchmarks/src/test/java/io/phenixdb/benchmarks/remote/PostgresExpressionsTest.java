@@ -1,8 +1,6 @@
 package io.phenixdb.benchmarks.remote;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertAll;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +12,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,9 +114,10 @@ class PostgresExpressionsTest {
         Arrays.stream(Difference.values())
             .flatMap(kind -> campaign.found(kind).stream().map(example -> kind + " " + example))
             .toList());
-assertAll("seed " + seed,
- () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
- () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
- () -> assertEquals("", unknown(campaign.found(Difference.SPELLING), KNOWN_SPELLINGS)));
-}
+    assertAll(
+        "seed " + seed,
+        () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
+        () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
+        () -> assertEquals("", unknown(campaign.found(Difference.SPELLING), KNOWN_SPELLINGS)));
+  }
 }

@@ -43,6 +43,7 @@ final class Assignments {
               new Variable.Scalar(declared.name(), scalar.type(), null);
           case DeclaredType.Row row -> new Variable.Fields(declared.name(), row);
         };
+    variable.constrain(statements.constraints(declared.type()));
     if (declared.value() instanceof Sql value) {
       assign(variable, value, scope);
     }

@@ -12,6 +12,7 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
+import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class RoutineCache {
   private final PlanRunner runner;
   private final Map<Key, Prepared> plans = recent();
   private final Map<Key, DeclaredType> types = recent();
+  private final Map<Key, Boolean> domains = recent();
   private final Map<FunctionDefinition, Body> bodies = recent();
   private long lastAnonymous;
 
@@ -143,6 +145,11 @@ public final class RoutineCache {
   DeclaredType type(String text, PlanningContext context) {
     return types.computeIfAbsent(
         Key.of(0, new Sql(text, 0), context), key -> planner.declaredType(text, context));
+  }
+
+  boolean isDomain(String text, PlanningContext context) {
+    return domains.computeIfAbsent(
+        Key.of(0, new Sql(text, 0), context), key -> RoutineTypes.isDomain(text, context));
   }
 
   /** The plan that was made last for a statement, if it is recent; else null. */

@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -67,6 +68,14 @@ public final class RoutineRunner implements Routines {
   public @Nullable Object call(
       InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
     FunctionDefinition definition = function.definition();
+    if (function.shape() == InterpretedFunction.Shape.FOLD) {
+      Statements statements =
+          new Statements(this, host, cache, new Frame(function, definition.id(), false));
+      return arguments[1] instanceof Object[] rows
+          ? new AggregateFold(definition, type, host.transaction().catalog(), statements)
+              .over(arguments[0], rows)
+          : arguments[0];
+    }
     boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
     List<Row> rows =
         skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments);
@@ -77,7 +86,7 @@ public final class RoutineRunner implements Routines {
       rows = List.of(new Row(nothing, new Object[] {new byte[0]}));
     }
     return switch (function.shape()) {
-      case VALUE -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
+      case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
       case VALUES ->
           rows.stream().map(row -> value(row, requireNonNull(type.component()), context)).toArray();
       case ROWS ->
@@ -152,6 +161,11 @@ public final class RoutineRunner implements Routines {
       boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
       boolean passed = input || function.traits().procedure();
       Variable variable = variable(parameter, input ? arguments[given] : null, statements);
+      Consumer<Value> constraints = statements.constraints(parameter.type());
+      variable.constrain(constraints);
+      if (input && !constraints.equals(Variable.UNCONSTRAINED)) {
+        constraints.accept(valueOf(variable));
+      }
       given += passed ? 1 : 0;
       number++;
       if (procedural || input) {
@@ -167,7 +181,16 @@ public final class RoutineRunner implements Routines {
         fields.isEmpty()
             ? statements.type(requireNonNull(function.result()))
             : new DeclaredType.Row(fields);
-    return interpret(frame, statements, scope, new Results(result, outputs, statements));
+    List<Row> rows = interpret(frame, statements, scope, new Results(result, outputs, statements));
+    Consumer<Value> constraints =
+        fields.isEmpty()
+            ? statements.constraints(requireNonNull(function.result()))
+            : Variable.UNCONSTRAINED;
+    if (!constraints.equals(Variable.UNCONSTRAINED)) {
+      rows.forEach(row ->
+          constraints.accept(result instanceof DeclaredType.Row ? row.packed() : row.get(0)));
+    }
+    return rows;
   }
 
   private static Variable variable(

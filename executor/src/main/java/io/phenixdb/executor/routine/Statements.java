@@ -24,6 +24,8 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the SQL of one call of a routine. Confined to the statement's thread. */
@@ -68,6 +70,19 @@ final class Statements {
 
   DeclaredType type(String text) {
     return cache.type(text, frame.planning(host));
+  }
+
+  /** Refuses the values that a declared type does not allow, if it is a domain. */
+  Consumer<Value> constraints(String type) {
+    if (!cache.isDomain(type, frame.planning(host))) {
+      return Variable.UNCONSTRAINED;
+    }
+    Sql cast = Sql.ofExpression("CAST($1 AS " + type + ")", 0);
+    return value -> {
+      Scope scope = new Scope("", false, Map.of());
+      scope.declare("$1", value);
+      var unused = value(cast, scope);
+    };
   }
 
   /** The value of an expression. */

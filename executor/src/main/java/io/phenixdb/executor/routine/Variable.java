@@ -9,11 +9,18 @@ import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A variable of a routine. Confined to one call. */
 sealed interface Variable {
+  /** The constraints of a type that is no domain. */
+  Consumer<Value> UNCONSTRAINED = _ -> {};
+
+  /** Has the values that are assigned from now on checked by the constraints of a domain. */
+  default void constrain(Consumer<Value> domain) {}
+
   /** One value. */
   final class Scalar implements Variable {
     private final String name;
@@ -21,6 +28,7 @@ sealed interface Variable {
     private @Nullable Object value;
     private boolean constant;
     private boolean notNull;
+    private Consumer<Value> constraints = UNCONSTRAINED;
 
     Scalar(String name, DataType type, @Nullable Object value) {
       this.name = name;
@@ -34,6 +42,11 @@ sealed interface Variable {
 
     Value get() {
       return new Value(type.type(), value);
+    }
+
+    @Override
+    public void constrain(Consumer<Value> domain) {
+      constraints = domain;
     }
 
     /** Restricts the assignments that follow. */
@@ -58,6 +71,7 @@ sealed interface Variable {
         throw new DatabaseException(
             SqlState.NULL_VALUE_NOT_ALLOWED, "variable \"" + name + "\" is declared NOT NULL");
       }
+      constraints.accept(new Value(type.type(), other));
       value = other;
     }
   }
@@ -69,12 +83,20 @@ sealed interface Variable {
     private DeclaredType.Row type;
     private List<Scalar> fields = List.of();
     private boolean absent = true;
+    private @Nullable Consumer<Value> constraints;
 
     Fields(String name, DeclaredType.Row type) {
       this.name = name;
       this.type = type;
       this.fixed = !type.fields().isEmpty();
       shape(type);
+    }
+
+    @Override
+    public void constrain(Consumer<Value> domain) {
+      if (!domain.equals(UNCONSTRAINED)) {
+        constraints = domain;
+      }
     }
 
     private void shape(DeclaredType.Row other) {
@@ -125,6 +147,9 @@ sealed interface Variable {
       absent = row.values() == null;
       for (int i = 0; i < fields.size(); i++) {
         fields.get(i).assign(row.get(i), context);
+      }
+      if (constraints != null) {
+        constraints.accept(get().packed());
       }
     }
   }

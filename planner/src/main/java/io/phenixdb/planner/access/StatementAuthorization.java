@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.access.AccessControl;
@@ -224,7 +225,29 @@ public final class StatementAuthorization {
         created.add(create.table().id());
       }
     }
-    changes.forEach(change -> change(change, created));
+    changes.stream().filter(change -> !follows(change)).forEach(change -> change(change, created));
+  }
+
+  /**
+   * Whether a change only rewrites the query of a view, which follows another change of the
+   * statement and keeps its meaning. A view that a user replaces gets a new id.
+   */
+  private boolean follows(CatalogChange change) {
+    if (change instanceof CatalogChange.CreateView create
+        && catalog.view(create.view().name()) instanceof ViewDefinition before) {
+      return !before.equals(create.view())
+          && before.with(before.name(), create.view().sql()).equals(create.view());
+    }
+    if (change instanceof CatalogChange.AlterTable alter
+        && catalog.table(alter.table().id()) instanceof TableDefinition before
+        && before.query() != null) {
+      TableDraft draft = new TableDraft(before);
+      draft.query = alter.table().query();
+      return draft.query != null
+          && !before.equals(alter.table())
+          && draft.definition().equals(alter.table());
+    }
+    return false;
   }
 
   private void change(CatalogChange change, Set<Long> created) {

@@ -19,7 +19,12 @@ public record InterpretedFunction(FunctionDefinition definition, Shape shape, @N
     /** An array of all such values. */
     VALUES,
     /** An array of all rows, each a JSON array with the texts of its columns. */
-    ROWS
+    ROWS,
+    /**
+     * The last state of an aggregate. The arguments are the first state and an array of the rows of
+     * a group. The definition is strict if the transition function is.
+     */
+    FOLD
   }
 
   /**

@@ -13,6 +13,10 @@ import static io.phenixdb.storage.type.DataType.TSVECTOR;
 import static io.phenixdb.storage.type.DataType.VARCHAR;
 import static io.phenixdb.storage.type.DataType.array;
 
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
+import java.util.List;
+
 /** Functions of full-text search. */
 public enum SearchFunction implements ScalarFunction {
   /**
@@ -62,6 +66,19 @@ public enum SearchFunction implements ScalarFunction {
   TS_FILTER(takes(VARCHAR, TEXTS).gives(TSVECTOR)),
   TSVECTOR_TO_ARRAY(takes(VARCHAR).gives(TEXTS)),
   ARRAY_TO_TSVECTOR(takes(TEXTS).gives(TSVECTOR)),
+  /** The rows of UNNEST of words. */
+  TS_ENTRIES(
+      takes(VARCHAR)
+          .gives(
+              array(
+                  DataType.of(
+                      RowType.of(
+                          List.of(
+                              new RowType.Field("lexeme", VARCHAR),
+                              new RowType.Field("positions", array(DataType.SMALLINT)),
+                              new RowType.Field("weights", TEXTS))))))
+          .named("$TS_ENTRIES")
+          .hidden()),
   /** LENGTH of words. */
   TS_LENGTH(takes(VARCHAR).gives(INTEGER).named("$TS_LENGTH").hidden()),
   /** A cast to tsvector. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.adapter.rpi.KeptVectors;
@@ -7,6 +8,7 @@ import io.phenixdb.planner.bind.expression.TypeResolver;
 import io.phenixdb.planner.bind.query.QueryBinder;
 import io.phenixdb.planner.bind.scope.Algebra;
 import io.phenixdb.planner.bind.scope.BoundQuery;
+import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Coercion;
 import io.phenixdb.planner.bind.value.Expressions;
@@ -287,6 +289,14 @@ public final class StatementScope implements QueryPlanning {
     StatementScope scope = new StatementScope(user.context(), graphs, constants);
     scope.columns(query);
     return scope.coercion.labels().of(enumeration);
+  }
+
+  @Override
+  public ResolvedNames resolvedNames(SqlNode query) {
+    StatementScope scope = new StatementScope(user.context(), graphs, constants);
+    ResolvedNames names = scope.binder.expressions().columns().record();
+    scope.columns(CopyingShuttle.copy(query));
+    return names;
   }
 
   @Override

@@ -147,7 +147,8 @@ public final class DumpScript {
     permanent(catalog.types()).forEach(type -> type(type, written));
     catalog.functions().stream()
         .filter(function -> isPermanent(function.name().schema()))
-        .forEach(function -> add(function.name(), RoutineText.of(function)));
+        .sorted(Comparator.comparing(function -> function.traits().aggregate() != null))
+        .forEach(function -> add(function.name(), RoutineText.of(function, catalog)));
   }
 
   /** A type, after those that it uses. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -15,7 +16,21 @@ import java.util.stream.Collectors;
 public final class RoutineText {
   private RoutineText() {}
 
-  static String of(FunctionDefinition function) {
+  static String of(FunctionDefinition function, Catalog catalog) {
+    if (function.traits().aggregate() instanceof AggregateDefinition aggregate) {
+      return "CREATE AGGREGATE %s%s (SFUNC = %s, STYPE = %s%s%s)"
+          .formatted(
+              ObjectText.name(function.name()),
+              function.parameters().isEmpty() ? "(*)" : parameters(function.parameters()),
+              name(aggregate.transition(), catalog),
+              aggregate.stateType(),
+              aggregate.finish() instanceof AggregateDefinition.Step finish
+                  ? ", FINALFUNC = " + name(finish, catalog)
+                  : "",
+              aggregate.initial() instanceof String initial
+                  ? ", INITCOND = " + ObjectText.literal(initial)
+                  : "");
+    }
     String quote = "$body$";
     for (int i = 1; (function.body() + "$").contains(quote); i++) {
       quote = "$body" + i + "$";
@@ -30,6 +45,11 @@ public final class RoutineText {
             function.language().name().toLowerCase(Locale.ROOT),
             traits(function),
             quote + function.body() + quote);
+  }
+
+  /** The name of a function that an aggregate calls. */
+  public static String name(AggregateDefinition.Step step, Catalog catalog) {
+    return step.name(catalog).stream().map(Identifiers::text).collect(Collectors.joining("."));
   }
 
   /** The name of a function with the types that tell it from its overloads. */

@@ -33,8 +33,12 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlPosixRegexOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
+import org.jspecify.annotations.Nullable;
 
-/** Writes expressions with parentheses around every operator. Confined to one text. */
+/**
+ * Writes expressions, with parentheses around every operator unless it is pretty. Confined to one
+ * text.
+ */
 final class ExpressionText {
   /** Functions that the parser makes of PostgreSQL's operators. */
   private static final Map<String, String> OPERATORS =
@@ -56,8 +60,10 @@ final class ExpressionText {
 
   private final ObjectNaming naming;
   private final QueryText queries;
+  private final boolean pretty;
 
-  ExpressionText(ObjectNaming naming, QueryText queries) {
+  ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
+    this.pretty = pretty;
     this.naming = naming;
     this.queries = queries;
   }
@@ -83,6 +89,28 @@ final class ExpressionText {
     return String.join(", ", texts);
   }
 
+  private String group(String text) {
+    return pretty ? text : "(" + text + ")";
+  }
+
+  private String operand(SqlCall call, int index) {
+    SqlNode operand = call.operand(index);
+    return pretty && Precedence.needsParentheses(call, operand, index == 0)
+        ? "(" + of(operand) + ")"
+        : of(operand);
+  }
+
+  private String binary(SqlCall call, String symbol) {
+    return group(operand(call, 0) + " " + symbol + " " + operand(call, 1));
+  }
+
+  /** The operator that the parser has made a function of, or null. */
+  static @Nullable String symbol(SqlCall call) {
+    return call.operandCount() == 2
+        ? OPERATORS.get(call.getOperator().getName().toLowerCase(Locale.ROOT))
+        : null;
+  }
+
   private String choice(SqlCase choice) {
     StringBuilder text = new StringBuilder(queries.line(8)).append("CASE");
     for (int i = 0; i < choice.getWhenOperands().size(); i++) {
@@ -102,7 +130,7 @@ final class ExpressionText {
   private String call(SqlCall call) {
     List<SqlNode> operands = call.getOperandList();
     return switch (call.getKind()) {
-      case CAST -> cast(operands.get(0), operands.get(1));
+      case CAST -> cast(call);
       case AND, OR -> chain(call);
       case NOT_IN, IN -> membership(call);
       case BETWEEN -> between(call);
@@ -136,21 +164,19 @@ final class ExpressionText {
     String name = call.getOperator().getName();
     return switch (call.getOperator()) {
       case SqlQuantifyOperator quantified ->
-          "("
-              + of(operands.get(0))
-              + " "
-              + quantified.comparisonKind.sql
-              + (quantified.getKind() == SqlKind.ALL ? " ALL " : " ANY ")
-              + enclosed(operands.get(1))
-              + ")";
+          group(
+              operand(call, 0)
+                  + " "
+                  + quantified.comparisonKind.sql
+                  + (quantified.getKind() == SqlKind.ALL ? " ALL " : " ANY ")
+                  + enclosed(operands.get(1)));
       case CollateOperator collate ->
-          "(" + of(operands.get(0)) + " COLLATE " + CollateOperator.text(call) + ")";
-      case SqlBinaryOperator binary when operands.size() == 2 ->
-          "(" + of(operands.get(0)) + " " + name + " " + of(operands.get(1)) + ")";
+          group(operand(call, 0) + " COLLATE " + CollateOperator.text(call));
+      case SqlBinaryOperator binary when operands.size() == 2 -> binary(call, name);
       case SqlPostfixOperator postfix when operands.size() == 1 ->
-          "(" + of(operands.get(0)) + " " + name + ")";
+          group(operand(call, 0) + " " + name);
       case SqlPrefixOperator prefix when operands.size() == 1 ->
-          "(" + name + " " + of(operands.get(0)) + ")";
+          group(name + " " + operand(call, 0));
       case MatchFunction ownSyntax -> CanonicalText.of(call);
       case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> CanonicalText.of(call);
@@ -159,7 +185,7 @@ final class ExpressionText {
 
   private String enclosed(SqlNode node) {
     String text = of(node);
-    return text.startsWith("(") ? text : "(" + text + ")";
+    return node instanceof SqlNodeList || node.isA(SqlKind.QUERY) ? text : "(" + text + ")";
   }
 
   private static boolean isPlain(SqlFunction function, SqlCall call) {
@@ -181,18 +207,15 @@ final class ExpressionText {
         && operands.getFirst() instanceof SqlCharStringLiteral sequence) {
       return "nextval(" + relation(sequence.getValueAs(String.class)) + ")";
     }
-    String symbol = OPERATORS.get(folded);
-    if (symbol != null && operands.size() == 2) {
-      return "(" + of(operands.get(0)) + " " + symbol + " " + of(operands.get(1)) + ")";
+    if (symbol(call) instanceof String symbol) {
+      return binary(call, symbol);
     }
     if (call.getOperator().getSyntax() == SqlSyntax.FUNCTION_ID && operands.isEmpty()) {
       return name;
     }
     SqlLiteral quantifier = call.getFunctionQuantifier();
     String distinct = quantifier == null ? "" : quantifier.toValue() + " ";
-    if (call.getOperator().getSyntax() == SqlSyntax.ORDERED_FUNCTION
-        && !operands.isEmpty()
-        && operands.getLast() instanceof SqlNodeList order) {
+    if (!operands.isEmpty() && operands.getLast() instanceof SqlNodeList order) {
       String arguments = list(operands.subList(0, operands.size() - 1));
       return called(call, folded) + "(" + distinct + arguments + " ORDER BY " + list(order) + ")";
     }
@@ -221,8 +244,9 @@ final class ExpressionText {
     return "'" + naming.relation(name).replace("'", "''") + "'::regclass";
   }
 
-  private String cast(SqlNode value, SqlNode type) {
-    String name = of(type);
+  private String cast(SqlCall cast) {
+    SqlNode value = cast.operand(0);
+    String name = of(cast.operand(1));
     if (value instanceof SqlIntervalLiteral && name.startsWith("interval")) {
       return of(value);
     }
@@ -232,21 +256,23 @@ final class ExpressionText {
           ? relation(Objects.requireNonNull(literal.toValue()))
           : (text.startsWith("-") ? "(" + text + ")" : text) + "::" + name;
     }
-    return "(" + of(value) + ")::" + name;
+    return group(operand(cast, 0)) + "::" + name;
   }
 
   /** {@code a AND b AND c} in one pair of parentheses. */
   private String chain(SqlCall call) {
     List<String> parts = new ArrayList<>();
-    collect(call, call.getKind(), parts);
-    return parts.stream().collect(Collectors.joining(" " + call.getKind() + " ", "(", ")"));
+    collect(call, parts);
+    return group(String.join(" " + call.getKind() + " ", parts));
   }
 
-  private void collect(SqlNode node, SqlKind kind, List<String> parts) {
-    if (node.getKind() == kind) {
-      ((SqlCall) node).getOperandList().forEach(operand -> collect(operand, kind, parts));
-    } else {
-      parts.add(of(node));
+  private void collect(SqlCall chain, List<String> parts) {
+    for (int i = 0; i < chain.operandCount(); i++) {
+      if (chain.operand(i).getKind() == chain.getKind()) {
+        collect(chain.operand(i), parts);
+      } else {
+        parts.add(operand(chain, i));
+      }
     }
   }
 
@@ -256,17 +282,17 @@ final class ExpressionText {
     if (set instanceof SqlNodeList values
         && !values.stream().allMatch(SqlNumericLiteral.class::isInstance)) {
       // An array of texts would not turn into labels of an enumeration.
-      return "(" + of(call.operand(0)) + (negated ? " NOT IN (" : " IN (") + list(values) + "))";
+      return group(operand(call, 0) + (negated ? " NOT IN (" : " IN (") + list(values) + ")");
     }
     if (set instanceof SqlNodeList values) {
-      return "("
-          + of(call.operand(0))
-          + (negated ? " <> ALL (ARRAY[" : " = ANY (ARRAY[")
-          + list(values)
-          + "]))";
+      return group(
+          operand(call, 0)
+              + (negated ? " <> ALL (ARRAY[" : " = ANY (ARRAY[")
+              + list(values)
+              + "])");
     }
-    String found = "(" + of(call.operand(0)) + " IN " + of(set) + ")";
-    return negated ? "(NOT " + found + ")" : found;
+    String found = "(" + operand(call, 0) + " IN " + of(set) + ")";
+    return negated ? group("NOT " + found) : found;
   }
 
   private String between(SqlCall call) {
@@ -274,12 +300,13 @@ final class ExpressionText {
     if (operator.flag == SqlBetweenOperator.Flag.SYMMETRIC) {
       return CanonicalText.of(call);
     }
-    String value = of(call.operand(0));
-    String from = of(call.operand(1));
-    String to = of(call.operand(2));
-    return operator.isNegated()
-        ? "((" + value + " < " + from + ") OR (" + value + " > " + to + "))"
-        : "((" + value + " >= " + from + ") AND (" + value + " <= " + to + "))";
+    String value = operand(call, 0);
+    String from = operand(call, 1);
+    String to = operand(call, 2);
+    return group(
+        operator.isNegated()
+            ? group(value + " < " + from) + " OR " + group(value + " > " + to)
+            : group(value + " >= " + from) + " AND " + group(value + " <= " + to));
   }
 
   private String like(SqlCall call) {
@@ -288,7 +315,7 @@ final class ExpressionText {
       return CanonicalText.of(call);
     }
     String symbol = (operator.isNegated() ? "!~~" : "~~") + (operator.isCaseSensitive() ? "" : "*");
-    return "(" + of(call.operand(0)) + " " + symbol + " " + of(call.operand(1)) + ")";
+    return binary(call, symbol);
   }
 
   private String pattern(SqlCall call) {
@@ -296,7 +323,7 @@ final class ExpressionText {
     String symbol =
         (negated ? "!~" : "~")
             + (call.getKind() == SqlKind.POSIX_REGEX_CASE_INSENSITIVE ? "*" : "");
-    return "(" + of(call.operand(0)) + " " + symbol + " " + of(call.operand(1)) + ")";
+    return binary(call, symbol);
   }
 
   /** The windows of a query by their names. */

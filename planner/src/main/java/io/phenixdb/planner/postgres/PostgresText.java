@@ -1,13 +1,19 @@
 package io.phenixdb.planner.postgres;
 
+import io.phenixdb.planner.bind.macro.ItemNames;
 import io.phenixdb.planner.resolve.RelationNames;
 import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -15,10 +21,12 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.validate.SqlValidatorUtil;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes what the catalog stores as canonical text as PostgreSQL does: {@code x::text}, parentheses
@@ -32,19 +40,73 @@ public final class PostgresText {
    * The query of a view as {@code pg_get_viewdef} shows it.
    *
    * @param columns names that replace those of the query, or empty
+   * @param pretty whether to omit the parentheses that nothing needs
    */
-  public static String view(String canonical, List<String> columns, ObjectNaming naming) {
+  public static String view(
+      String canonical, List<String> columns, boolean pretty, ObjectNaming naming) {
     SqlNode query = RelationNames.replaced(StoredSql.query(canonical), naming::parts);
-    SqlNode named =
-        columns.isEmpty() || columns.equals(names(query)) ? query : named(query, columns);
-    return new QueryText(naming).top(named) + ";";
+    List<SqlSelect> branches = new ArrayList<>();
+    if (!columns.isEmpty() && takesAliases(query, columns.size(), branches)) {
+      branches.forEach(select ->
+          select.setSelectList(
+              Trees.list(
+                  Trees.aliased(
+                      select.getSelectList().stream().map(SqlUtil::stripAs).toList(), columns))));
+    } else if (!columns.isEmpty() && !columns.equals(names(query))) {
+      query = named(query, columns);
+    }
+    return new QueryText(naming, pretty).top(query) + ";";
+  }
+
+  /** Whether no clause depends on the names of a query's columns; collects its select lists. */
+  private static boolean takesAliases(SqlNode query, int columns, List<SqlSelect> branches) {
+    return switch (query) {
+      case SqlSelect select ->
+          branches.add(select)
+              && select.getSelectList().size() == columns
+              && select.getSelectList().stream().noneMatch(SelectItems::isStar)
+              && !readsOwnNames(select);
+      case SqlWith with -> takesAliases(with.body, columns, branches);
+      case SqlCall set when set.getOperator() instanceof SqlSetOperator ->
+          set.getOperandList().stream().allMatch(side -> takesAliases(side, columns, branches));
+      default -> false;
+    };
+  }
+
+  /** Whether a query has a name that may be the alias of one of its items. */
+  private static boolean readsOwnNames(SqlSelect select) {
+    Set<@Nullable String> aliases = new HashSet<>();
+    List<@Nullable SqlNode> parts =
+        new ArrayList<>(
+            Arrays.asList(
+                select.getOperandList().getFirst(),
+                select.getWhere(),
+                select.getGroup(),
+                select.getHaving(),
+                select.getQualify(),
+                select.getWindowList()));
+    for (SqlNode item : select.getSelectList()) {
+      aliases.add(ItemNames.of(item));
+      parts.add(SqlUtil.stripAs(item));
+    }
+    boolean[] found = {false};
+    Trees.list(parts.stream().flatMap(Stream::ofNullable).toList())
+        .accept(
+            new SqlBasicVisitor<@Nullable Void>() {
+              @Override
+              public @Nullable Void visit(SqlIdentifier name) {
+                found[0] |= name.isSimple() && aliases.contains(name.getSimple());
+                return null;
+              }
+            });
+    return found[0];
   }
 
   /** The names that a query's own text gives its columns; empty where it leaves one open. */
   private static List<String> names(SqlNode query) {
     List<String> names = new ArrayList<>();
     for (SqlNode item : first(query)) {
-      String name = SqlValidatorUtil.alias(item);
+      String name = ItemNames.of(item);
       if (name == null || name.isEmpty()) {
         return List.of();
       }
@@ -79,7 +141,7 @@ public final class PostgresText {
 
   /** An expression, or several with commas: a default, a condition, the keys of an index. */
   public static String expression(String canonical, ObjectNaming naming) {
-    QueryText text = new QueryText(naming);
+    QueryText text = new QueryText(naming, false);
     return StoredSql.expressions(canonical).stream()
         .map(expression -> text.expression(RelationNames.replaced(expression, naming::parts)))
         .collect(Collectors.joining(", "));

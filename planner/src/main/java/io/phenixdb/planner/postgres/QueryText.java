@@ -1,12 +1,15 @@
 package io.phenixdb.planner.postgres;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RowsFrom;
+import io.phenixdb.planner.bind.macro.ItemNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlAsofJoin;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -17,6 +20,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +49,16 @@ final class QueryText {
 
   private final ObjectNaming naming;
   private final ExpressionText expressions;
+  private final boolean pretty;
 
   /** How far the query that is being written stands to the right. */
   private int indent;
 
-  QueryText(ObjectNaming naming) {
+  /** A writer; a pretty text has no parentheses that nothing needs. */
+  QueryText(ObjectNaming naming, boolean pretty) {
+    this.pretty = pretty;
     this.naming = naming;
-    this.expressions = new ExpressionText(naming, this);
+    this.expressions = new ExpressionText(naming, this, pretty);
   }
 
   /** A query that stands in no other one. */
@@ -147,7 +154,13 @@ final class QueryText {
 
   private String set(SqlCall call) {
     String operator = call.getOperator().getName();
-    return operand(call.operand(0)) + line(0) + operator + line(1) + operand(call.operand(1));
+    boolean continues =
+        call.operand(0) instanceof SqlCall left && left.getOperator().equals(call.getOperator());
+    return (continues ? query(call.operand(0)) : operand(call.operand(0)))
+        + line(0)
+        + operator
+        + line(1)
+        + operand(call.operand(1));
   }
 
   /** A side of a UNION: one with an order of its own needs parentheses, and so does a set. */
@@ -158,7 +171,11 @@ final class QueryText {
 
   private String values(SqlCall values) {
     return values.getOperandList().stream()
-        .map(row -> "(" + expressions.list(((SqlCall) row).getOperandList()) + ")")
+        .map(row ->
+            ((SqlCall) row)
+                .getOperandList().stream()
+                    .map(expressions::of)
+                    .collect(Collectors.joining(",", "(", ")")))
         .collect(Collectors.joining(", ", "VALUES ", ""));
   }
 
@@ -189,11 +206,11 @@ final class QueryText {
   }
 
   private String item(SqlNode item) {
-    if (item.getKind() != SqlKind.AS) {
-      return expressions.of(item);
-    }
-    SqlCall as = (SqlCall) item;
-    return expressions.of(as.operand(0)) + " AS " + name(as.operand(1));
+    SqlNode value = SqlUtil.stripAs(item);
+    String name = ItemNames.of(item);
+    return name == null || (value instanceof SqlIdentifier && name.equals(ItemNames.of(value)))
+        ? expressions.of(value)
+        : expressions.of(value) + " AS " + naming.quoted(name);
   }
 
   private String clause(String words, @Nullable SqlNode node) {
@@ -208,7 +225,11 @@ final class QueryText {
     return switch (source) {
       case SqlIdentifier table -> name(table);
 
-      case SqlJoin join -> join(join);
+      case SqlJoin join when join.getJoinType() == JoinType.COMMA ->
+          from(join.getLeft()) + "," + line(4) + from(join.getRight());
+      case SqlJoin join -> group(joined(join));
+      case SqlCall as when as.getOperator() == MergedAlias.INSTANCE ->
+          group(joined(as.operand(0)) + " AS " + name(as.operand(1)));
       case SqlCall as when as.getKind() == SqlKind.AS -> aliased(as);
       case SqlCall lateral when lateral.getKind() == SqlKind.LATERAL ->
           "LATERAL " + from(lateral.operand(0));
@@ -241,14 +262,21 @@ final class QueryText {
                 .map(column -> name((SqlIdentifier) column))
                 .collect(Collectors.joining(", ", "(", ")"))
             : "";
-    return from(operands.get(0)) + " " + name((SqlIdentifier) operands.get(1)) + columns;
+    return enclosed(operands.get(0)) + " " + name((SqlIdentifier) operands.get(1)) + columns;
   }
 
-  private String join(SqlJoin join) {
-    String left = from(join.getLeft());
-    if (join.getJoinType() == org.apache.calcite.sql.JoinType.COMMA) {
-      return left + "," + line(4) + from(join.getRight());
-    }
+  private String group(String text) {
+    return pretty ? text : "(" + text + ")";
+  }
+
+  /** An item that needs parentheses if it is a join. */
+  private String enclosed(SqlNode source) {
+    return pretty && MergedAlias.join(source) instanceof SqlJoin
+        ? "(" + from(source) + ")"
+        : from(source);
+  }
+
+  private String joined(SqlJoin join) {
     String words =
         (join.isNatural() ? "NATURAL " : "")
             + switch (join.getJoinType()) {
@@ -262,8 +290,8 @@ final class QueryText {
             ? ""
             : join.getConditionType() == JoinConditionType.USING
                 ? " USING (" + names((SqlNodeList) condition) + ")"
-                : " ON (" + expressions.of(condition) + ")";
-    return "(" + left + line(5) + words + from(join.getRight()) + on + ")";
+                : " ON " + group(expressions.of(condition));
+    return from(join.getLeft()) + line(5) + words + enclosed(join.getRight()) + on;
   }
 
   private String names(SqlNodeList names) {

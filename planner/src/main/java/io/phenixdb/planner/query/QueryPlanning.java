@@ -1,6 +1,7 @@
 package io.phenixdb.planner.query;
 
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.policy.RowConditions;
@@ -46,6 +47,9 @@ public interface QueryPlanning {
 
   /** Validates a query and tells where it uses the labels of an enumeration. */
   LabelUses labelUses(SqlNode query, EnumType enumeration);
+
+  /** Validates a query, which stays as it is, and tells what its names mean. */
+  ResolvedNames resolvedNames(SqlNode query);
 
   /** Planning of other queries in another context. */
   QueryPlanning in(PlanningContext other);

@@ -62,6 +62,7 @@ public final class InterpretedCalls {
     FunctionDefinition.Options options = function.traits();
     if (function.language() != FunctionDefinition.Language.SQL
         || options.procedure()
+        || options.aggregate() != null
         || options.definer()
         || options.restricted()
         || !options.settings().isEmpty()

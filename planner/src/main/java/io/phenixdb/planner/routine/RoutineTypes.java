@@ -6,6 +6,7 @@ import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -62,6 +63,15 @@ public final class RoutineTypes {
       }
       return row;
     }
+  }
+
+  /** Whether the text of a type names a domain, or an array of one. */
+  public static boolean isDomain(String text, PlanningContext context) {
+    TypeReference.Kind kind = TypeReference.of(text).kind();
+    return !context.catalog().types().isEmpty()
+        && kind != TypeReference.Kind.TYPE_OF
+        && kind != TypeReference.Kind.ROW_OF
+        && DomainValue.domainId(StoredSql.type(text).getTypeNameSpec(), context) != 0;
   }
 
   private DataType resolved(String text) {

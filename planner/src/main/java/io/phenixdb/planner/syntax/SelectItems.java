@@ -3,12 +3,14 @@ package io.phenixdb.planner.syntax;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** The select list of a query, as ORDER BY refers to it: by position, alias or expression. */
@@ -51,5 +53,26 @@ public record SelectItems(SqlNodeList items) {
 
   private static SqlNode withoutAlias(SqlNode item) {
     return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
+  }
+
+  /** Whether an item has a star that stands for columns. */
+  public static boolean isStar(SqlNode item) {
+    boolean[] found = {false};
+    item.accept(
+        new SqlBasicVisitor<@Nullable Void>() {
+          @Override
+          public @Nullable Void visit(SqlIdentifier id) {
+            found[0] |= id.isStar();
+            return null;
+          }
+
+          @Override
+          public @Nullable Void visit(SqlCall call) {
+            // COUNT(*) has a star of its own.
+            boolean inner = call.isA(SqlKind.QUERY) || call.getOperator() instanceof SqlFunction;
+            return inner ? null : super.visit(call);
+          }
+        });
+    return found[0];
   }
 }

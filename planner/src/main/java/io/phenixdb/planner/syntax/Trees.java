@@ -15,6 +15,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -22,6 +23,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlWindow;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
@@ -113,6 +115,13 @@ public final class Trees {
 
   public static SqlCall call(String function, List<SqlNode> arguments) {
     return FunctionOperator.call(function, ZERO, arguments);
+  }
+
+  /** A call of a function whose name may have a schema. */
+  public static SqlCall call(SqlIdentifier function, List<SqlNode> arguments) {
+    return new SqlUnresolvedFunction(
+            function, null, null, null, null, SqlFunctionCategory.USER_DEFINED_FUNCTION)
+        .createCall(ZERO, arguments);
   }
 
   /** An operator with its operands. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostgresTextTest {
   /** Shows the default schema as public, and writes it before everything. */
@@ -60,18 +61,51 @@ class PostgresTextTest {
                 + " ON cu.address_id = a.address_id LEFT JOIN main.city ON a.city_id = city.city_id"
                 + " WHERE cu.id > 1 AND NOT cu.gone ORDER BY cu.id DESC FETCH FIRST 5 ROWS ONLY",
             List.of("id", "name", "notes"),
+            false,
             FULL));
   }
 
   @Test
-  void otherNamesOfColumnsStandAroundTheQuery() {
+  void theNamesOfTheColumnsBecomeAliases() {
+    assertEquals(
+        " SELECT count(*) AS x\n   FROM public.t;",
+        PostgresText.view("SELECT COUNT(*) AS count FROM main.t", List.of("x"), false, FULL));
+  }
+
+  @Test
+  void theNamesOfTheColumnsStandAroundAQueryThatReadsItsAliases() {
     assertEquals(
         """
          SELECT x
-           FROM ( SELECT count(*) AS count
-                   FROM public.t) named(x);\
+           FROM ( SELECT count(*) AS n
+                   FROM public.t
+                 HAVING (n > 1)) named(x);\
         """,
-        PostgresText.view("SELECT COUNT(*) AS count FROM main.t", List.of("x"), FULL));
+        PostgresText.view(
+            "SELECT COUNT(*) AS n FROM main.t HAVING n > 1", List.of("x"), false, FULL));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a + b + c",
+        "a - (b - c)",
+        "(a + b) * c",
+        "a + b * c",
+        "(a + b) > c",
+        "a > b AND (b > c OR a > c)",
+        "a OR b AND NOT c",
+        "NOT (a AND b)",
+        "(a + b)::integer",
+        "a::integer",
+        "(a OR b) IS NULL",
+        "(a -> 'x') = b",
+        "- (a + b)"
+      })
+  void aPrettyTextHasOnlyTheParenthesesThatItNeeds(String expression) {
+    assertEquals(
+        " SELECT " + expression + " AS x;",
+        PostgresText.view("SELECT " + expression + " AS x", List.of(), true, FULL));
   }
 
   @Test

@@ -130,6 +130,7 @@ final class FunctionParser {
   List<Parameter> parameters() {
     List<Parameter> parameters = new ArrayList<>();
     reader.expect("(");
+    reader.skip("*"); // An aggregate without parameters.
     for (boolean more = !reader.sees(")"); more; more = reader.take(",")) {
       parameters.add(parameter());
     }

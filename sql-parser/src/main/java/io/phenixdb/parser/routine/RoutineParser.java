@@ -96,6 +96,9 @@ public final class RoutineParser {
     if (reader.take("TRIGGER")) {
       return trigger(start, replace);
     }
+    if (reader.take("AGGREGATE")) {
+      return CreateAggregate.read(start, replace, reader, text);
+    }
     boolean procedure = reader.take("PROCEDURE");
     if (!procedure) {
       reader.expect("FUNCTION");

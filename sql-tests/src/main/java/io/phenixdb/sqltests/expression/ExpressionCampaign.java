@@ -46,8 +46,8 @@ public final class ExpressionCampaign {
   }
 
   /**
-   * The expressions that differed in a way: all whose values or texts did, and otherwise one for each
-   * combination of an operation and types.
+   * The expressions that differed in a way: all whose values or texts did, and otherwise one for
+   * each combination of an operation and types.
    */
   public List<String> found(Difference difference) {
     return List.copyOf(examples.getOrDefault(difference, Map.of()).values());
@@ -130,15 +130,23 @@ public final class ExpressionCampaign {
     return expression;
   }
 
-private void compare(RandomExpression expression, Form form, Outcome actual, Outcome expected, ExpressionRunner reference) {
-  Difference difference = difference(actual, expected);
-  if (difference != null) {
-    String example = expression + " as " + form + " gave " + actual + ", not " + expected;
-    boolean ofValue = difference == Difference.VALUE;
-    examples.computeIfAbsent(ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference, _ -> new TreeMap<>())
-      .putIfAbsent(ofValue ? example : expression.shape(), example);
+  private void compare(
+      RandomExpression expression,
+      Form form,
+      Outcome actual,
+      Outcome expected,
+      ExpressionRunner reference) {
+    Difference difference = difference(actual, expected);
+    if (difference != null) {
+      String example = expression + " as " + form + " gave " + actual + ", not " + expected;
+      boolean ofValue = difference == Difference.VALUE;
+      examples
+          .computeIfAbsent(
+              ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference,
+              _ -> new TreeMap<>())
+          .putIfAbsent(ofValue ? example : expression.shape(), example);
+    }
   }
-}
 
   private static @Nullable Difference difference(Outcome actual, Outcome expected) {
     if (actual.state().startsWith("XX") || expected.state().startsWith("XX")) {

@@ -61,7 +61,8 @@ final class ExpressionRunner {
   /** Whether two texts are equal values of the second one's type; JSON is compared by content. */
   boolean areEqual(Outcome one, Outcome other) {
     String type = other.type().equals("json") ? "jsonb" : other.type();
-    try (PreparedStatement statement = connection.prepareStatement("SELECT CAST(? AS " + type + ") = CAST(? AS " + type + ")")) {
+    try (PreparedStatement statement =
+        connection.prepareStatement("SELECT CAST(? AS " + type + ") = CAST(? AS " + type + ")")) {
       statement.setObject(1, one.text(), Types.OTHER);
       statement.setObject(2, other.text(), Types.OTHER);
       try (ResultSet rows = statement.executeQuery()) {

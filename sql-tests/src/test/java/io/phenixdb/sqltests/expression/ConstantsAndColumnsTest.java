@@ -49,7 +49,8 @@ class ConstantsAndColumnsTest {
     List<String> found =
         Stream.of(
                 Difference.INTERNAL_ERROR,
-                Difference.VALUE, Difference.SPELLING,
+                Difference.VALUE,
+                Difference.SPELLING,
                 Difference.REFUSED,
                 Difference.ACCEPTED,
                 Difference.SQLSTATE)

@@ -99,15 +99,17 @@ public record FunctionDefinition(
    * @param definer whether it runs with the privileges of its owner
    * @param settings the values that settings have while it runs
    * @param restricted whether EXECUTE was revoked from PUBLIC
+   * @param aggregate null unless it is an aggregate, which has no body
    */
   public record Options(
       boolean procedure,
       @Nullable Volatility volatility,
       boolean definer,
       Map<String, String> settings,
-      boolean restricted) {
+      boolean restricted,
+      @Nullable AggregateDefinition aggregate) {
     /** Those of a function that declares none. */
-    public static final Options DEFAULT = new Options(false, null, false, Map.of(), false);
+    public static final Options DEFAULT = new Options(false, null, false, Map.of(), false, null);
 
     public Options {
       settings = Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -115,7 +117,19 @@ public record FunctionDefinition(
 
     /** The same with EXECUTE revoked from PUBLIC, or granted to it. */
     public Options restricted(boolean wanted) {
-      return new Options(procedure, volatility, definer, settings, wanted);
+      return new Options(procedure, volatility, definer, settings, wanted, aggregate);
+    }
+
+    private Options withTypes(UnaryOperator<String> type) {
+      return aggregate == null
+          ? this
+          : new Options(
+              procedure,
+              volatility,
+              definer,
+              settings,
+              restricted,
+              aggregate.withStateType(type.apply(aggregate.stateType())));
     }
   }
 
@@ -178,6 +192,6 @@ public record FunctionDefinition(
         body,
         strict,
         comment,
-        options);
+        traits().withTypes(type));
   }
 }

@@ -47,4 +47,9 @@ public record ViewDefinition(
   public ViewDefinition(long id, QualifiedName name, String sql, List<String> columnNames) {
     this(id, name, sql, columnNames, false);
   }
+
+  /** The same with other names of its columns. */
+  public ViewDefinition withColumnNames(List<String> names) {
+    return new ViewDefinition(id, name, sql, names, invoker, check, barrier);
+  }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -171,6 +172,11 @@ public final class WordList {
   /** The distinct words in their order. */
   public List<String> words() {
     return List.copyOf(words.keySet());
+  }
+
+  /** The weight classes of a word by its positions, in their order. */
+  public Map<Integer, Character> positions(String word) {
+    return Collections.unmodifiableMap(words.getOrDefault(word, Collections.emptySortedMap()));
   }
 
   /** The number of distinct words. */

@@ -1,8 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -23,7 +20,9 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -236,30 +235,39 @@ final class ForeignKeys {
     ColumnVector[] parentOrder = reference.inParentOrder(columns);
     KeyProbe parentProbe = new KeyProbe(reference.parent(), reference.parentKey().columns());
     KeyProbe childProbe = new KeyProbe(reference.child(), reference.key().columns());
-// An action may give rows the old key of another parent, so all are found before it runs.
-Map<Integer, long[]> users = new LinkedHashMap<>();
-boolean followsRow = firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
-for (int row = 0; row < rowIds.length; row++) {
-  long holder = parent.find(parentProbe, parentOrder, row);
-  boolean released = holder == 0 || (followsRow && holder != TableWriteSet.rowId(firstNew + row) && holder != parent.find(parentProbe, reference.inParentOrder(newKey(reference, firstNew + row)), 0));
-  if (released && child.findAll(childProbe, columns, row) instanceof long[] found && found.length > 0) {
-    users.put(row, found);
+    // An action may give rows the old key of another parent, so all are found before it runs.
+    Map<Integer, long[]> users = new LinkedHashMap<>();
+    boolean followsRow =
+        firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
+    for (int row = 0; row < rowIds.length; row++) {
+      long holder = parent.find(parentProbe, parentOrder, row);
+      boolean released =
+          holder == 0
+              || (followsRow
+                  && holder != TableWriteSet.rowId(firstNew + row)
+                  && holder
+                      != parent.find(
+                          parentProbe,
+                          reference.inParentOrder(newKey(reference, firstNew + row)),
+                          0));
+      if (released
+          && child.findAll(childProbe, columns, row) instanceof long[] found
+          && found.length > 0) {
+        users.put(row, found);
+      }
+    }
+    users.forEach(
+        (row, found) -> act(reference, firstNew < 0 ? -1 : firstNew + row, found, columns, row));
   }
-}
-users.forEach((row, found) -> act(reference, firstNew < 0 ? -1 : firstNew + row, found, columns, row));
-}
 
-private static ReferentialAction onUpdate(Reference reference) {
-  return Objects.requireNonNullElse(reference.key().onUpdate(), ReferentialAction.NO_ACTION);
-}
+  private static ReferentialAction onUpdate(Reference reference) {
+    return Objects.requireNonNullElse(reference.key().onUpdate(), ReferentialAction.NO_ACTION);
+  }
 
   private void act(
       Reference reference, int successor, long[] users, ColumnVector[] columns, int row) {
     ForeignKeyDefinition key = reference.key();
-    ReferentialAction action =
-        successor < 0
-            ? key.onDelete()
-            : onUpdate(reference);
+    ReferentialAction action = successor < 0 ? key.onDelete() : onUpdate(reference);
     switch (action) {
       case NO_ACTION -> {
         if (isDue(reference)) {

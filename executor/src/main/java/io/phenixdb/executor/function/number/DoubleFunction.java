@@ -55,7 +55,8 @@ public final class DoubleFunction implements Evaluator {
       case SIND -> unary(Trigonometry::sind, arguments);
       case COSD -> unary(Trigonometry::cosd, arguments);
       case TAND -> unary(x -> Trigonometry.sind(x) / Trigonometry.cosd(x) + 0.0, arguments);
-      case COTD -> unary(x -> x == 0 ? 1 / x : Trigonometry.cosd(x) / Trigonometry.sind(x) + 0.0, arguments);
+      case COTD ->
+          unary(x -> x == 0 ? 1 / x : Trigonometry.cosd(x) / Trigonometry.sind(x) + 0.0, arguments);
       case ASIND -> unary(x -> Trigonometry.asind(unit(x, "ASIND")), arguments);
       case ACOSD -> unary(x -> Trigonometry.acosd(unit(x, "ACOSD")), arguments);
       case ATAND -> unary(x -> Trigonometry.degrees(Math.atan(x)), arguments);

@@ -31,6 +31,7 @@ public final class SearchFunctions {
       case JSONB_TO_TSVECTOR -> args -> TsVectorFunctions.ofJson(args, DataType.JSONB);
       case ARRAY_TO_TSVECTOR -> TsVectorFunctions::ofArray;
       case TSVECTOR_TO_ARRAY -> TsVectorFunctions::toArray;
+      case TS_ENTRIES -> TsVectorFunctions::entries;
       case AS_TSVECTOR -> TsVectorFunctions::cast;
       case SETWEIGHT -> TsVectorFunctions::weighted;
       case STRIP -> TsVectorFunctions::stripped;

@@ -3,9 +3,11 @@ package io.phenixdb.executor.function.search;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.CanonicalJson;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.error.DatabaseException;
@@ -14,11 +16,14 @@ import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.text.WordList;
 import io.phenixdb.storage.type.DataType;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Functions that make and change a {@code tsvector}. */
 final class TsVectorFunctions {
@@ -172,5 +177,30 @@ final class TsVectorFunctions {
       }
     }
     return texts;
+  }
+
+  /** A row for each word, with its positions and their weights; those are NULL if it has none. */
+  static RowFunction entries(Arguments args) {
+    return (row, out) -> {
+      WordList list = WordList.read(args.string(0, row));
+      for (String word : list.words()) {
+        Map<Integer, Character> places = list.positions(word);
+        @Nullable Object[] fields = {
+          word.getBytes(StandardCharsets.UTF_8),
+          places.isEmpty()
+              ? null
+              : places.keySet().stream()
+                  .map(position -> (long) Math.min(position, Short.MAX_VALUE))
+                  .toArray(),
+          places.isEmpty()
+              ? null
+              : places.values().stream()
+                  .map(weight -> new byte[] {(byte) weight.charValue()})
+                  .toArray()
+        };
+        BoxedValues.append(out.elements(), RowCodec.box(fields, out.elements().type()));
+      }
+      out.endArray();
+    };
   }
 }

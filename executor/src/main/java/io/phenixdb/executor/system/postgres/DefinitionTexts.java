@@ -157,13 +157,14 @@ final class DefinitionTexts {
   }
 
   /** The query of a view or materialized view; null for anything else. */
-  static @Nullable String view(Relation relation, CatalogObjects objects, ObjectNaming naming) {
+  static @Nullable String view(
+      Relation relation, CatalogObjects objects, boolean pretty, ObjectNaming naming) {
     String sql = relation.sql();
     if (sql == null || relation.kind() == Relation.GRAPH) {
       return null;
     }
     ViewDefinition view = objects.catalog().view(relation.name());
-    return PostgresText.view(sql, view == null ? List.of() : view.columnNames(), naming);
+    return PostgresText.view(sql, view == null ? List.of() : view.columnNames(), pretty, naming);
   }
 
   /** The rule that stands for a view's query. */
@@ -171,7 +172,7 @@ final class DefinitionTexts {
     return "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO "
         + text(naming.parts(relation.name()))
         + " DO INSTEAD "
-        + view(relation, objects, naming);
+        + view(relation, objects, false, naming);
   }
 
   /** In parentheses, unless it has them. */

@@ -77,7 +77,9 @@ final class FunctionCalls implements CatalogCalls {
       case PG_GET_INDEXDEF -> index(names.relation(present(first)), arguments);
       case PG_GET_VIEWDEF -> {
         Relation view = names.relation(present(first));
-        yield view == null ? null : DefinitionTexts.view(view, objects, naming);
+        // A width in place of the flag means a pretty text too.
+        boolean pretty = arguments.length > 1 && !Boolean.FALSE.equals(arguments[1]);
+        yield view == null ? null : DefinitionTexts.view(view, objects, pretty, naming);
       }
       case PG_GET_RULEDEF -> rule((Long) present(first));
       case PG_GET_FUNCTION_SQLBODY -> null;

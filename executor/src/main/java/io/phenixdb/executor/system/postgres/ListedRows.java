@@ -52,7 +52,7 @@ final class ListedRows {
             "schemaname", schema(relation),
             "viewname", relation.name().name(),
             "viewowner", objects.principals().owner(relation.secured()),
-            "definition", DefinitionTexts.view(relation, objects, naming));
+            "definition", DefinitionTexts.view(relation, objects, false, naming));
       }
     }
   }
@@ -67,7 +67,7 @@ final class ListedRows {
             "hasindexes",
                 !objects.indexesOf(Objects.requireNonNull(relation.table()).id()).isEmpty(),
             "ispopulated", true,
-            "definition", DefinitionTexts.view(relation, objects, naming));
+            "definition", DefinitionTexts.view(relation, objects, false, naming));
       }
     }
   }

@@ -189,7 +189,9 @@ final class ObjectNames {
   private @Nullable String functionText(long oid, boolean withArguments) {
     FunctionDefinition function = objects.functions().get(oid);
     if (function == null) {
-      return TypeFunctions.name(oid);
+      return TypeFunctions.name(oid) instanceof String name
+          ? name
+          : UserAggregateRows.builtInName(objects, oid);
     }
 
     String name = schemas.text(function.name(), objects.catalog()::hasFunction);

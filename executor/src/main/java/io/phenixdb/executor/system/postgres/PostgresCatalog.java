@@ -32,7 +32,6 @@ public final class PostgresCatalog {
   /** Tables about what the database does not have. */
   private static final Set<String> WITHOUT_ROWS =
       Set.of(
-          "pg_aggregate",
           "pg_amop",
           "pg_amproc",
           "pg_conversion",
@@ -213,6 +212,7 @@ public final class PostgresCatalog {
       case "pg_enum" -> types::labels;
       case "pg_range" -> TypeRows::ranges;
       case "pg_proc" -> types::functions;
+      case "pg_aggregate" -> types::aggregates;
       case "pg_collation" -> types::collations;
       case "pg_language" -> TypeRows::languages;
       case "pg_operator" -> OperatorRows::operators;

@@ -455,6 +455,10 @@ final class TypeRows {
                 name));
   }
 
+  void aggregates(CatalogRows rows) {
+    UserAggregateRows.add(objects, names, rows);
+  }
+
   private void function(CatalogRows rows, long oid, FunctionDefinition function) {
     List<Long> types = new ArrayList<>();
     List<String> parameters = new ArrayList<>();
@@ -509,7 +513,7 @@ final class TypeRows {
         "prorows",
         function.rows() ? 1000 : 0,
         "prokind",
-        options.procedure() ? 'p' : 'f',
+        options.procedure() ? 'p' : options.aggregate() == null ? 'f' : 'a',
         "proisstrict",
         function.strict(),
         "proretset",

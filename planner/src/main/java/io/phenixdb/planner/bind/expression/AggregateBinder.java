@@ -79,7 +79,9 @@ final class AggregateBinder {
     this.overWindow = overWindow;
     Scope inner = overWindow == null ? scope.in(Clause.AGGREGATE) : scope;
     this.arguments =
-        syntax.isOfAllRows() && syntax.name().equals("COUNT")
+        syntax.isOfAllRows()
+                && (syntax.name().equals("COUNT")
+                    || binder.userFunctions().isAggregate(syntax.call()))
             ? List.of()
             : binder.bind(syntax.arguments(), inner);
     this.order =
@@ -106,6 +108,9 @@ final class AggregateBinder {
 
   RexNode bind() {
     String name = syntax.name();
+    if (binder.userFunctions().isAggregate(syntax.call())) {
+      return ofUser();
+    }
     if (syntax.within() && HYPOTHETICAL.contains(name)) {
       return hypotheticalRank();
     }
@@ -173,6 +178,31 @@ final class AggregateBinder {
         ? make.coalesce(
             List.of(result, binder.coercion().convert(make.integer(0), DataType.BIGINT)))
         : result;
+  }
+
+  /** As in PostgreSQL, distinct arguments come in their order unless another is asked for. */
+  private RexNode ofUser() {
+    if (syntax.within()) {
+      throw error(
+          SqlState.UNDEFINED_FUNCTION,
+          "%s is no ordered-set aggregate, so it cannot have WITHIN GROUP");
+    }
+    UserAggregates aggregate =
+        new UserAggregates(
+            binder, binder.userFunctions().aggregate(syntax.bare(), scope), syntax.call());
+    return aggregate.result(
+        aggregate.converted(arguments),
+        row ->
+            computed(
+                new AggregateUse(
+                    AggregateFunction.ARRAY_AGG,
+                    guarded(List.of(row)),
+                    syntax.isDistinct(),
+                    filter,
+                    order.isEmpty() && syntax.isDistinct() && overWindow == null
+                        ? List.of(new OrderKey(row, false, false))
+                        : order,
+                    make.type(make.arrayOf(row.getType()), true))));
   }
 
   /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */

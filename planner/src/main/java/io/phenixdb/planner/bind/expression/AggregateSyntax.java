@@ -56,15 +56,14 @@ public record AggregateSyntax(
     };
   }
 
-  /** The parts of a call; null if it is one of a scalar function. */
-  static @Nullable AggregateSyntax of(SqlCall whole) {
+  /** The parts of a call. */
+  static AggregateSyntax of(SqlCall whole) {
     SqlCall call = whole;
     SqlNode window = null;
     SqlNode filter = null;
     List<SqlNode> order = List.of();
     boolean ignoreNulls = false;
-    boolean decorated = false;
-    for (; isClause(call); decorated = true) {
+    while (isClause(call)) {
       switch (call.getKind()) {
         case OVER -> window = call.operand(1);
         case FILTER -> filter = call.operand(1);
@@ -81,9 +80,7 @@ public record AggregateSyntax(
       }
       call = inner;
     }
-    if (!decorated && !isAggregate(call) && !Registry.WINDOWS.has(nameOf(call))) {
-      return null;
-    }
+
     boolean within = !order.isEmpty();
     List<SqlNode> arguments = new ArrayList<>();
     for (SqlNode operand : call.getOperandList()) {
@@ -98,11 +95,18 @@ public record AggregateSyntax(
         call, nameOf(call), arguments, order, within, filter, ignoreNulls, window);
   }
 
-  private static boolean isClause(SqlCall call) {
+  /** Whether a call is OVER, FILTER or another clause around a function. */
+  static boolean isClause(SqlCall call) {
     return switch (call.getKind()) {
       case OVER, FILTER, WITHIN_GROUP, WITHIN_DISTINCT, IGNORE_NULLS, RESPECT_NULLS -> true;
       default -> false;
     };
+  }
+
+  /** The call with nothing but its arguments. */
+  SqlCall bare() {
+    return call.getOperator()
+        .createCall(call.getParserPosition(), isOfAllRows() ? List.of() : arguments);
   }
 
   boolean isDistinct() {

@@ -11,6 +11,7 @@ import io.phenixdb.planner.bind.value.OverloadResolver;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltInNames;
 import io.phenixdb.planner.function.NamedNotation;
+import io.phenixdb.planner.function.Registry;
 import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -53,15 +54,15 @@ final class CallBinder {
   }
 
   RexNode bind(SqlCall call, Scope scope) {
+    if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call)) {
+      return aggregate(call, scope);
+    }
     FunctionDefinition own = binder.userFunctions().find(call, scope);
     if (own != null) {
       return binder.userFunctions().value(own, call, scope);
     }
-    AggregateSyntax aggregate = AggregateSyntax.of(call);
-    if (aggregate != null) {
-      return aggregate.window() == null
-          ? new AggregateBinder(binder, aggregate, scope).bind()
-          : new WindowBinder(binder, aggregate, scope).bind();
+    if (AggregateSyntax.isAggregate(call) || Registry.WINDOWS.has(nameOf(call))) {
+      return aggregate(call, scope);
     }
     RexNode special = new SpecialCalls(binder, scope).bind(call);
     if (special != null) {
@@ -101,6 +102,13 @@ final class CallBinder {
     return binder
         .functions()
         .call(new Call(name.equals("TIME_BUCKET") ? nameOf(arranged) : name, arguments, call));
+  }
+
+  private RexNode aggregate(SqlCall call, Scope scope) {
+    AggregateSyntax syntax = AggregateSyntax.of(call);
+    return syntax.window() == null
+        ? new AggregateBinder(binder, syntax, scope).bind()
+        : new WindowBinder(binder, syntax, scope).bind();
   }
 
   /** The arguments without the names of named notation. */

@@ -3,6 +3,7 @@ package io.phenixdb.planner.bind.expression;
 import io.phenixdb.planner.bind.scope.Clause;
 import io.phenixdb.planner.bind.scope.Column;
 import io.phenixdb.planner.bind.scope.Namespace;
+import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.scope.Source;
 import io.phenixdb.planner.bind.value.Call;
@@ -58,6 +59,7 @@ public final class ColumnReferences {
   private final Rows rows;
 
   private final BiFunction<SqlNode, Scope, RexNode> expressions;
+  private @Nullable ResolvedNames resolved;
 
   /**
    * Names for a statement.
@@ -69,6 +71,25 @@ public final class ColumnReferences {
     this.functions = functions;
     this.make = functions.make();
     this.rows = new Rows(functions.coercion());
+  }
+
+  /** Begins to record what names mean. */
+  public ResolvedNames record() {
+    resolved = new ResolvedNames();
+    return resolved;
+  }
+
+  /** Notes the names that an item of FROM defines. */
+  public void noteItem(SqlNode item, Namespace names) {
+    if (resolved != null) {
+      resolved.add(item, names);
+    }
+  }
+
+  private void noteColumns(SqlIdentifier name, List<Column> columns, Scope scope) {
+    if (resolved != null) {
+      resolved.add(name, columns, scope);
+    }
   }
 
   /** The value of a name: a column, a field of one, a whole row or a function without arguments. */
@@ -97,6 +118,7 @@ public final class ColumnReferences {
     }
     Column column = unqualified(name, scope);
     if (column != null) {
+      noteColumns(name, List.of(column), scope);
       return column;
     }
     Source source = scope.source(name.names, name);
@@ -214,6 +236,7 @@ public final class ColumnReferences {
       throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "SELECT * needs a FROM clause");
     }
     columns.forEach(column -> scope.noteUse(column.value(), name));
+    noteColumns(name, columns, scope);
     return columns;
   }
 

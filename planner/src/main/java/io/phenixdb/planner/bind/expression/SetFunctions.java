@@ -10,10 +10,12 @@ import io.phenixdb.planner.bind.value.OverloadResolver;
 import io.phenixdb.planner.builtin.Parameters;
 import io.phenixdb.planner.function.NamedNotation;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -119,7 +121,12 @@ public final class SetFunctions {
     }
     if (call.name().endsWith("_RECORDSET")) {
       return unnest(
-          binder.functions().call(call.renamed(call.name().replace("RECORDSET", "RECORDS"))),
+          new DomainChecks(binder, call.place(), false)
+              .checked(
+                  binder
+                      .functions()
+                      .call(call.renamed(call.name().replace("RECORDSET", "RECORDS"))),
+                  0),
           call.place());
     }
     if (call.size() != 1) {
@@ -142,6 +149,13 @@ public final class SetFunctions {
 
   /** The elements of an array; the fields of those that are rows. */
   public Result unnest(RexNode given, SqlNode place) {
+    if (typeOf(given).is(ExtendedKind.TSVECTOR)) {
+      RexNode entries = binder.call("$TS_ENTRIES", place, given);
+      return new Result(
+          entries,
+          List.of("lexeme", "positions", "weights"),
+          entry -> Objects.requireNonNull(binder.rows().fields(entry)));
+    }
     RexNode array =
         typeOf(given).kind() == TypeKind.VECTOR
             ? binder.coercion().convert(given, DataType.array(DataType.REAL))

@@ -92,6 +92,11 @@ final class SpecialCalls {
       case "TIER_OF", "TIER_REASON", "LAST_READ", "LAST_WRITTEN" -> rowFact(call);
       case "JSON_OBJECT", "JSON_ARRAY", "JSON_VALUE", "JSON_QUERY", "JSON_EXISTS" ->
           new JsonSyntax(binder, scope).bind(call);
+      case "JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD" ->
+          new DomainChecks(binder, call, false)
+              .checked(
+                  binder.functions().call(new Call(CallBinder.nameOf(call), arguments(call), call)),
+                  0);
       case "HYBRID_RANK" ->
           throw StatementErrors.at(
               call,

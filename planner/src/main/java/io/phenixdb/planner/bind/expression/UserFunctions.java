@@ -82,6 +82,24 @@ public final class UserFunctions {
             .choose(candidates, call, argument -> typeOf(argument, scope));
   }
 
+  /** Whether a call names an aggregate that a user has created. */
+  boolean isAggregate(SqlCall call) {
+    return UserFunctionNames.candidates(call, binder.relations().context()).stream()
+        .anyMatch(each -> each.traits().aggregate() != null);
+  }
+
+  /** The aggregate that a call means; 42883 if none takes its arguments. */
+  FunctionDefinition aggregate(SqlCall call, Scope scope) {
+    List<FunctionDefinition> candidates =
+        UserFunctionNames.candidates(call, binder.relations().context()).stream()
+            .filter(each -> each.traits().aggregate() != null)
+            .toList();
+    return binder
+        .relations()
+        .interpreted()
+        .choose(candidates, call, argument -> typeOf(argument, scope));
+  }
+
   private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
     RexNode value = binder.relations().describing(() -> binder.bind(argument, scope));
     return Expressions.isFlexible(value) ? null : Expressions.typeOf(value);

@@ -95,7 +95,8 @@ public final class WindowBinder {
   RexNode bind() {
     String name = syntax.name();
     boolean counter = name.equals("COUNTER_DELTA") || name.equals("COUNTER_RATE");
-    if (!counter && !Registry.WINDOWS.has(name)) {
+    if ((!counter && !Registry.WINDOWS.has(name))
+        || binder.userFunctions().isAggregate(syntax.call())) {
       return new AggregateBinder(binder, syntax, inner, this::aggregate).bind();
     }
     if (syntax.filter() != null || syntax.isDistinct() || !syntax.order().isEmpty()) {

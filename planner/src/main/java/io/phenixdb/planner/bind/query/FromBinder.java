@@ -71,6 +71,12 @@ final class FromBinder {
    */
   Bound item(SqlNode node, Namespace before) {
     CancelPoint.check();
+    Bound item = byKind(node, before);
+    binder.columns().noteItem(node, item.names());
+    return item;
+  }
+
+  private Bound byKind(SqlNode node, Namespace before) {
     if (node instanceof SqlIdentifier name) {
       return table(name, List.of());
     }

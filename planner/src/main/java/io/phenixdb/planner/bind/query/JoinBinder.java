@@ -12,6 +12,8 @@ import io.phenixdb.planner.bind.value.CommonTypes;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +35,6 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Binds one join whose sides are bound. */
@@ -226,19 +227,29 @@ final class JoinBinder {
       List<RexNode> values =
           new CommonTypes(binder.coercion())
               .unify(sides.stream().map(Column::value).toList(), "JOIN/USING", join);
-      int side = type == JoinRelType.RIGHT ? 1 : 0;
-      boolean sameKind =
-          Expressions.typeOf(values.get(side)).kind()
-              == Expressions.typeOf(sides.get(side).value()).kind();
+      // An inner join shows the side that needs no conversion.
+      boolean ofRight =
+          type == JoinRelType.RIGHT
+              || (type == JoinRelType.INNER
+                  && !isUnchanged(sides.get(0), values.get(0))
+                  && isUnchanged(sides.get(1), values.get(1)));
+      int side = ofRight ? 1 : 0;
       columns.add(
           type == JoinRelType.FULL
               ? new Column(name, make.coalesce(values))
-              : sameKind && !SqlTypeUtil.isDecimal(values.get(side).getType())
+              : isUnchanged(sides.get(side), values.get(side))
                   ? sides.get(side)
                   : new Column(name, values.get(side)));
     }
     Namespace both = leftNames.and(rightNames);
     both.columns().stream().filter(column -> !common.contains(column.name())).forEach(columns::add);
     return new Namespace(both.sources(), columns);
+  }
+
+  /** Whether a column has its values in the common type too. */
+  private static boolean isUnchanged(Column column, RexNode converted) {
+    DataType own = Expressions.typeOf(column.value());
+    DataType common = Expressions.typeOf(converted);
+    return own.equals(common) || (own.kind() == common.kind() && own.kind() != TypeKind.DECIMAL);
   }
 }

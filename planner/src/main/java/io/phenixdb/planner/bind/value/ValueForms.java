@@ -1,8 +1,5 @@
 package io.phenixdb.planner.bind.value;
 
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
 import io.phenixdb.planner.builtin.TextFunction;
@@ -19,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Conditional functions, and functions of text and numbers that stand for others. Stateless. */
@@ -239,12 +238,17 @@ final class ValueForms {
         new Comparisons(functions.coercion())
             .comparable(SqlKind.EQUALS, call.get(0), call.get(1), call.place());
     RexNode first = call.get(0);
-if (!Expressions.isFlexible(first) && !pair.left().getType().equals(first.getType()) && RexUtil.isDeterministic(first) && RexUtil.SubQueryFinder.find(first) == null) {
-  // A value may not survive its conversion to the type of the comparison and back.
-  RexNode equal = make.condition(SqlStdOperatorTable.EQUALS, pair.left(), pair.right());
-  return make.when(make.test(SqlStdOperatorTable.IS_NOT_TRUE, equal), first);
-}
-    RexNode result = make.call( LogicOperator.NULLIF,
+    if (!Expressions.isFlexible(first)
+        && !pair.left().getType().equals(first.getType())
+        && RexUtil.isDeterministic(first)
+        && RexUtil.SubQueryFinder.find(first) == null) {
+      // A value may not survive its conversion to the type of the comparison and back.
+      RexNode equal = make.condition(SqlStdOperatorTable.EQUALS, pair.left(), pair.right());
+      return make.when(make.test(SqlStdOperatorTable.IS_NOT_TRUE, equal), first);
+    }
+    RexNode result =
+        make.call(
+            LogicOperator.NULLIF,
             make.type(pair.left().getType(), true),
             List.of(pair.left(), pair.right()));
     return Expressions.isFlexible(call.get(0))

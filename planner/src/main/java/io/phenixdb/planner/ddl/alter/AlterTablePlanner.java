@@ -23,6 +23,7 @@ import io.phenixdb.parser.ddl.alter.SetLineage;
 import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
 import io.phenixdb.parser.ddl.alter.SetTiering;
+import io.phenixdb.parser.ddl.alter.SetViewOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Identifiers;
@@ -30,6 +31,7 @@ import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.schema.ViewPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
@@ -282,10 +284,18 @@ public final class AlterTablePlanner {
           ? oneByOne(statement)
           : new AlterPartitionPlanner(scope, partition, statement).plan();
     }
-    throw StatementErrors.at(
-        statement.table(),
-        SqlState.WRONG_OBJECT_TYPE,
-        view.name() + " is a view, which ALTER TABLE can only rename");
+    if (statement.actions().size() > 1) {
+      return oneByOne(statement);
+    }
+    return switch (statement.actions().getFirst()) {
+      case SetViewOptions options -> new ViewPlanner(scope).alter(statement, view, options);
+      case RenameColumn rename -> new RenamePlanner(scope).column(statement, view, rename);
+      default ->
+          throw StatementErrors.at(
+              statement.table(),
+              SqlState.WRONG_OBJECT_TYPE,
+              view.name() + " is a view: only its names and its options can be altered");
+    };
   }
 
   private static boolean concernsDependents(SqlNode action) {
@@ -353,6 +363,7 @@ public final class AlterTablePlanner {
           "columns for the times of rows are declared by CREATE TABLE alone",
           "write ADD SYSTEM VERSIONING, which has hidden ones: row_start and row_end");
     }
+    alteration.followColumn(null, CatalogNames.last(add.column().name()));
     // Ids of added columns lie above those of CREATE TABLE and are never given twice.
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     new ColumnPlanner(scope).append(draft, add.column(), columnId, alteration.before);

@@ -3,6 +3,7 @@ package io.phenixdb.planner.ddl.alter;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.follow.ColumnChange;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.CompanionKeys;
@@ -96,6 +97,18 @@ public final class Alteration {
         followed = followed.after(List.of(change));
       }
     }
+  }
+
+  /**
+   * Keeps the meaning of views; called before the draft gains, loses or renames a column.
+   *
+   * @param oldName null for a column that is added
+   * @param newName null for a column that is dropped
+   */
+  ColumnChange followColumn(@Nullable String oldName, @Nullable String newName) {
+    ColumnChange change = ColumnChange.of(draft.definition(), followed, oldName, newName);
+    follow(change.inViews(catalog(), scope));
+    return change;
   }
 
   /** All changes of the catalog in their order. */

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.DropColumn;
+import io.phenixdb.planner.ddl.follow.ColumnChange;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
@@ -61,7 +63,7 @@ public final class DropColumnPlanner {
     ValidTimePlanner.requireFree(draft, drop.column(), column);
     Set<Integer> kept = keptExpressions(draft, drop, column);
     OrdinalShift shift = new OrdinalShift(ordinal);
-    freeViews(alteration, drop, column.name());
+    ColumnChange change = alteration.followColumn(column.name(), null);
     freePolicies(alteration, drop, column.name());
     freeTriggers(alteration, drop, column.name());
     freeGraphs(alteration, drop, column.name(), shift);
@@ -76,6 +78,7 @@ public final class DropColumnPlanner {
         && own.ownerTableId() == draft.id) {
       alteration.after.add(new CatalogChange.DropSequence(column.sequenceId()));
     }
+    freeViews(alteration, drop, change);
   }
 
   /** The hidden columns that an index has for expressions over a column: they go with it. */
@@ -104,14 +107,22 @@ public final class DropColumnPlanner {
     return kept;
   }
 
-  private void freeViews(Alteration alteration, DropColumn drop, String column) {
-    Set<ViewDefinition> views = dependencies.viewsOnColumn(alteration.table.name(), column);
+  /** A view needs the column if it fails without it, or if it has a star. */
+  private void freeViews(Alteration alteration, DropColumn drop, ColumnChange change) {
+    Set<ViewDefinition> readers = dependencies.viewsOn(change.relations());
+    if (readers.isEmpty()) {
+      return;
+    }
+    Set<ViewDefinition> views = dependencies.viewsOnColumn(alteration.table.name(), "");
+    Set<Long> failing =
+        new DependentTexts(scope).invalidated(alteration.changes(), change::concerns);
+    readers.stream().filter(view -> failing.contains(view.id())).forEach(views::add);
     if (views.isEmpty()) {
       return;
     }
     requireCascade(drop, "view " + Dependencies.list(views));
     views.addAll(dependencies.viewsOn(views.stream().map(ViewDefinition::name).toList()));
-    views.forEach(view -> alteration.before.add(dependencies.drop(view)));
+    views.forEach(view -> alteration.after.add(dependencies.drop(view)));
   }
 
   private void freePolicies(Alteration alteration, DropColumn drop, String column) {

@@ -10,6 +10,7 @@ import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.access.RowPolicy;
+import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -249,6 +250,13 @@ public final class DropSet {
     List<CatalogChange> drops = new ArrayList<>();
     if (functionIds.isEmpty()) {
       return drops;
+    }
+    for (FunctionDefinition function : scope.catalog().functions()) {
+      if (function.traits().aggregate() instanceof AggregateDefinition aggregate
+          && aggregate.steps().stream().anyMatch(step -> functionIds.contains(step.functionId()))
+          && functionIds.add(function.id())) {
+        requireCascade(place, "aggregate " + function.name());
+      }
     }
     for (ViewDefinition view : dependencies.viewsCalling(functionIds)) {
       if (addView(view)) {

@@ -8,6 +8,7 @@ import io.phenixdb.parser.ddl.alter.RenameTable;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.follow.ColumnChange;
 import io.phenixdb.planner.ddl.follow.ColumnRenaming;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.follow.StoredText;
@@ -27,6 +28,7 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +54,7 @@ final class RenamePlanner {
     String oldName = draft.columns.get(ordinal).name();
     String newName = CatalogNames.last(rename.newName());
     ColumnPlanner.requireNewName(draft, rename.newName(), newName);
+    alteration.followColumn(oldName, newName);
     DdlScope now = scope.ofDefinition(alteration.catalog(), scope.context().schema());
     ColumnRenaming renaming = new ColumnRenaming(now, rename, draft.definition(), oldName, newName);
     alteration.follow(StoredTexts.rewritten(now.catalog(), renaming::in, scope::newId));
@@ -73,6 +76,40 @@ final class RenamePlanner {
                 function ->
                     functions.contains(function.id())
                         || DependentTexts.mentions(function.body(), draft.name.name())));
+  }
+
+  /** RENAME COLUMN of a view. */
+  Command column(AlterTable statement, ViewDefinition view, RenameColumn rename) {
+    String oldName = CatalogNames.last(rename.column());
+    String newName = CatalogNames.last(rename.newName());
+    if (!view.columnNames().contains(oldName)) {
+      throw StatementErrors.at(
+          rename.column(), SqlState.UNDEFINED_COLUMN, "column \"" + oldName + "\" does not exist");
+    }
+    if (view.columnNames().contains(newName)) {
+      throw StatementErrors.at(
+          rename.newName(), SqlState.DUPLICATE_COLUMN, "column \"" + newName + "\" already exists");
+    }
+    List<CatalogChange> changes =
+        new ArrayList<>(ColumnChange.of(view, oldName, newName).inViews(scope.catalog(), scope));
+    changes.add(
+        new CatalogChange.CreateView(
+            view.withColumnNames(
+                view.columnNames().stream()
+                    .map(name -> name.equals(oldName) ? newName : name)
+                    .toList()),
+            true));
+    DependentTexts dependents = new DependentTexts(scope);
+    dependents.requireValid(
+        rename,
+        "rename column " + oldName,
+        changes,
+        text -> DependentTexts.mentions(text.sql(), view.name().name()));
+    return new Command.ChangeCatalog(
+        statement.title(),
+        changes,
+        dependents.functionWarning(
+            oldName, function -> DependentTexts.mentions(function.body(), view.name().name())));
   }
 
   /** Whether an action is RENAME TO or SET SCHEMA. */

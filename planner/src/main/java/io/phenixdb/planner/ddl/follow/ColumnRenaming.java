@@ -106,7 +106,7 @@ public final class ColumnRenaming {
     };
   }
 
-  private static List<String> columns(TableDefinition of) {
+  static List<String> columns(TableDefinition of) {
     return of.columns().stream()
         .filter(column -> !column.isHidden())
         .map(ColumnDefinition::name)
@@ -245,7 +245,10 @@ public final class ColumnRenaming {
         case SqlCall call when call.getKind() == SqlKind.AS -> {
           from(call.operand(0), call.<SqlIdentifier>operand(1).getSimple(), level);
           if (call.operandCount() > 2) {
-            require(!level.sources().removeLast().renamed());
+            // With an alias for each column, the query does not use their names.
+            require(
+                !level.sources().removeLast().renamed()
+                    || call.operandCount() - 2 == columns(table).size());
             List<String> names =
                 call.getOperandList().stream().skip(1).map(SqlNode::toString).toList();
             level

@@ -3,7 +3,6 @@ package io.phenixdb.planner.ddl.follow;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.PartitionViews;
-import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -11,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlNode;
@@ -59,7 +59,7 @@ public final class DependentTexts {
       SqlNode place, String change, List<CatalogChange> changes, Predicate<StoredText> concerned) {
     Catalog after = scope.catalog().after(changes);
     for (StoredText text : StoredTexts.of(after)) {
-      String error = concerned.test(text) ? error(text, after) : null;
+      String error = concerned.test(text) ? text.error(after, scope) : null;
       if (error != null && !wasInvalid(text)) {
         throw text.refusal(place, change, "would fail (" + error + ")");
       }
@@ -69,17 +69,17 @@ public final class DependentTexts {
   private boolean wasInvalid(StoredText text) {
     return StoredTexts.of(scope.catalog()).stream()
         .filter(old -> old.owner().equals(text.owner()) || old.sql().equals(text.sql()))
-        .anyMatch(old -> error(old, scope.catalog()) != null);
+        .anyMatch(old -> old.error(scope.catalog(), scope) != null);
   }
 
-  /** Why a text cannot be bound; null when it can. */
-  private @Nullable String error(StoredText text, Catalog catalog) {
-    try {
-      var unused = text.scopeIn(catalog, scope).queries().columns(text.asQuery());
-      return null;
-    } catch (RuntimeException e) {
-      return String.valueOf(PlanningErrors.translate(e).getMessage());
-    }
+  /** The ids of the objects with a text that is valid today, but not after some changes. */
+  public Set<Long> invalidated(List<CatalogChange> changes, Predicate<StoredText> concerned) {
+    Catalog after = scope.catalog().after(changes);
+    return StoredTexts.of(after).stream()
+        .filter(
+            text -> concerned.test(text) && text.error(after, scope) != null && !wasInvalid(text))
+        .map(StoredText::objectId)
+        .collect(Collectors.toSet());
   }
 
   /**

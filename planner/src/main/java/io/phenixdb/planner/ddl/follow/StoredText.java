@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.routine.RowVariables;
 import io.phenixdb.planner.stored.StoredSql;
@@ -67,6 +68,16 @@ public record StoredText(
     PlanningContext context =
         statement.context().ofDefinition(catalog, object.schema()).inside(object, objectId);
     return DdlScope.of(context, statement.queries().in(context));
+  }
+
+  /** Why the text cannot be bound in a catalog; null when it can. */
+  @Nullable String error(Catalog catalog, DdlScope statement) {
+    try {
+      var unused = scopeIn(catalog, statement).queries().columns(asQuery());
+      return null;
+    } catch (RuntimeException e) {
+      return String.valueOf(PlanningErrors.translate(e).getMessage());
+    }
   }
 
   /** A new syntax tree of the text. */

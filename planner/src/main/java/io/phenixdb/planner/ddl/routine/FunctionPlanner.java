@@ -94,7 +94,8 @@ public final class FunctionPlanner {
             clauses.body(),
             false,
             replaced == null ? null : replaced.comment(),
-            new FunctionDefinition.Options(clauses.procedure(), null, false, Map.of(), restricted));
+            new FunctionDefinition.Options(
+                clauses.procedure(), null, false, Map.of(), restricted, null));
     return changed(plain.withTypes(this::resolved), clauses.traits());
   }
 
@@ -122,7 +123,8 @@ public final class FunctionPlanner {
                 : FunctionDefinition.Volatility.valueOf(traits.volatility()),
             Objects.requireNonNullElse(traits.definer(), old.definer()),
             settings,
-            old.restricted()));
+            old.restricted(),
+            old.aggregate()));
   }
 
   /**
@@ -181,6 +183,7 @@ public final class FunctionPlanner {
           "write CREATE OR REPLACE");
     }
     if (known.isOfTriggers() != fresh.isOfTriggers()
+        || known.traits().aggregate() != null
         || known.traits().procedure() != fresh.traits().procedure()) {
       throw invalid(
           statement,

@@ -47,7 +47,7 @@ public final class MaterializedViewPlanner {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
     scope.requireFree(clauses.name(), name);
-    StoredQuery query = StoredQuery.of(clauses.query(), scope);
+    StoredQuery query = StoredQuery.of(clauses, scope);
     TableDraft draft = new TableDraft(scope.newId(), name);
     draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
     draft.query = query.sql();

@@ -47,7 +47,7 @@ final class PrebuiltViewPlanner {
     }
     TableDefinition table = scope.names().table(clauses.name());
     requirePlain(clauses.name(), table);
-    StoredQuery query = StoredQuery.of(clauses.query(), scope);
+    StoredQuery query = StoredQuery.of(clauses, scope);
     new ViewPlanner(scope).requireNoCycle(clauses.name(), table.name(), query.relations());
     ContinuousRefresh refresh = clauses.refresh();
     requireColumns(clauses.name(), table, query.columns(), refresh != null);

@@ -1,35 +1,37 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.ddl.follow.ExplicitNames;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The query of a view as the catalog keeps it: every table with its schema, and a star frozen to
- * the columns that it means now.
+ * The query of a view as the catalog keeps it: every table with its schema, and every column with
+ * its table.
  *
  * @param relations the tables, views and graphs that it reads
  */
@@ -37,13 +39,22 @@ record StoredQuery(String sql, List<ResultColumn> columns, Set<QualifiedName> re
 
   /** The text of a query without parameters (42P02). */
   static StoredQuery of(SqlNode query, DdlScope scope) {
+    return of(query, scope, sql -> ExplicitNames.of(sql, scope.queries()));
+  }
+
+  /** The same for a materialized view. A continuous aggregate reads one table, by plain names. */
+  static StoredQuery of(CreateMaterializedView.Clauses view, DdlScope scope) {
+    return view.refresh() == null ? of(view.query(), scope) : of(view.query(), scope, sql -> sql);
+  }
+
+  private static StoredQuery of(SqlNode query, DdlScope scope, UnaryOperator<String> explicit) {
     DdlScope.requireNoParameters(query, "a view");
     NameQualifier qualifier = new NameQualifier(scope.names(), scope.catalog());
-    SqlNode qualified = qualifier.qualify(query);
-    String text = CanonicalText.of(qualified);
-    boolean star = hasStar(qualified);
+    String qualified = CanonicalText.of(qualifier.qualify(query));
     List<ResultColumn> columns = scope.queries().columns(query);
-    return new StoredQuery(star ? frozen(text, columns) : text, columns, qualifier.found());
+    String text = explicit.apply(qualified);
+    return new StoredQuery(
+        hasStar(StoredSql.query(text)) ? frozen(text, columns) : text, columns, qualifier.found());
   }
 
   /**
@@ -77,7 +88,7 @@ record StoredQuery(String sql, List<ResultColumn> columns, Set<QualifiedName> re
     return names;
   }
 
-  /** The query with the columns that it has now; duplicate names leave it as it is. */
+  /** A query that keeps a star, with the columns that it has now, unless two have one name. */
   private static String frozen(String query, List<ResultColumn> columns) {
     Set<String> labels = columns.stream().map(ResultColumn::label).collect(Collectors.toSet());
     if (labels.size() != columns.size()) {
@@ -93,32 +104,12 @@ record StoredQuery(String sql, List<ResultColumn> columns, Set<QualifiedName> re
   /** Whether a star stands for columns of the result; one further inside changes none of them. */
   private static boolean hasStar(SqlNode query) {
     return switch (query) {
-      case SqlSelect select -> select.getSelectList().stream().anyMatch(StoredQuery::isStar);
+      case SqlSelect select -> select.getSelectList().stream().anyMatch(SelectItems::isStar);
       case SqlOrderBy ordered -> hasStar(ordered.query);
       case SqlWith with -> hasStar(with.body);
       case SqlCall set when set.getOperator() instanceof SqlSetOperator ->
           set.getOperandList().stream().anyMatch(StoredQuery::hasStar);
       default -> false;
     };
-  }
-
-  private static boolean isStar(SqlNode item) {
-    boolean[] found = {false};
-    item.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            found[0] |= id.isStar();
-            return null;
-          }
-
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            // COUNT(*) has a star of its own.
-            boolean inner = call.isA(SqlKind.QUERY) || call.getOperator() instanceof SqlFunction;
-            return inner ? null : super.visit(call);
-          }
-        });
-    return found[0];
   }
 }

@@ -1,36 +1,29 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.CreateView;
-import io.phenixdb.parser.tree.OptionEntry;
+import io.phenixdb.parser.ddl.alter.AlterTable;
+import io.phenixdb.parser.ddl.alter.SetViewOptions;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
-import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.dml.ChangeableQueries;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE VIEW. */
 public final class ViewPlanner {
-  private static final String INVOKER = "security_invoker";
-  private static final String BARRIER = "security_barrier";
-  private static final Map<String, Boolean> TRUTHS =
-      Map.of("true", true, "on", true, "1", true, "false", false, "off", false, "0", false);
-
   private final DdlScope scope;
 
   /** Plans with the catalog and the names of a statement. */
@@ -60,14 +53,17 @@ public final class ViewPlanner {
       requireNoCycle(clauses.name(), name, query.relations());
     }
     ViewDefinition view =
-        new ViewDefinition(
-            scope.newId(),
-            name,
-            query.sql(),
-            query.names(clauses.columns(), clauses.query()),
-            option(clauses.options(), INVOKER),
-            check(clauses),
-            option(clauses.options(), BARRIER));
+        ViewOptions.set(
+            new ViewDefinition(
+                scope.newId(),
+                name,
+                query.sql(),
+                query.names(clauses.columns(), clauses.query()),
+                false,
+                check(clauses),
+                false),
+            clauses.options());
+    requireChangeable(clauses.name(), view, clauses.query());
     List<CatalogChange> changes = new ArrayList<>();
     if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(scope.context().temporarySchema()));
@@ -76,18 +72,30 @@ public final class ViewPlanner {
     return DdlScope.changed(statement.title(), changes);
   }
 
+  /** Plans SET and RESET of ALTER VIEW. */
+  public Command alter(AlterTable statement, ViewDefinition view, SetViewOptions action) {
+    ViewDefinition changed =
+        action.reset()
+            ? ViewOptions.reset(view, action.options())
+            : ViewOptions.set(view, action.options());
+    requireChangeable(statement.table(), changed, StoredSql.query(view.sql()));
+    return DdlScope.changed(
+        statement.title(), List.of(new CatalogChange.CreateView(changed, true)));
+  }
+
   private static ViewDefinition.@Nullable CheckOption check(CreateView.Clauses clauses) {
-    if (clauses.check() == CreateView.CheckOption.NONE) {
-      return null;
-    }
-    String obstacle = ChangeableQueries.obstacle(clauses.query());
-    if (obstacle != null) {
+    return clauses.check() == CreateView.CheckOption.NONE
+        ? null
+        : ViewDefinition.CheckOption.valueOf(clauses.check().name());
+  }
+
+  private static void requireChangeable(SqlNode place, ViewDefinition view, SqlNode query) {
+    if (view.check() != null && ChangeableQueries.obstacle(query) instanceof String obstacle) {
       throw StatementErrors.unsupported(
-          clauses.name(),
+          place,
           "WITH CHECK OPTION needs a view whose rows can be changed: " + obstacle,
           "leave the option out");
     }
-    return ViewDefinition.CheckOption.valueOf(clauses.check().name());
   }
 
   private boolean readsTemporary(SqlNode query) {
@@ -95,23 +103,6 @@ public final class ViewPlanner {
     SqlNode unused = qualifier.qualify(query);
     return qualifier.found().stream()
         .anyMatch(name -> name.schema().equals(scope.context().temporarySchema()));
-  }
-
-  private static boolean option(SqlNodeList options, String wanted) {
-    boolean set = false;
-    for (SqlNode node : options) {
-      OptionEntry option = (OptionEntry) node;
-      Boolean value = TRUTHS.get(Options.text(option).toLowerCase(Locale.ROOT));
-      if (value == null || !Set.of(INVOKER, BARRIER).contains(Options.name(option))) {
-        throw StatementErrors.at(
-            node,
-            SqlState.INVALID_ARGUMENT,
-            "\"" + node + "\" is no option of a view",
-            "the options are " + INVOKER + " and " + BARRIER + ", each true or false");
-      }
-      set = Options.name(option).equals(wanted) ? value : set;
-    }
-    return set;
   }
 
   /** Refuses a view that would read itself, directly or not (42P17). */
