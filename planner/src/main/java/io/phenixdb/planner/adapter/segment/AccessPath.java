@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -164,7 +165,8 @@ public record AccessPath(
   public @Nullable Expression constantOf(int column, PlanLowering lowering) {
     for (RexNode conjunct : conjuncts()) {
       if (conjunct.getKind() == SqlKind.EQUALS
-          && new KeyConditions(List.of(column)).of(lowering.expression(conjunct))
+          && table.columns().get(column).type().kind() != TypeKind.CHAR
+          && new KeyConditions(table, List.of(column)).of(lowering.expression(conjunct))
               instanceof KeyCondition.Compare compare
           && !(compare.value() instanceof Expression.Cast cast
               && !ValueForms.isWidening(cast.operand().type(), cast.type()))) {

@@ -5,6 +5,7 @@ import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
+import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.physical.IndexAccess;
 import io.phenixdb.planner.physical.IndexOrder;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -217,7 +218,9 @@ final class AccessPathLowering {
                 : call.getOperands().get(0);
         if (sameLayout(field, constant) || isPadded(field, constant)) {
           equal.putIfAbsent(field, constant);
-          equalConjuncts.putIfAbsent(field, List.of(conjunct));
+          // A text with blanks at its end finds a padded key that it does not equal.
+          equalConjuncts.putIfAbsent(
+              field, isPadded(field, constant) ? List.of() : List.of(conjunct));
         }
       }
     }
@@ -298,7 +301,7 @@ final class AccessPathLowering {
     List<RexNode> operands = new ArrayList<>();
     for (RexNode operand : equality.getOperands()) {
       boolean text =
-          operand.getKind() == SqlKind.CAST
+          ConversionOperator.isConversion(operand)
               && operand.getType().getSqlTypeName() == SqlTypeName.VARCHAR
               && operand.getType().getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED
               && ((RexCall) operand).getOperands().getFirst() instanceof RexInputRef column

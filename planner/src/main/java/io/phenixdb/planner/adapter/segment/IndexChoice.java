@@ -110,7 +110,7 @@ final class IndexChoice {
       Expression terms = Objects.requireNonNull(generated.get(index.columns().getFirst()));
       return new IndexAccess(index, new TermConditions(terms).of(condition));
     }
-    return new IndexAccess(index, new KeyConditions(index.columns()).of(condition));
+    return new IndexAccess(index, new KeyConditions(table, index.columns()).of(condition));
   }
 
   /** The columns that limit the ranges of an access, or the rows of its partial index. */
@@ -165,7 +165,8 @@ final class IndexChoice {
   }
 
   private boolean isFixed(int column) {
-    return column >= 0 && KeyConditions.fixes(new KeyConditions(List.of(column)).of(filter), 0);
+    return column >= 0
+        && KeyConditions.fixes(new KeyConditions(table, List.of(column)).of(filter), 0);
   }
 
   private Match match(IndexAccess access, List<SortKey> keys) {

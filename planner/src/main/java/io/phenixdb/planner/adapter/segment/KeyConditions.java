@@ -11,6 +11,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.physical.KeyCondition;
 import io.phenixdb.planner.physical.KeyCondition.Comparison;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -26,10 +27,12 @@ final class KeyConditions {
   private static final Expression BACKSLASH =
       new Expression.Constant(new byte[] {'\\'}, DataType.VARCHAR);
 
+  private final TableDefinition table;
   private final List<Integer> indexColumns;
 
   /** For an index over the columns with these ordinals. */
-  KeyConditions(List<Integer> indexColumns) {
+  KeyConditions(TableDefinition table, List<Integer> indexColumns) {
+    this.table = table;
     this.indexColumns = indexColumns;
   }
 
@@ -150,7 +153,10 @@ final class KeyConditions {
     return indexColumns.indexOf(column.index());
   }
 
-  /** The index column that an expression reads, perhaps through casts that lose nothing. */
+  /**
+   * The index column that an expression reads, perhaps without its padding or through casts that
+   * lose nothing.
+   */
   private Expression.@Nullable Column column(Expression expression) {
     return switch (expression) {
       case Expression.Column column
@@ -158,6 +164,14 @@ final class KeyConditions {
           column;
       case Expression.Cast cast when ValueForms.isWidening(cast.operand().type(), cast.type()) ->
           column(cast.operand());
+      case Expression.Call trim
+          when trim.function() == TextFunction.TRIM_TRAILING
+              && trim.arguments().size() == 1
+              && trim.arguments().getFirst() instanceof Expression.Column padded
+              && position(padded) >= 0
+              && table.columns().get(padded.index()).type() instanceof DataType type
+              && type.kind() == TypeKind.CHAR ->
+          new Expression.Column(padded.index(), type);
       default -> null;
     };
   }

@@ -2,6 +2,7 @@ package io.phenixdb.planner.bind.value;
 
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
+import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -169,6 +171,9 @@ public final class Comparisons {
   }
 
   private RexNode trimmed(RexNode value) {
+    if (value instanceof RexDynamicParam) {
+      return make.call(TextFunction.TRIM_TRAILING, value.getType(), List.of(value));
+    }
     String text = Untyped.textOf(value);
     if (text == null) {
       return typeOf(value).kind() == TypeKind.CHAR
