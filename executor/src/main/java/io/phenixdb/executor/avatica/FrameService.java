@@ -26,6 +26,8 @@ public final class FrameService {
   /** Rows in one response end when they take so many bytes. */
   static final int FRAME_BYTES = 4 << 20;
 
+  private static final long NO_COUNT = -1;
+
   private final PhenixMeta meta;
 
   /** Answers for a database. */
@@ -103,7 +105,7 @@ public final class FrameService {
   }
 
   private static WireOutput ok() {
-    return new WireOutput(1024).putByte(FrameProtocol.OK);
+    return new WireOutput(2048).putByte(FrameProtocol.OK);
   }
 
   private byte[] settings(String connectionId, WireInput request) throws SQLException {
@@ -128,8 +130,18 @@ public final class FrameService {
     ExecutionOptions options = FrameProtocol.readOptions(request);
     List<@Nullable Object> values = ParameterCodec.readAll(request);
     MetaStatement statement = meta.requireStatement(handle);
-    MetaStatement.Outcome outcome = statement.execute(values, options);
-    return execution(statement, outcome, options);
+    MetaStatement.Lookup lookup = statement.lookUp(values, options);
+    if (lookup == null) {
+      return execution(statement, statement.execute(values, options), options);
+    }
+    WireOutput response =
+        head(
+            statement,
+            new MetaStatement.Outcome(NO_COUNT, null, lookup.columns(), false, List.of()),
+            true);
+    response.putBoolean(true).putInt(lookup.rows().size());
+    lookup.rows().forEach(row -> BlockWriter.write(response, row, 0, 1));
+    return response.toByteArray();
   }
 
   private byte[] executeText(StatementHandle handle, WireInput request) throws SQLException {
@@ -159,9 +171,19 @@ public final class FrameService {
       MetaStatement statement, MetaStatement.Outcome outcome, ExecutionOptions options)
       throws SQLException {
     OpenResult open = outcome.open();
-    boolean newColumns = open != null && !outcome.columns().equals(statement.preparedColumns());
+    WireOutput response = head(statement, outcome, open != null);
+    if (open != null) {
+      open.writeFrame(response, options.fetchSize());
+    }
+    return response.toByteArray();
+  }
+
+  /** The answer to an execution, up to its rows. */
+  private static WireOutput head(
+      MetaStatement statement, MetaStatement.Outcome outcome, boolean hasRows) {
+    boolean newColumns = hasRows && !outcome.columns().equals(statement.preparedColumns());
     int flags =
-        (open != null ? FrameProtocol.HAS_ROWS : 0)
+        (hasRows ? FrameProtocol.HAS_ROWS : 0)
             | (newColumns ? FrameProtocol.HAS_COLUMNS : 0)
             | (outcome.keys() ? FrameProtocol.ROWS_ARE_KEYS : 0);
     WireOutput response = ok().putLong(outcome.updateCount()).putByte(flags);
@@ -172,10 +194,7 @@ public final class FrameService {
     if (newColumns) {
       ColumnsCodec.write(response, outcome.columns());
     }
-    if (open != null) {
-      open.writeFrame(response, options.fetchSize());
-    }
-    return response.toByteArray();
+    return response;
   }
 
   private byte[] fetch(StatementHandle handle, int rows) throws SQLException {

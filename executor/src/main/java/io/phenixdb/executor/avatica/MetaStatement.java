@@ -12,6 +12,7 @@ import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.batch.Batch;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ final class MetaStatement {
       boolean keys,
       List<String> warnings) {}
 
+  /** The result of a lookup by key: one batch of one row, or none. */
+  record Lookup(ResultColumns columns, List<Batch> rows) {}
+
   private final MetaConnection connection;
   private final int id;
   private final @Nullable PreparedStatement prepared;
@@ -46,6 +50,7 @@ final class MetaStatement {
   private List<ResultColumn> knownColumns = List.of();
   private ResultColumns known = ResultColumns.NONE;
   private volatile @Nullable OpenResult open;
+  private final @Nullable PointBatch point;
 
   /** Prepares the statement when it has a text; the caller holds the connection's lock. */
   MetaStatement(MetaConnection connection, int id, @Nullable Text text) {
@@ -63,6 +68,8 @@ final class MetaStatement {
       parameters = ColumnTypes.of(statement.parameters(), connection.hasExtendedKinds());
       preparedColumns = statement.returnsRows() ? columns(statement.columns()) : ResultColumns.NONE;
     }
+    PointQuery query = pointQuery();
+    point = query == null ? null : new PointBatch(query, connection);
   }
 
   private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
@@ -92,8 +99,29 @@ final class MetaStatement {
 
   /** The short way to run it, or null when it is no lookup by a key. */
   @Nullable SingleRowQuery singleRow() {
-    PointQuery query = prepared == null || keysWanted ? null : prepared.pointQuery();
+    PointQuery query = pointQuery();
     return query == null ? null : new PointRows(query, this::columns, connection::zone);
+  }
+
+  private @Nullable PointQuery pointQuery() {
+    return prepared == null || keysWanted ? null : prepared.pointQuery();
+  }
+
+  /** Runs a lookup by key the short way; null when nothing was done and it must be executed. */
+  @Nullable Lookup lookUp(List<? extends @Nullable Object> values, ExecutionOptions options) {
+    if (point == null
+        || options.expected() == ExecutionOptions.Expected.COUNT
+        || values.size() != parameters.size()) {
+      return null;
+    }
+    connection.lock(id);
+    try {
+      closeOpen();
+      List<Batch> rows = point.run(values.toArray());
+      return rows == null ? null : new Lookup(columns(point.columns()), rows);
+    } finally {
+      connection.unlock();
+    }
   }
 
   /** Columns of the result set when the statement was prepared; none when it returns a count. */
