@@ -2,8 +2,7 @@ package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.tls.TlsContexts;
-import io.phenixdb.jdbc.wire.FrameProtocol;
-import java.io.DataInputStream;
+import io.phenixdb.jdbc.wire.PlainHttp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -22,18 +21,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
-import org.apache.hc.core5.http.io.entity.EntityUtils;
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +45,7 @@ final class HttpTransport implements AutoCloseable {
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
-  /** More than the server takes to send the largest frame's head. */
-  private static final int BUFFER_BYTES = 16 << 10;
-
   private static final int MAX_IDLE = 2;
-
-  /** Memory for a longer response is allocated as its bytes arrive. */
-  private static final int MAX_PRESIZED_BYTES = 8 << 20;
 
   /** Longest wait for what a server said before it hung up. */
   private static final int REFUSAL_MILLIS = 1_000;
@@ -74,13 +57,13 @@ final class HttpTransport implements AutoCloseable {
   private static final String PROCESS = UUID.randomUUID() + "-";
 
   private final URI root;
-  private final HttpHost host;
+  private final String host;
   private final Map<String, String> paths = new ConcurrentHashMap<>();
   private final @Nullable SSLSocketFactory tls;
   private final LongSupplier nanoTime;
   private final int connectMillis;
   private final Deque<Idle> idle = new ArrayDeque<>();
-  private final Set<DefaultBHttpClientConnection> busy = ConcurrentHashMap.newKeySet();
+  private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
   private volatile int timeoutMillis;
   private volatile boolean closed;
 
@@ -88,7 +71,7 @@ final class HttpTransport implements AutoCloseable {
   private volatile boolean answered;
 
   /** A connection that waits for its next request. */
-  private record Idle(DefaultBHttpClientConnection connection, long sinceNanos) {
+  private record Idle(HttpConnection connection, long sinceNanos) {
     /**
      * Whether the other side has hung up. Asking costs a millisecond, so that a connection which
      * was used a moment ago is not asked.
@@ -125,7 +108,7 @@ final class HttpTransport implements AutoCloseable {
     this.tls = tls;
     this.nanoTime = nanoTime;
     this.root = root;
-    this.host = new HttpHost(root.getScheme(), root.getHost(), root.getPort());
+    this.host = new HttpHost(root.getScheme(), root.getHost(), root.getPort()).toHostString();
     this.connectMillis = connectMillis;
     this.timeoutMillis = timeoutMillis;
   }
@@ -152,17 +135,14 @@ final class HttpTransport implements AutoCloseable {
    *     the server has not carried it out
    */
   byte[] post(String path, byte[] message, int limitMillis) throws SQLException {
-    DefaultBHttpClientConnection connection = null;
+    HttpConnection connection = null;
     boolean sent = false;
     boolean reusable = false;
     try {
       connection = connection(limitMillis);
-      connection.setSocketTimeout(Timeout.ofMilliseconds(limitMillis));
-      BasicClassicHttpRequest request = request(path, message, connection);
+      connection.limitWaits(limitMillis);
       try {
-        connection.sendRequestHeader(request);
-        connection.sendRequestEntity(request);
-        connection.flush();
+        connection.send(head(path, message, connection), message);
         sent = true;
       } catch (IOException e) {
         // A server may refuse a request before it has read all of it.
@@ -170,14 +150,10 @@ final class HttpTransport implements AutoCloseable {
           throw e;
         }
       }
-      ClassicHttpResponse response = connection.receiveResponseHeader();
-      connection.receiveResponseEntity(response);
+      HttpConnection.Response response = sent ? connection.receive() : connection.receiveAny();
       answered = true;
-      byte[] body = content(response.getEntity());
-      reusable = sent && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, response, null);
-      Header retry = response.getFirstHeader("Retry-After");
-      return checked(
-          response.getCode(), retry == null ? null : retry.getValue(), body, message.length);
+      reusable = sent && response.keepAlive();
+      return checked(response.status(), response.retryAfter(), response.content(), message.length);
     } catch (IOException | HttpException e) {
       throw failure(e, connection, sent, limitMillis);
     } finally {
@@ -185,37 +161,16 @@ final class HttpTransport implements AutoCloseable {
     }
   }
 
-  private BasicClassicHttpRequest request(
-      String path, byte[] message, DefaultBHttpClientConnection connection) {
-    BasicClassicHttpRequest request =
-        new BasicClassicHttpRequest(
-            "POST", host, paths.computeIfAbsent(path, below -> root.resolve(below).getRawPath()));
-    request.setEntity(new ByteArrayEntity(message, ContentType.APPLICATION_OCTET_STREAM));
-    request.setHeader("Host", host.toHostString());
-    request.setHeader("Content-Type", "application/octet-stream");
-    request.setHeader("Content-Length", message.length);
-    request.setHeader("X-Phenix-Caller", PROCESS + Thread.currentThread().getId());
-    if (isUnanswered(connection)
-        && connection.getLocalAddress() instanceof InetSocketAddress address) {
-      request.setHeader(FrameProtocol.CLIENT_PORT, address.getPort());
-    }
-    return request;
+  private byte[] head(String path, byte[] message, HttpConnection connection) {
+    return PlainHttp.requestHead(
+        paths.computeIfAbsent(path, below -> root.resolve(below).getRawPath()),
+        host,
+        message.length,
+        PROCESS + Thread.currentThread().getId(),
+        connection.isAnswered() ? 0 : connection.localPort());
   }
 
-  private static byte[] content(HttpEntity entity) throws IOException {
-    long length = entity.getContentLength();
-    if (length < 0 || length > MAX_PRESIZED_BYTES) {
-      byte[] content = EntityUtils.toByteArray(entity);
-      return content == null ? new byte[0] : content;
-    }
-    byte[] content = new byte[(int) length];
-    try (DataInputStream input = new DataInputStream(entity.getContent())) {
-      input.readFully(content);
-    }
-    return content;
-  }
-
-  private static boolean hasAnswer(DefaultBHttpClientConnection connection) {
+  private static boolean hasAnswer(HttpConnection connection) {
     try {
       return connection.isDataAvailable(Timeout.ofMilliseconds(REFUSAL_MILLIS));
     } catch (IOException e) {
@@ -224,10 +179,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   private SQLException failure(
-      Exception cause,
-      @Nullable DefaultBHttpClientConnection connection,
-      boolean sent,
-      int limitMillis) {
+      Exception cause, @Nullable HttpConnection connection, boolean sent, int limitMillis) {
     if (cause instanceof SocketTimeoutException && sent) {
       return new UnansweredException(
           "the server at " + root + " did not answer in " + limitMillis + " ms", cause);
@@ -245,10 +197,8 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** Whether a connection is new: in TLS 1.3 a client's certificate is looked at after that. */
-  private static boolean isUnanswered(@Nullable DefaultBHttpClientConnection connection) {
-    return connection != null
-        && connection.getEndpointDetails() != null
-        && connection.getEndpointDetails().getResponseCount() == 0;
+  private static boolean isUnanswered(@Nullable HttpConnection connection) {
+    return connection != null && !connection.isAnswered();
   }
 
   private static byte[] checked(int status, @Nullable String retryAfter, byte[] body, int sentBytes)
@@ -287,8 +237,8 @@ final class HttpTransport implements AutoCloseable {
     return body;
   }
 
-  private DefaultBHttpClientConnection connection(int limitMillis) throws IOException {
-    DefaultBHttpClientConnection taken = kept();
+  private HttpConnection connection(int limitMillis) throws IOException {
+    HttpConnection taken = kept();
     if (taken == null) {
       taken = connect(shorter(connectMillis, limitMillis));
     }
@@ -301,7 +251,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /** A connection that waits and is still good, or null. */
-  private @Nullable DefaultBHttpClientConnection kept() throws IOException {
+  private @Nullable HttpConnection kept() throws IOException {
     for (Idle kept = takeIdle(); kept != null; kept = takeIdle()) {
       // The server may have closed it meanwhile; a request must not be lost that way.
       if (!kept.isLost(nanoTime.getAsLong())) {
@@ -323,7 +273,7 @@ final class HttpTransport implements AutoCloseable {
     return idle.pollFirst();
   }
 
-  private DefaultBHttpClientConnection connect(int millis) throws IOException {
+  private HttpConnection connect(int millis) throws IOException {
     SSLSocketFactory secure = tls;
     int port = root.getPort() >= 0 ? root.getPort() : secure != null ? HTTPS_PORT : HTTP_PORT;
     Socket socket = new Socket();
@@ -334,9 +284,7 @@ final class HttpTransport implements AutoCloseable {
       if (secure != null) {
         socket = secured(secure, socket, port, millis);
       }
-      Http1Config config = Http1Config.custom().setBufferSize(BUFFER_BYTES).build();
-      DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(config);
-      connection.bind(socket);
+      HttpConnection connection = new HttpConnection(socket);
       connected = true;
       return connection;
     } finally {
@@ -360,7 +308,7 @@ final class HttpTransport implements AutoCloseable {
     return secured;
   }
 
-  private void release(@Nullable DefaultBHttpClientConnection connection, boolean reusable) {
+  private void release(@Nullable HttpConnection connection, boolean reusable) {
     if (connection == null) {
       return;
     }
@@ -387,7 +335,7 @@ final class HttpTransport implements AutoCloseable {
   /** Closes all connections, also those in use: their calls fail at once. Never blocks. */
   void abort() {
     close();
-    for (DefaultBHttpClientConnection connection : busy) {
+    for (HttpConnection connection : busy) {
       connection.close(CloseMode.IMMEDIATE);
     }
   }

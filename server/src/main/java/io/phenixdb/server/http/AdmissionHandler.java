@@ -77,12 +77,39 @@ final class AdmissionHandler extends HandlerWrapper {
     }
   }
 
+  /**
+   * Admits a short request if the limits allow it without the reserve. After true, {@link #leave}
+   * must follow. After false, the request has not been counted.
+   */
+  boolean tryEnter(String clientAddress) {
+    if (!takePlace()) {
+      return false;
+    }
+    boolean inTime = rates.take(clientAddress, limits.get().clientRequestsPerSecond());
+    if (!inTime) {
+      leave();
+    }
+    return inTime;
+  }
+
+  private boolean takePlace() {
+    boolean free = running.incrementAndGet() <= limits.get().requests();
+    if (!free) {
+      leave();
+    }
+    return free;
+  }
+
+  /** Gives a place back. */
+  void leave() {
+    running.decrementAndGet();
+  }
+
   /** Takes a place and returns how to leave it, or null when there is none. */
   private @Nullable Runnable enter(long lengthBytes) {
-    if (running.incrementAndGet() <= limits.get().requests()) {
-      return running::decrementAndGet;
+    if (takePlace()) {
+      return this::leave;
     }
-    running.decrementAndGet();
     return lengthBytes <= SHORT_BYTES && reserve.tryAcquire() ? reserve::release : null;
   }
 

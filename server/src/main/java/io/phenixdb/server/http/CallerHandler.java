@@ -1,6 +1,7 @@
 package io.phenixdb.server.http;
 
 import io.phenixdb.executor.session.Caller;
+import io.phenixdb.jdbc.wire.PlainHttp;
 import java.io.IOException;
 import javax.servlet.ServletException;
 import javax.servlet.http.HttpServletRequest;
@@ -14,14 +15,12 @@ import org.eclipse.jetty.server.handler.HandlerWrapper;
  * of its own, and never that of the server's thread, which serves many clients.
  */
 final class CallerHandler extends HandlerWrapper {
-  /** What the driver sends: a name of its process and of the thread in it. */
-  static final String HEADER = "X-Phenix-Caller";
 
   @Override
   public void handle(
       String target, Request base, HttpServletRequest request, HttpServletResponse response)
       throws IOException, ServletException {
-    String named = request.getHeader(HEADER);
+    String named = request.getHeader(PlainHttp.CALLER);
     Object caller = named == null ? new Object() : named;
     try {
       Caller.callAs(

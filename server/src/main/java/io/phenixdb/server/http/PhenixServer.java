@@ -117,17 +117,13 @@ public final class PhenixServer implements AutoCloseable {
     ServerTls tls = options.tls();
     SslContextFactory.Server context = tls == null ? null : tls.contextFactory();
     this.tlsContext = context;
-    connector = new LiveConnector(server, protocols(context, http, clients));
-    connector.setHost(options.host());
-    connector.setPort(options.port());
-    connector.setIdleTimeout(TimeUnit.MINUTES.toMillis(10));
-    server.addConnector(connector);
     StatisticsHandler draining = new StatisticsHandler();
     AdmissionHandler admission = new AdmissionHandler(() -> settings.options().limits(), rates);
+    FrameService frames = new FrameService(meta);
     CallerHandler caller = new CallerHandler();
     caller.setHandler(
         new HandlerList(
-            new FrameHandler(new FrameService(meta)),
+            new FrameHandler(frames),
             new ConsoleApi(
                 database,
                 meta,
@@ -158,6 +154,20 @@ public final class PhenixServer implements AutoCloseable {
       observer.setHandler(tracing);
       database.onNotedStatement(tracing::statement);
     }
+    PlainRequests plain =
+        new PlainRequests(
+            frames,
+            new PlainRequests.Rules(admission, stalled, observer),
+            bytes -> bytes <= settings.options().maxRequestBytes());
+    handlers.addHandler(plain);
+    // Spans are made by a handler, so a server that traces takes no shortcut.
+    SteadyConnection.Factory connections =
+        new SteadyConnection.Factory(http, clients, tracing == null ? plain : null);
+    connector = new LiveConnector(server, protocols(context, http, connections));
+    connector.setHost(options.host());
+    connector.setPort(options.port());
+    connector.setIdleTimeout(TimeUnit.MINUTES.toMillis(10));
+    server.addConnector(connector);
     draining.setHandler(observer);
     server.setHandler(draining);
     ErrorHandler errors = new ErrorHandler();
@@ -250,14 +260,15 @@ public final class PhenixServer implements AutoCloseable {
   }
 
   private static ConnectionFactory[] protocols(
-      SslContextFactory.@Nullable Server context, HttpConfiguration http, ClientPresence clients) {
+      SslContextFactory.@Nullable Server context,
+      HttpConfiguration http,
+      ConnectionFactory connections) {
     if (context == null) {
-      return new ConnectionFactory[] {new SteadyConnection.Factory(http, clients)};
+      return new ConnectionFactory[] {connections};
     }
     http.addCustomizer(new SecureRequestCustomizer(false));
     return new ConnectionFactory[] {
-      new SslConnectionFactory(context, HttpVersion.HTTP_1_1.asString()),
-      new SteadyConnection.Factory(http, clients)
+      new SslConnectionFactory(context, HttpVersion.HTTP_1_1.asString()), connections
     };
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.server.http;
 import io.phenixdb.server.limit.ClientPace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import javax.servlet.ServletException;
 import javax.servlet.http.HttpServletRequest;
@@ -16,6 +17,7 @@ import org.eclipse.jetty.server.HttpOutput;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.HandlerWrapper;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.FutureCallback;
 
 /**
  * Gives clients that neither send nor read on a limited time while a request is handled: each of
@@ -76,6 +78,29 @@ final class StalledClientHandler extends HandlerWrapper {
       if (client.getIdleTimeout() != idleMillis) {
         client.setIdleTimeout(idleMillis);
       }
+    }
+  }
+
+  /** Writes a response that does not pass through the handlers, within the same limits. */
+  void write(SteadyConnection connection, ByteBuffer... response) throws IOException {
+    EndPoint client = connection.getEndPoint();
+    if (client.flush(response)) {
+      return;
+    }
+    long idleMillis = client.getIdleTimeout();
+    connection.pace(pace());
+    limitWaits(client);
+    try {
+      FutureCallback written = new FutureCallback();
+      client.write(written, response);
+      written.get();
+    } catch (ExecutionException e) {
+      throw new EofException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EofException(e);
+    } finally {
+      client.setIdleTimeout(idleMillis);
     }
   }
 

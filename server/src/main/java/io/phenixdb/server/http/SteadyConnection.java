@@ -1,9 +1,13 @@
 package io.phenixdb.server.http;
 
 import io.phenixdb.jdbc.wire.FrameProtocol;
+import io.phenixdb.jdbc.wire.PlainHttp;
 import io.phenixdb.server.limit.ClientPace;
 import io.phenixdb.server.web.BrowserWatch;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -18,6 +22,7 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnection;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +32,18 @@ import org.jspecify.annotations.Nullable;
  * the server takes, and so cuts clients off because the server is busy.
  */
 final class SteadyConnection extends HttpConnection {
+  private static final Logger LOG = System.getLogger(SteadyConnection.class.getName());
+
+  /** The size of Jetty's buffer for requests, and so of the longest plain request. */
+  private static final int REQUEST_BUFFER_BYTES = 8 << 10;
+
+  private static final ThreadLocal<ByteBuffer> RECEIVED =
+      ThreadLocal.withInitial(() -> BufferUtil.allocate(REQUEST_BUFFER_BYTES));
+
   private final ClientPresence clients;
   private final Semaphore waitingPlaces;
+  private final @Nullable PlainRequests plainRequests;
+  private final String clientAddress;
   private volatile @Nullable ClientPace pace;
   private volatile @Nullable String client;
   private volatile boolean endedHere;
@@ -54,6 +69,11 @@ final class SteadyConnection extends HttpConnection {
     super(http, connector, endPoint, HttpCompliance.RFC7230, false);
     this.clients = factory.clients;
     this.waitingPlaces = factory.waitingPlaces;
+    this.plainRequests = factory.plainRequests;
+    this.clientAddress =
+        endPoint.getRemoteAddress() instanceof InetSocketAddress remote
+            ? HostPort.normalizeHost(remote.getAddress().getHostAddress())
+            : "";
   }
 
   /** Serves a driver's requests for as long as they follow each other closely. */
@@ -61,12 +81,47 @@ final class SteadyConnection extends HttpConnection {
   public void onFillable() {
     try (InputWait input = new InputWait(getEndPoint(), waitingPlaces)) {
       do {
-        if (!serveUntilIdle()) {
+        if (!servePlain() && !serveUntilIdle()) {
           return;
         }
       } while (input.await());
     }
     super.fillInterested();
+  }
+
+  /**
+   * Answers the next request if it has come completely and has the usual form. Otherwise returns
+   * false, and what was read is in Jetty's buffer.
+   */
+  private boolean servePlain() {
+    PlainRequests plain = plainRequests;
+    if (plain == null || client == null || !getParser().isStart() || !isRequestBufferEmpty()) {
+      return false;
+    }
+    ByteBuffer input = RECEIVED.get();
+    BufferUtil.clear(input);
+    try {
+      if (getEndPoint().fill(input) <= 0) {
+        return false;
+      }
+      PlainHttp.Request request =
+          PlainHttp.readRequest(input.array(), input.position(), input.limit());
+      if (request != null && plain.answer(this, request)) {
+        return true;
+      }
+      BufferUtil.append(getRequestBuffer(), input);
+    } catch (IOException e) {
+      getEndPoint().close(); // The client is gone, or too slow.
+    } catch (RuntimeException | Error e) {
+      LOG.log(Level.WARNING, "a request of the driver was not answered", e);
+      getEndPoint().close();
+    }
+    return false;
+  }
+
+  /** The client's address, as Jetty's requests give it. */
+  String clientAddress() {
+    return clientAddress;
   }
 
   /** Returns true when the caller has to see to the next request. */
@@ -189,9 +244,14 @@ final class SteadyConnection extends HttpConnection {
     private final ClientPresence clients;
     private final Semaphore waitingPlaces = new Semaphore(InputWait.MAX_THREADS);
 
-    Factory(HttpConfiguration http, ClientPresence clients) {
+    private final @Nullable PlainRequests plainRequests;
+
+    /** Without {@code plainRequests}, all requests go to the handlers. */
+    Factory(HttpConfiguration http, ClientPresence clients, @Nullable PlainRequests plainRequests) {
       super(http);
       this.clients = clients;
+      this.plainRequests = plainRequests;
+      setInputBufferSize(REQUEST_BUFFER_BYTES);
     }
 
     @Override

@@ -31,6 +31,8 @@ public final class RequestObserver extends HandlerWrapper {
     Duration.ofSeconds(10)
   };
 
+  private static final Kind ANSWERED_FRAME = new Kind("frames", HttpServletResponse.SC_OK);
+
   private final MeterRegistry registry;
   private final Map<Kind, Timer> timers = new ConcurrentHashMap<>();
 
@@ -51,12 +53,32 @@ public final class RequestObserver extends HandlerWrapper {
     try {
       super.handle(target, base, request, response);
     } finally {
-      RequestId.end();
-      Kind kind = new Kind(endpoint(target, request), response.getStatus());
-      timers
-          .computeIfAbsent(kind, this::timer)
-          .record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+      end(new Kind(endpoint(target, request), response.getStatus()), start);
     }
+  }
+
+  /** Answers a request that has an id. */
+  @FunctionalInterface
+  public interface Response {
+    /** Writes the response. */
+    void write(String requestId) throws IOException;
+  }
+
+  /** Observes a request of the driver that does not pass through the handlers. */
+  public void observeFrame(Response response) throws IOException {
+    long start = System.nanoTime();
+    try {
+      response.write(RequestId.begin(null));
+    } finally {
+      end(ANSWERED_FRAME, start);
+    }
+  }
+
+  private void end(Kind kind, long startNanos) {
+    RequestId.end();
+    timers
+        .computeIfAbsent(kind, this::timer)
+        .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
   }
 
   private static String endpoint(String target, HttpServletRequest request) {

@@ -187,7 +187,9 @@ class HostileClientsTest {
         new ServerConnector(
             server,
             new SteadyConnection.Factory(
-                new HttpConfiguration(), new ClientPresence(connectionId -> {}, System::nanoTime)));
+                new HttpConfiguration(),
+                new ClientPresence(connectionId -> {}, System::nanoTime),
+                null));
     private final AtomicLong clock = new AtomicLong();
     private final Exchange exchange;
 
