@@ -60,7 +60,7 @@ final class ParameterValues {
 
   /** The values as they are now; a copy. */
   List<@Nullable Object> snapshot() throws SQLException {
-    return java.util.Collections.unmodifiableList(java.util.Arrays.asList(bound().clone()));
+    return java.util.Arrays.asList(bound().clone());
   }
 
   /** The values themselves, not to be kept or changed. */

@@ -17,6 +17,9 @@ import java.util.function.LongPredicate;
  * <p>It uses extendible hashing (Fagin et al., 1979): the leading bits of the hash select a shard
  * of about ten thousand keys. Growing and removing dead rows copy one shard at a time, so no step
  * takes time in proportion to the size of the index.
+ *
+ * <p>Bulk loads of serial keys go to {@link SerialKeys} instead. A key that has a row there has
+ * only newer rows in the shards.
  */
 public final class HashIndex {
   private static final VarHandle SHARDS = MethodHandles.arrayElementVarHandle(HashShard[].class);
@@ -34,9 +37,13 @@ public final class HashIndex {
 
   private static final int PREFETCHED_KEYS = 128;
 
+  /** Smaller loads let the shards grow as they fill. */
+  private static final int MIN_RESERVED_KEYS = 100_000;
+
   private final List<DataType> types;
   private final boolean longKeys;
   private final LongPredicate dead;
+  private final SerialKeys serial = new SerialKeys();
 
   /** The shard of each prefix of a hash; one with a smaller depth fills consecutive places. */
   private volatile HashShard[] directory;
@@ -48,6 +55,9 @@ public final class HashIndex {
 
   /** The hash at which the next sweep continues. */
   private int sweepHash;
+
+  /** Whether this round of the sweep is done with the serial keys, which come first. */
+  private boolean serialSwept;
 
   /** Keeps the compiler from removing the loads of {@link #prefetch}. */
   @SuppressWarnings("UnusedVariable")
@@ -99,7 +109,21 @@ public final class HashIndex {
       return 0;
     }
     int hash = HashShard.hash(key);
-    return shard(hash).find(key, hash, accepts);
+    long found = shard(hash).find(key, hash, accepts);
+    return found != 0 ? found : serial.find(key, accepts);
+  }
+
+  /** Whether keys are of one column of layout LONG, and greater than all that were ever added. */
+  boolean isAboveAllKeys(ColumnVector[] key, int rows) {
+    if (!longKeys) {
+      return false;
+    }
+    long[] keys = ((LongColumn) key[0]).values();
+    long least = Long.MAX_VALUE;
+    for (int row = 0; row < rows; row++) {
+      least = Math.min(least, keys[row]);
+    }
+    return least > maxKey;
   }
 
   private static int hash(KeyEncoder encoder) {
@@ -131,25 +155,56 @@ public final class HashIndex {
     memoryBytes += shard.memoryBytes() - before;
   }
 
-  /** Adds the rows from position {@code first} on. Writer only. */
-  void addAll(ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds) {
+  /**
+   * Adds the rows from position {@code first} on. Writer only.
+   *
+   * @param loadRows the number of rows in the load that these are part of
+   */
+  void addAll(ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds, long loadRows) {
+    if (longKeys && rowIds.length - first > 1 && !key[0].mayHaveNulls()) {
+      addLongs(key, first, encoder, rowIds, loadRows);
+      return;
+    }
+    prepareFor(loadRows);
+    for (int row = first; row < rowIds.length; row++) {
+      add(key, row, encoder, rowIds[row]);
+    }
+  }
+
+  private void addLongs(
+      ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds, long loadRows) {
+    long[] keys = ((LongColumn) key[0]).values();
+    if (keys[first] > maxKey && serial.add(keys, first, rowIds)) {
+      maxKey = keys[rowIds.length - 1];
+      return;
+    }
+    prepareFor(loadRows);
     for (int from = first; from < rowIds.length; from += PREFETCHED_KEYS) {
       int to = Math.min(rowIds.length, from + PREFETCHED_KEYS);
-      if (longKeys && to - from > 1) {
-        prefetch((LongColumn) key[0], from, to);
-      }
+      prefetch(keys, from, to);
       for (int row = from; row < to; row++) {
-        add(key, row, encoder, rowIds[row]);
+        int hash = HashShard.hash(keys[row]);
+        if (shard(hash).addIfNew(keys[row], hash, rowIds[row])) {
+          maxKey = Math.max(maxKey, keys[row]);
+        } else {
+          add(key, row, encoder, rowIds[row]);
+        }
       }
     }
   }
 
+  private void prepareFor(long loadRows) {
+    if (loadRows >= MIN_RESERVED_KEYS) {
+      reserve(loadRows);
+    }
+  }
+
   /** Loads the slots of some keys in a short loop, where their cache misses overlap. */
-  private void prefetch(LongColumn keys, int from, int to) {
+  private void prefetch(long[] keys, int from, int to) {
     HashShard[] shards = directory;
     long sum = 0;
     for (int row = from; row < to; row++) {
-      int hash = HashShard.hash(keys.get(row));
+      int hash = HashShard.hash(keys[row]);
       sum += shards[place(shards, hash)].homeSlot(hash);
     }
     prefetched = sum;
@@ -190,16 +245,17 @@ public final class HashIndex {
    * Makes room for many rows at once, so that their keys are not copied as it grows. Writer only.
    */
   void reserve(long rows) {
+
     int depth = Math.min(MAX_DEPTH, Long.SIZE - Long.numberOfLeadingZeros(rows / MAX_SHARD_KEYS));
-    int hash = 0;
-    do {
+    for (long next = 0; next < 1L << Integer.SIZE; ) {
+      int hash = (int) next;
       HashShard shard = shard(hash);
       if (shard.depth < depth) {
         split(shard, hash, shard.depth + 1 < depth ? shard.keyCount() : MAX_SHARD_KEYS);
       } else {
-        hash = (int) (hash + (1L << (Integer.SIZE - shard.depth)));
+        next += 1L << (Integer.SIZE - shard.depth);
       }
-    } while (hash != 0 || shard(0).depth < depth);
+    }
   }
 
   /** Replaces a shard with two that each have room for so many keys. */
@@ -254,6 +310,12 @@ public final class HashIndex {
    * @return whether that was the last shard, so that the next call starts over
    */
   boolean sweep(long least) {
+    if (!serialSwept) {
+      serialSwept = serial.sweep(least, dead);
+      if (!serialSwept) {
+        return false;
+      }
+    }
     int hash = sweepHash;
     HashShard shard = shard(hash);
     if (shard.keyCount() > 0 && shard.maxRowId() < least) {
@@ -262,17 +324,19 @@ public final class HashIndex {
       var unused = purge(shard, hash);
     }
     sweepHash = (int) (hash + (1L << (Integer.SIZE - shard.depth)));
+    serialSwept = sweepHash != 0;
     return sweepHash == 0;
   }
 
   /** Makes the next {@link #sweep} begin with the first shard. Writer only. */
   void restartSweep() {
+    serialSwept = false;
     sweepHash = 0;
   }
 
   /** The sum of {@link KeyDigest#of} over the accepted rows. */
   long digest(LongPredicate accepts) {
-    long sum = 0;
+    long sum = serial.digest(accepts);
     int hash = 0;
     do {
       HashShard shard = shard(hash);
@@ -284,6 +348,6 @@ public final class HashIndex {
 
   /** Bytes of the heap. Other threads than the writer may see an older value. */
   public long memoryBytes() {
-    return memoryBytes;
+    return memoryBytes + serial.memoryBytes();
   }
 }

@@ -141,6 +141,19 @@ final class HashShard {
     push(slot, rowId);
   }
 
+  /** Adds a row if its key is new and there is room, and otherwise returns false. */
+  boolean addIfNew(long key, int hash, long rowId) {
+    int slot = slot(key, hash);
+    if (slots[slot + 1] != 0 || isFull()) {
+      return false;
+    }
+    slots[slot] = key;
+    LONGS.setRelease(slots, slot + 1, rowId);
+    keyCount++;
+    maxRowId = Math.max(maxRowId, rowId);
+    return true;
+  }
+
   void add(byte[] key, int from, int to, int hash, long rowId) {
     int slot = slot(key, from, to, hash);
     if (slots[slot + 1] == 0) {

@@ -73,6 +73,12 @@ public final class KeyIndex {
     return files.all().isEmpty() ? 0 : files.find(encoder.clear().appendLong(key), accepts);
   }
 
+  /** Whether some keys are known to be greater than all in the index, as new serial keys are. */
+  public boolean isAboveAllKeys(ColumnVector[] key, int rows) {
+    // The files are read second, as in find.
+    return hash != null && hash.isAboveAllKeys(key, rows) && ordered.files().all().isEmpty();
+  }
+
   /** Calls the consumer once with each row that {@link #find} would consider. */
   public void forEach(ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {
     LongPredicate visit = visitAll(consumer);
@@ -108,7 +114,7 @@ public final class KeyIndex {
   }
 
   /** Prepares the hash table, if there is one, for so many more rows. Writer only. */
-  public void reserve(long rows) {
+  void reserve(long rows) {
     if (hash != null) {
       hash.reserve(rows);
     }
@@ -121,10 +127,15 @@ public final class KeyIndex {
     }
   }
 
-  /** The same for the rows from position {@code first} on. Writer only. */
-  public void addAll(ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds) {
+  /**
+   * The same for the rows from position {@code first} on. Writer only.
+   *
+   * @param loadRows the number of rows in the load that these are part of
+   */
+  public void addAll(
+      ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds, long loadRows) {
     if (hash != null) {
-      hash.addAll(key, first, encoder, rowIds);
+      hash.addAll(key, first, encoder, rowIds, loadRows);
     }
   }
 

@@ -56,7 +56,7 @@ public final class StoredIndex {
       if (spill.isFull(saved == 0 ? store.liveRows() : store.appliedBelow() - saved)) {
         ordered.moveToFiles(store.appliedBelow());
       } else if (index.isHashed()) {
-        index.reserve(saved == 0 ? store.liveRows() : 0);
+
         hash(saved);
       } else {
         ordered.sortNewRows();
@@ -71,9 +71,19 @@ public final class StoredIndex {
     KeyEncoder encoder = new KeyEncoder();
     for (ScanUnit unit : ScanUnit.between(store.contents(), first, store.appliedBelow())) {
       ColumnVector[] key = columns.read(unit.block(), unit.count());
-      for (int row = 0; row < unit.count(); row++) {
-        if (unit.end(row) > 0 && unit.rowId(row) >= first) {
-          index.add(key, row, encoder, unit.rowId(row));
+      long[] rowIds = new long[unit.count()];
+      boolean all = true;
+      for (int row = 0; row < rowIds.length; row++) {
+        rowIds[row] = unit.end(row) > 0 && unit.rowId(row) >= first ? unit.rowId(row) : 0;
+        all &= rowIds[row] != 0;
+      }
+      if (all) {
+        index.addAll(key, 0, encoder, rowIds, first == 0 ? store.liveRows() : 0);
+      } else {
+        for (int row = 0; row < rowIds.length; row++) {
+          if (rowIds[row] != 0) {
+            index.add(key, row, encoder, rowIds[row]);
+          }
         }
       }
       progress.accept(unit.count());

@@ -254,22 +254,17 @@ public final class TableKeys {
     return spill.goesToFiles(newRows, spilled);
   }
 
-  /** Prepares the hash tables for the rows of one commit. Writer only. */
-  void reserve(long rows) {
-    if (rows >= BULK_LOAD_ROWS) {
-      for (StoredIndex index : indexes) {
-        index.index().reserve(rows);
-      }
-    }
-  }
-
-  /** Adds the rows from position {@code first} on to the hash tables. Writer only. */
-  void add(int[] columnIds, ColumnVector[] columns, long[] rowIds, int first) {
+  /**
+   * Adds the rows from position {@code first} on to the hash tables. Writer only.
+   *
+   * @param commitRows the number of rows that their commit adds to the table
+   */
+  void add(int[] columnIds, ColumnVector[] columns, long[] rowIds, int first, long commitRows) {
     for (StoredIndex stored : indexes) {
       KeyIndex index = stored.index();
       if (index.isHashed()) {
         ColumnVector[] key = stored.columns().pick(columnIds, columns, rowIds.length);
-        index.addAll(key, first, encoder, rowIds);
+        index.addAll(key, first, encoder, rowIds, commitRows);
         stored.resized();
       }
     }

@@ -249,13 +249,11 @@ public final class TableStore {
       liveRows -= count;
       recentEnds.add(timestamp, effects.ended());
     }
-    boolean keysInMemory = !keys.goToFiles(effects.insertedCount());
-    if (keysInMemory) {
-      keys.reserve(effects.insertedCount());
-    }
+    long commitRows = effects.insertedCount();
+    boolean keysInMemory = !keys.goToFiles(commitRows);
     List<DeltaChunk> copied = new ArrayList<>(0);
     for (InsertedRows rows : effects.inserted()) {
-      append(timestamp, rows, keysInMemory);
+      append(timestamp, rows, keysInMemory, commitRows);
       if (rows.isStored() && contents.page(rows.rowId(0)) instanceof DeltaPage page) {
         copied.add(page.chunk());
         moveBack(copied);
@@ -299,7 +297,7 @@ public final class TableStore {
     return page != null && page.markEnd(rowId, timestamp, oldestSnapshot);
   }
 
-  private void append(long timestamp, InsertedRows rows, boolean keysInMemory) {
+  private void append(long timestamp, InsertedRows rows, boolean keysInMemory, long commitRows) {
     int first = 0;
     // Replay: what the manifest's segments hold, or have dropped as dead, is not added again.
     while (first < rows.count() && rows.rowId(first) < frozenBelow) {
@@ -320,7 +318,7 @@ public final class TableStore {
         append(timestamp, rows.columnIds(), columns, rowIds, first);
       }
       if (keysInMemory) {
-        keys.add(rows.columnIds(), columns, rowIds, first);
+        keys.add(rows.columnIds(), columns, rowIds, first, commitRows);
       }
     }
     liveRows += rows.count() - first;

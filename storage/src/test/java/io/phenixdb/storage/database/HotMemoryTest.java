@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +71,9 @@ final class HotMemoryTest {
     try (StorageEngine engine = open(path, 4 << 20, Overflow.FREEZE)) {
       Tables.create(engine, TABLE);
       try (Transaction transaction = Tables.begin(engine)) {
-        transaction.insert(TABLE, rows(0, 20_000, 1));
+        // Descending keys need a hash table, which serial ones do not.
+        int[] reversed = IntStream.range(0, 20_000).map(row -> 19_999 - row).toArray();
+        transaction.insert(TABLE, rows(0, 20_000, 1).select(reversed, reversed.length));
         transaction.commit();
       }
     }

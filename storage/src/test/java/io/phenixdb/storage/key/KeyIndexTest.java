@@ -113,6 +113,69 @@ class KeyIndexTest {
     assertTrue(rows.index.memoryBytes() < 4_096, rows.index.memoryBytes() + " bytes");
   }
 
+  @Test
+  void noShardGrowsWithinTheRoomThatWasReserved() {
+    ListedRows rows = new ListedRows(false, true, null);
+    rows.index.reserve(70_000);
+    long reserved = rows.index.memoryBytes();
+    rows.addAll(LongStream.range(0, 70_000).map(value -> 3 * value).toArray());
+    assertEquals(reserved, rows.index.memoryBytes());
+    assertEquals(List.of(70_000L), rows.found(3 * 69_999));
+  }
+
+  @Test
+  void serialKeysTakeNoMemoryAndLeaveWhenTheyAreDead() {
+    ListedRows rows = new ListedRows(false, true, null);
+    long empty = rows.index.memoryBytes();
+    rows.addAll(LongStream.range(0, 40_000).toArray());
+    rows.addAll(LongStream.range(40_000, 41_000).toArray());
+    rows.addAll(LongStream.range(50_000, 51_000).toArray());
+    assertTrue(rows.index.memoryBytes() < empty + 100);
+    LongStream.rangeClosed(1, 42_000).forEach(rows.dead::add);
+    assertFalse(rows.index.sweep(), "one step looks at a limited number of rows");
+    while (!rows.index.sweep()) {
+      assertEquals(List.of(), rows.found(0));
+    }
+    assertEquals(empty, rows.index.memoryBytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-20_000, Long.MIN_VALUE, Long.MAX_VALUE - 5_000})
+  void loadsOfSerialAndOtherKeysAreFoundAsInAModel(long start) {
+    Random random = new Random(start);
+    ListedRows rows = new ListedRows(false, true, new ScratchFiles(folder));
+    TreeMap<Long, List<Long>> model = new TreeMap<>();
+    long next = start;
+    for (int step = 1; step <= 60; step++) {
+      long[] keys = new long[1 + random.nextInt(700)];
+      long first = random.nextInt(4) == 0 ? next - random.nextInt(900) : next + random.nextInt(2);
+      Arrays.setAll(keys, i -> first + i);
+      if (random.nextInt(4) == 0) {
+        keys[random.nextInt(keys.length)]--;
+      }
+      next = first + keys.length;
+      for (int i = 0; i < keys.length; i++) {
+        model.computeIfAbsent(keys[i], unused -> new ArrayList<>()).add(rows.below() + i);
+      }
+      rows.addAll(keys);
+      long dying = 1 + random.nextLong(rows.below() - 1);
+      LongStream.range(dying, Math.min(rows.below(), dying + 200)).forEach(rows.dead::add);
+      if (step % 25 == 0) {
+        rows.index.ordered().moveToFiles(rows.below() - 100);
+      }
+      boolean unused = rows.index.sweep();
+    }
+    LongPredicate alive = rowId -> !rows.isDead(rowId);
+    model.forEach((key, rowIds) -> {
+      List<Long> expected = rowIds.stream().filter(alive::test).toList();
+      assertEquals(expected, rows.found(key).stream().filter(alive::test).toList());
+      assertEquals(
+          expected.isEmpty() ? 0 : expected.getLast(),
+          rows.index.find(key, new KeyEncoder(), alive));
+    });
+    assertEquals(List.of(), rows.found(start + 1_000_000));
+  }
+
   /** A search looks into each run, unless keys ascend: there must never be many of them. */
   @ParameterizedTest
   @CsvSource({"1,4", "100,4", "9000,4", "-1,16", "-100,16", "-9000,16"})

@@ -2,14 +2,17 @@ package io.phenixdb.storage.key;
 
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows with one key column, for tests of indexes. Row ids count from 1. */
@@ -41,6 +44,14 @@ final class ListedRows implements IndexedRows {
 
   KeyEncoder encoded(@Nullable Long value) {
     return new KeyEncoder().append(type, key(value)[0], 0);
+  }
+
+  /** Adds rows with integer keys at once, as a commit does. */
+  void addAll(long[] keys) {
+    long[] rowIds = LongStream.range(below(), below() + keys.length).toArray();
+    ColumnVector[] key = {new LongColumn(type, keys, null, keys.length)};
+    index.addAll(key, 0, new KeyEncoder(), rowIds, keys.length);
+    Arrays.stream(keys).forEach(values::add);
   }
 
   long add(@Nullable Long value) {
