@@ -134,13 +134,20 @@ final class AccessPathModel {
   private void insert(int count) throws SQLException {
     String values =
         ModelColumn.ALL.stream().map(ModelColumn::name).collect(Collectors.joining(", "));
-    // The ids are a permutation of the next numbers.
+    // The ids are the next numbers, in order or permuted.
     change(
         """
-        INSERT INTO $t SELECT %d + CAST(i AS BIGINT) * 1000003 %% %d, %s
-        FROM generate_series(1, %d) g(i) JOIN pool ON pool.id = (i + %d) %% %d\
+        INSERT INTO $t SELECT %d + CAST(i - 1 AS BIGINT) * %d %% %d, %s
+        FROM generate_series(1, %d) g(i) JOIN pool ON pool.id = (i + %d) %% %d ORDER BY i\
         """
-            .formatted(nextId, count, values, count, random.nextInt(POOL_ROWS), POOL_ROWS));
+            .formatted(
+                nextId,
+                random.nextBoolean() ? 1 : 1_000_003,
+                count,
+                values,
+                count,
+                random.nextInt(POOL_ROWS),
+                POOL_ROWS));
     nextId += count;
   }
 
