@@ -22,10 +22,12 @@ import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +77,7 @@ final class LookupJoin {
   private @Nullable PhysicalPlan lower() {
     double table = path.optTable().getRowCount();
     double input = rows(join.getLeft());
-    if (keys.left().isEmpty() || keys.nullSafe().contains(true) || input * KEY_ADVANTAGE > table) {
+    if (keys.left().isEmpty() || input * KEY_ADVANTAGE > table) {
       return null;
     }
     List<KeyDefinition> unique = path.table().keys();
@@ -152,7 +154,8 @@ final class LookupJoin {
     DataType type = path.table().columns().get(column).type();
     for (int i = 0; i < keys.right().size(); i++) {
       if (keys.right().get(i) instanceof RexInputRef reference
-          && path.columns().get(reference.getIndex()) == column) {
+          && path.columns().get(reference.getIndex()) == column
+          && !matchesNulls(i, column)) {
         Expression value = lowering.expression(keys.left().get(i));
         if (isLookedUpAsItIs(value.type(), type)) {
           values.expressions().add(value);
@@ -162,6 +165,18 @@ final class LookupJoin {
       }
     }
     return false;
+  }
+
+  /** Whether an equality can match two NULLs, which a lookup does not find. */
+  private boolean matchesNulls(int equality, int column) {
+    return keys.nullSafe().get(equality)
+        && keys.left().get(equality).getType().isNullable()
+        && keys.right().get(equality).getType().isNullable()
+        && path.conjuncts().stream()
+            .noneMatch(conjunct ->
+                conjunct.isA(SqlKind.IS_NOT_NULL)
+                    && ((RexCall) conjunct).getOperands().getFirst() instanceof RexInputRef tested
+                    && AccessPath.column(path.table(), tested.getIndex()) == column);
   }
 
   /** Takes a value that the filter of the table gives a column. The filter is still applied. */

@@ -18,7 +18,9 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Such aggregates come from correlated subqueries: without this, all groups would be computed
- * for a few outer rows.
+ * for a few outer rows. The partitions of a window are treated like groups, because a correlated
+ * LIMIT becomes a window.
  */
 final class WantedGroups extends RelHomogeneousShuttle {
   /** How many times more groups there must be than rows that want them. */
@@ -98,7 +101,9 @@ final class WantedGroups extends RelHomogeneousShuttle {
             inner.add(new Equality(equality.call(), reference.getIndex(), equality.wanting()));
           }
         }
-        yield project.containsOver() ? project : withInput(project, wanting, inner);
+        yield project.containsOver()
+            ? reducedPartitions(project, wanting, inner)
+            : withInput(project, wanting, inner);
       }
       case Filter filter -> withInput(filter, wanting, equalities);
       case Aggregate aggregate -> reduced(aggregate, wanting, equalities);
@@ -112,31 +117,60 @@ final class WantedGroups extends RelHomogeneousShuttle {
   }
 
   private static RelNode reduced(Aggregate aggregate, RelNode wanting, List<Equality> equalities) {
+    if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
+      return aggregate;
+    }
     List<Equality> keys =
-        equalities.stream().filter(each -> each.wanted() < aggregate.getGroupCount()).toList();
-    if (keys.isEmpty() || aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
-      return aggregate;
+        equalities.stream()
+            .filter(each -> each.wanted() < aggregate.getGroupCount())
+            .map(each ->
+                new Equality(
+                    each.call(), aggregate.getGroupSet().nth(each.wanted()), each.wanting()))
+            .toList();
+    return withSemiJoin(aggregate, wanting, keys);
+  }
+
+  /** Keeps the partitions that are wanted. The equalities name fields of the project's input. */
+  private static RelNode reducedPartitions(
+      Project project, RelNode wanting, List<Equality> equalities) {
+    List<Equality> keys = new ArrayList<>(equalities);
+    new RexVisitorImpl<Boolean>(true) {
+      @Override
+      public Boolean visitOver(RexOver over) {
+        return keys.removeIf(key ->
+            !over.getWindow()
+                .partitionKeys
+                .contains(RexInputRef.of(key.wanted(), project.getInput().getRowType())));
+      }
+    }.visitEach(project.getProjects());
+    return withSemiJoin(project, wanting, keys);
+  }
+
+  /**
+   * An operator that reads only the rows with wanted keys, if that pays.
+   *
+   * @param keys name fields of the operator's input
+   */
+  private static RelNode withSemiJoin(RelNode rel, RelNode wanting, List<Equality> keys) {
+    RelNode input = rel.getInput(0);
+    RelMetadataQuery estimates = rel.getCluster().getMetadataQuery();
+    if (keys.isEmpty() || estimates.getRowCount(input) < WORTH_ROWS) {
+      return rel;
     }
-    RelNode input = aggregate.getInput();
-    RelMetadataQuery estimates = aggregate.getCluster().getMetadataQuery();
-    double most = estimates.getRowCount(aggregate) / FEWER;
-    if (estimates.getRowCount(input) < WORTH_ROWS) {
-      return aggregate;
-    }
+    double most = estimates.getRowCount(rel) / FEWER;
     Source source = Source.of(wanting, keys.stream().map(Equality::wanting).toList(), most);
     if (source == null) {
-      return aggregate;
+      return rel;
     }
-    RexBuilder builder = aggregate.getCluster().getRexBuilder();
+    RexBuilder builder = rel.getCluster().getRexBuilder();
     int width = input.getRowType().getFieldCount();
     List<RexNode> conditions = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      int group = aggregate.getGroupSet().nth(keys.get(i).wanted());
       int field = source.fields().get(i);
       conditions.add(
           builder.makeCall(
               keys.get(i).call().getOperator(),
-              builder.makeInputRef(input, group),
+              builder.makeInputRef(input, keys.get(i).wanted()),
               builder.makeInputRef(
                   source.rel().getRowType().getFieldList().get(field).getType(), width + field)));
     }
@@ -148,7 +182,7 @@ final class WantedGroups extends RelHomogeneousShuttle {
             RexUtil.composeConjunction(builder, conditions),
             Set.of(),
             JoinRelType.SEMI);
-    return aggregate.copy(aggregate.getTraitSet(), List.of(semiJoin));
+    return rel.copy(rel.getTraitSet(), List.of(semiJoin));
   }
 
   /** Rows that have all wanted keys in some fields, perhaps others too. */
