@@ -4,23 +4,34 @@ import com.google.re2j.Pattern;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A compiled regular expression. RE2/J matches it in time linear in the text and, as POSIX asks,
  * prefers the longest match unless a quantifier is non-greedy. A pattern with back references or
- * lookaround needs the backtracking matcher of {@code java.util.regex}, whose work is bounded.
- * Thread-safe.
+ * lookaround needs the backtracking matcher of {@code java.util.regex}, whose work is bounded. A
+ * pattern that searches many texts is also compiled for the {@link BoundedBacktracker}, which is
+ * several times quicker on short ASCII texts. Thread-safe.
  */
 public final class Regex {
   private static final int MAX_PATTERN_LENGTH = 100_000;
 
-  private final Function<CharSequence, RegexSearch.Engine> engines;
-  private final boolean backtracks;
+  /** Compiling for ASCII texts costs about as much as so many searches. */
+  static final int SEARCHES_BEFORE_COMPILING = 16;
 
-  private Regex(Function<CharSequence, RegexSearch.Engine> engines, boolean backtracks) {
+  private final Function<CharSequence, RegexSearch.Engine> engines;
+
+  /** The pattern in RE2/J; null if it needs the backtracking matcher. */
+  private final @Nullable Pattern linear;
+
+  private final AtomicInteger searches = new AtomicInteger();
+  private volatile @Nullable AsciiProgram program;
+
+  private Regex(Function<CharSequence, RegexSearch.Engine> engines, @Nullable Pattern linear) {
     this.engines = engines;
-    this.backtracks = backtracks;
+    this.linear = linear;
   }
 
   /** Compiles a pattern with PostgreSQL's flag letters. */
@@ -63,10 +74,10 @@ public final class Regex {
     return new Regex(
         text -> {
           com.google.re2j.Matcher matcher = compiled.matcher(text);
-          return new RegexSearch.Engine(
+          return new RegexSearch.LibraryEngine(
               matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
-        false);
+        compiled);
   }
 
   private static Regex backtracking(RegexTranslator.Translation translation) {
@@ -82,10 +93,10 @@ public final class Regex {
     return new Regex(
         text -> {
           java.util.regex.Matcher matcher = compiled.matcher(text).useTransparentBounds(true);
-          return new RegexSearch.Engine(
+          return new RegexSearch.LibraryEngine(
               matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
-        true);
+        null);
   }
 
   /**
@@ -94,7 +105,16 @@ public final class Regex {
    * @param cancellation throws when the statement is cancelled
    */
   public RegexSearch search(String text, Runnable cancellation) {
-    Runnable check = backtracks ? new StepBudget(text.length(), cancellation) : cancellation;
+    AsciiProgram quick = program;
+    if (quick != null && BoundedBacktracker.takes(text)) {
+      return new RegexSearch(text, new BoundedBacktracker(quick, text));
+    }
+    if (linear != null
+        && quick == null
+        && searches.incrementAndGet() == SEARCHES_BEFORE_COMPILING) {
+      program = AsciiCompiler.compile(linear);
+    }
+    Runnable check = linear == null ? new StepBudget(text.length(), cancellation) : cancellation;
     return new RegexSearch(text, engines.apply(new WatchedText(text, check)));
   }
 

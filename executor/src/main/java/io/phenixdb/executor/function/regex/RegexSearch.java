@@ -11,8 +11,37 @@ import org.jspecify.annotations.Nullable;
  * from 0. Confined to one thread.
  */
 public final class RegexSearch {
-  /** What the matchers of both libraries can do. */
-  record Engine(IntPredicate find, IntUnaryOperator start, IntUnaryOperator end, int groupCount) {}
+  /** A matcher over one text. */
+  interface Engine {
+    /** Finds the first match that starts at or after an offset. */
+    boolean find(int from);
+
+    int start(int group);
+
+    int end(int group);
+
+    int groupCount();
+  }
+
+  /** The matcher of one of the two libraries, which share no interface. */
+  record LibraryEngine(
+      IntPredicate finder, IntUnaryOperator starts, IntUnaryOperator ends, int groupCount)
+      implements Engine {
+    @Override
+    public boolean find(int from) {
+      return finder.test(from);
+    }
+
+    @Override
+    public int start(int group) {
+      return starts.applyAsInt(group);
+    }
+
+    @Override
+    public int end(int group) {
+      return ends.applyAsInt(group);
+    }
+  }
 
   private final String text;
   private final Engine engine;
@@ -26,7 +55,7 @@ public final class RegexSearch {
   /** Moves to the next match; false if there is none. */
   boolean next() {
     try {
-      if (from > text.length() || !engine.find().test(from)) {
+      if (from > text.length() || !engine.find(from)) {
         return false;
       }
     } catch (StackOverflowError e) { // java.util.regex recurses for each repetition of a group
@@ -63,12 +92,12 @@ public final class RegexSearch {
 
   /** Where a group starts; -1 if it does not exist or took no part in the match. */
   int start(int group) {
-    return group > groupCount() ? -1 : engine.start().applyAsInt(group);
+    return group > groupCount() ? -1 : engine.start(group);
   }
 
   /** Where a group ends, or -1. */
   int end(int group) {
-    return group > groupCount() ? -1 : engine.end().applyAsInt(group);
+    return group > groupCount() ? -1 : engine.end(group);
   }
 
   @Nullable String group(int group) {

@@ -4,7 +4,11 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.ColumnBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +22,15 @@ public final class RegexpFunctions {
   private final LastValue<Source, Regex> patterns =
       new LastValue<>(source -> Regex.compile(source.pattern(), source.flags()));
 
+  /** The text arguments by their positions; a constant one is decoded once. */
+  private final List<IntFunction<String>> texts = new ArrayList<>();
+
   /** The functions over the arguments of a batch. */
   public RegexpFunctions(Arguments args) {
     this.args = args;
+    for (int i = 0; i < args.count(); i++) {
+      texts.add(args.meaning(i, Function.identity()));
+    }
   }
 
   /** Further argument: flags. The blanks that pad a CHAR belong to the text. */
@@ -79,8 +89,8 @@ public final class RegexpFunctions {
     int first = flags.contains("g") ? 0 : 1;
     int occurrence = placed ? number(4, row, first, "occurrence", 0) : first;
     RegexSearch search = search(row, flags);
-    String replacement = args.string(2, row);
-    StringBuilder text = new StringBuilder();
+    String replacement = texts.get(2).apply(row);
+    StringBuilder text = new StringBuilder(search.text().length());
     int copied = 0;
     boolean found = search.find(start, Math.max(1, occurrence));
     while (found) {
@@ -159,12 +169,12 @@ public final class RegexpFunctions {
 
   private RegexSearch search(String text, int row, String flags) {
     return patterns
-        .of(new Source(args.string(1, row), flags))
+        .of(new Source(texts.get(1).apply(row), flags))
         .search(text, args.context()::checkCancelled);
   }
 
   private String flags(int argument, int row) {
-    return args.count() > argument ? args.string(argument, row) : "";
+    return args.count() > argument ? texts.get(argument).apply(row) : "";
   }
 
   private int number(int argument, int row, int otherwise, String name, int min) {
