@@ -1,10 +1,8 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,36 +27,33 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
-    Merge merge = new Merge(type, size);
+    MergedColumn merged = new MergedColumn(type, size);
     int[] open = identity(size);
     int openCount = size;
     for (int branch = 0; branch < conditions.size() && openCount > 0; branch++) {
-      Batch rows = openCount == size ? input : input.select(open.clone(), openCount);
-      ColumnVector condition = conditions.get(branch).evaluate(rows, context);
-      int[] taken = new int[openCount];
-      int takenCount = Selection.positions(condition, taken);
-      if (takenCount == 0) {
-        continue;
+      Batch rows = openCount == size ? input : input.select(open, openCount);
+      int[] taken = new int[openCount + 1];
+      int takenCount = Selection.positions(conditions.get(branch), rows, taken, context);
+      for (int i = 0; openCount < size && i < takenCount; i++) {
+        taken[i] = open[taken[i]];
       }
-      int[] chosen = new int[takenCount];
-      int[] rest = new int[openCount - takenCount];
-      int next = 0;
-      int restCount = 0;
-      for (int i = 0; i < openCount; i++) {
-        if (next < takenCount && taken[next] == i) {
-          chosen[next++] = open[i];
-        } else {
-          rest[restCount++] = open[i];
-        }
-      }
-      merge.add(results.get(branch), input, chosen, takenCount, context);
-      open = rest;
-      openCount = restCount;
+      merged.add(results.get(branch), input, taken, takenCount, context);
+      taken[takenCount] = size;
+      open = without(open, openCount, taken);
+      openCount -= takenCount;
     }
-    if (openCount > 0) {
-      merge.add(results.getLast(), input, open, openCount, context);
+    merged.add(results.getLast(), input, open, openCount, context);
+    return merged.result();
+  }
+
+  /** Ascending positions without some of them, which end with a larger number. */
+  private static int[] without(int[] positions, int count, int[] removed) {
+    int[] rest = new int[count];
+    for (int i = 0, next = 0; i < count; i++) {
+      rest[i - next] = positions[i];
+      next += removed[next] - positions[i] - 1 >>> 31; // no branch, which could not be foreseen
     }
-    return merge.result();
+    return rest;
   }
 
   private static int[] identity(int size) {
@@ -67,52 +62,5 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
       positions[i] = i;
     }
     return positions;
-  }
-
-  /** Puts together a column whose rows come from several evaluators. */
-  static final class Merge {
-    private final DataType type;
-    private final int size;
-    private final int[] places;
-    private final java.util.ArrayList<Batch> parts = new java.util.ArrayList<>();
-    private int total;
-
-    Merge(DataType type, int size) {
-      this.type = type;
-      this.size = size;
-      this.places = new int[size];
-      Arrays.fill(places, -1);
-    }
-
-    /** Evaluates over some rows and remembers where each value belongs. */
-    void add(Evaluator evaluator, Batch input, int[] rows, int count, EvaluationContext context) {
-      Batch selected = count == size ? input : input.select(rows.clone(), count);
-      add(evaluator.evaluate(selected, context), rows, count);
-    }
-
-    /** Takes values for some rows. */
-    void add(ColumnVector column, int[] rows, int count) {
-      ColumnVector typed =
-          column.type().layout() == type.layout()
-              ? Columns.retype(column, type)
-              : Columns.nulls(type, count); // only an untyped NULL has another layout
-      for (int i = 0; i < count; i++) {
-        places[rows[i]] = total + i;
-      }
-      parts.add(Batch.of(count, typed));
-      total += count;
-    }
-
-    ColumnVector result() {
-      if (parts.isEmpty()) {
-        return Columns.nulls(type, size);
-      }
-      ColumnVector all = Columns.concat(parts, List.of(type)).column(0);
-      boolean inOrder = total == size;
-      for (int i = 0; i < size && inOrder; i++) {
-        inOrder = places[i] == i;
-      }
-      return inOrder ? all : all.gather(places, size);
-    }
   }
 }

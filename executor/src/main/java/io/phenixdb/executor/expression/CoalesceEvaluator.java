@@ -19,7 +19,7 @@ public record CoalesceEvaluator(List<Evaluator> operands, DataType type) impleme
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
-    CaseEvaluator.Merge merge = new CaseEvaluator.Merge(type, size);
+    MergedColumn merge = new MergedColumn(type, size);
     int[] open = new int[size];
     for (int i = 0; i < size; i++) {
       open[i] = i;

@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
+import java.util.Objects;
 
 /** Rows of a batch for which a condition is true. */
 public final class Selection {
@@ -53,9 +54,10 @@ public final class Selection {
       }
       return count;
     }
+    long[] nulls = Objects.requireNonNull(condition.nulls());
     for (int i = 0; i < size; i++) {
       positions[count] = i;
-      count += values[i] != 0 && !condition.isNull(i) ? 1 : 0;
+      count += (int) (values[i] & ~(nulls[i >> 6] >>> i) & 1);
     }
     return count;
   }

@@ -138,8 +138,13 @@ public final class Decimals {
 
   /** Writes the 16-byte form of an unscaled value. */
   public static void writeWide(long unscaled, byte[] out) {
-    HALVES.set(out, 0, unscaled >> 63);
-    HALVES.set(out, Long.BYTES, unscaled);
+    writeWide(unscaled >> 63, unscaled, out);
+  }
+
+  /** The same of a value given by its halves. */
+  public static void writeWide(long high, long low, byte[] out) {
+    HALVES.set(out, 0, high);
+    HALVES.set(out, Long.BYTES, low);
   }
 
   /** The 16-byte form of an unscaled value of at most 38 digits. */

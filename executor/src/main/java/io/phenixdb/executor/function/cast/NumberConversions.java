@@ -99,6 +99,33 @@ final class NumberConversions {
         Decimals.append(out, exact);
       };
     }
-    return (row, out) -> Decimals.append(out, Decimals.get(column, row));
+    Conversion exact = (row, out) -> Decimals.append(out, Decimals.get(column, row));
+    int shift = to.scale() - Decimals.scale(column.type());
+    boolean anyLongFits =
+        shift >= 0
+            && shift <= DataType.MAX_LONG_DECIMAL_PRECISION
+            && to.precision() - shift > DataType.MAX_LONG_DECIMAL_PRECISION;
+    return anyLongFits && column.type().extension() == null
+        ? widened(column, Decimals.power(shift), exact)
+        : exact;
+  }
+
+  /** Scales the values that fit a long into wide decimals; the others go the exact way. */
+  private static Conversion widened(ColumnVector column, long factor, Conversion exact) {
+    byte[] result = new byte[Decimals.WIDE_BYTES];
+    return (row, out) -> {
+      long value;
+      if (column instanceof BytesColumn wide) {
+        value = Decimals.low(wide.bytes(), wide.start(row));
+        if (Decimals.high(wide.bytes(), wide.start(row)) != value >> 63) {
+          exact.convert(row, out);
+          return;
+        }
+      } else {
+        value = ((LongColumn) column).get(row);
+      }
+      Decimals.writeWide(Math.multiplyHigh(value, factor), value * factor, result);
+      out.appendBytes(result, 0, result.length);
+    };
   }
 }

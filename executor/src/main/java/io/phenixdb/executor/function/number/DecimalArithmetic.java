@@ -60,15 +60,16 @@ public final class DecimalArithmetic implements Evaluator {
         switch (operation) {
           case ADD, SUBTRACT, MODULO -> scale >= leftScale && scale >= rightScale;
           case MULTIPLY -> scale == leftScale + rightScale;
-          case DIVIDE -> false;
+          case DIVIDE -> scale + rightScale >= leftScale && type.layout() == Layout.BYTES;
         };
     this.longs =
         fits
             && left.type().layout() == Layout.LONG
             && right.type().layout() == Layout.LONG
             && type.layout() == Layout.LONG;
-    boolean additive = operation != ArithmeticOperation.MULTIPLY;
-    this.leftShift = additive ? scale - leftScale : 0;
+    boolean divides = operation == ArithmeticOperation.DIVIDE;
+    boolean additive = operation != ArithmeticOperation.MULTIPLY && !divides;
+    this.leftShift = additive ? scale - leftScale : divides ? scale + rightScale - leftScale : 0;
     this.rightShift = additive ? scale - rightScale : 0;
     this.wide =
         fits && WideDecimalLoop.takes(operation) && type.layout() == Layout.BYTES
@@ -86,6 +87,7 @@ public final class DecimalArithmetic implements Evaluator {
   public static Evaluator narrowed(Evaluator evaluator) {
     return evaluator instanceof DecimalArithmetic sum
             && sum.wide != null
+            && sum.operation != ArithmeticOperation.DIVIDE
             && sum.type.scale() <= DataType.MAX_LONG_DECIMAL_PRECISION
         ? new DecimalArithmetic(
             sum.operation, narrowed(sum.left), narrowed(sum.right), sum.type, true)

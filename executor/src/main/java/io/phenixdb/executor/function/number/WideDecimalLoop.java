@@ -13,9 +13,9 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums, differences and products of decimals in 128-bit integers: operands are scaled longs or
- * 16-byte values, results are 16-byte values. Rows whose operands or result need more than that go
- * the exact way. Immutable.
+ * Sums, differences, products and quotients of decimals in 128-bit integers: operands are scaled
+ * longs or 16-byte values, results are 16-byte values. Rows whose operands or result need more than
+ * that go the exact way. Immutable.
  */
 final class WideDecimalLoop {
   private static final VarHandle LONGS =
@@ -30,6 +30,7 @@ final class WideDecimalLoop {
 
   private final ArithmeticOperation operation;
   private final DataType type;
+  private final int leftShift;
   private final long leftFactor;
   private final long rightFactor;
   private final long limitHigh;
@@ -38,12 +39,14 @@ final class WideDecimalLoop {
   /**
    * A loop.
    *
-   * @param leftShift decimal digits by which left operands are moved before they are added
+   * @param leftShift decimal digits by which left operands are moved before they are added or
+   *     divided
    * @param rightShift likewise of right operands
    */
   WideDecimalLoop(ArithmeticOperation operation, DataType type, int leftShift, int rightShift) {
     this.operation = operation;
     this.type = type;
+    this.leftShift = leftShift;
     this.leftFactor = Decimals.power(leftShift);
     this.rightFactor = Decimals.power(rightShift);
     byte[] limit = Decimals.wide(BigInteger.TEN.pow(type.precision()));
@@ -54,8 +57,8 @@ final class WideDecimalLoop {
   /** Whether the loop can do an operation at all. */
   static boolean takes(ArithmeticOperation operation) {
     return switch (operation) {
-      case ADD, SUBTRACT, MULTIPLY -> true;
-      case DIVIDE, MODULO -> false;
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> true;
+      case MODULO -> false;
     };
   }
 
@@ -73,9 +76,15 @@ final class WideDecimalLoop {
         continue;
       }
       boolean done =
-          operation == ArithmeticOperation.MULTIPLY
-              ? multiply(leftHigh[i], leftLow[i], rightHigh[i], rightLow[i], out, offsets[i])
-              : add(leftHigh[i], leftLow[i], rightHigh[i], rightLow[i], out, offsets[i]);
+          switch (operation) {
+            case MULTIPLY ->
+                multiply(leftHigh[i], leftLow[i], rightHigh[i], rightLow[i], out, offsets[i]);
+            case DIVIDE ->
+                leftHigh[i] == leftLow[i] >> 63
+                    && rightHigh[i] == rightLow[i] >> 63
+                    && divide(leftLow[i], rightLow[i], out, offsets[i]);
+            default -> add(leftHigh[i], leftLow[i], rightHigh[i], rightLow[i], out, offsets[i]);
+          };
       if (!done) {
         System.arraycopy(exact.compute(i), 0, out, offsets[i], Decimals.WIDE_BYTES);
       }
@@ -108,6 +117,30 @@ final class WideDecimalLoop {
   private boolean multiply(long ah, long al, long bh, long bl, byte[] out, int at) {
     boolean bothLong = ah == al >> 63 && bh == bl >> 63;
     return bothLong && store(Math.multiplyHigh(al, bl), al * bl, out, at);
+  }
+
+  /** Long division, with as many digits in a step as the remainder has room for; rounds half up. */
+  private boolean divide(long a, long b, byte[] out, int at) {
+    long divisor = Math.abs(b);
+    // Three digits take at most ten bits.
+    int stepDigits = (Long.numberOfLeadingZeros(divisor) - 1) * 3 / 10;
+    if (b == 0 || a == Long.MIN_VALUE || stepDigits <= 0) {
+      return false;
+    }
+    long whole = Math.abs(a) / divisor;
+    long remainder = Math.abs(a) - whole * divisor;
+    long fraction = 0;
+    for (int digits = leftShift; digits > 0; digits -= stepDigits) {
+      long factor = Decimals.power(Math.min(digits, stepDigits));
+      long next = remainder * factor / divisor;
+      remainder = remainder * factor - next * divisor;
+      fraction = fraction * factor + next;
+    }
+    fraction += remainder >= divisor - remainder ? 1 : 0;
+    long low = whole * leftFactor + fraction;
+    long high =
+        Math.multiplyHigh(whole, leftFactor) + (Long.compareUnsigned(low, fraction) < 0 ? 1 : 0);
+    return (a ^ b) < 0 ? store(low == 0 ? -high : ~high, -low, out, at) : store(high, low, out, at);
   }
 
   private boolean add(long ah, long al, long bh, long bl, byte[] out, int at) {

@@ -79,8 +79,7 @@ public final class TextFunctions {
                 out.appendString(Character.toString((int) codePoint));
               };
       case OVERLAY -> args -> (row, out) -> out.appendString(TextPartFunctions.overlay(args, row));
-      case SPLIT_PART ->
-          args -> (row, out) -> out.appendString(TextPartFunctions.splitPart(args, row));
+      case SPLIT_PART -> args -> (row, out) -> TextPartFunctions.splitPart(args, row, out);
       case STARTS_WITH -> args -> (row, out) -> out.appendLong(edge(args, row, true) ? 1 : 0);
       case ENDS_WITH -> args -> (row, out) -> out.appendLong(edge(args, row, false) ? 1 : 0);
       case LEVENSHTEIN ->

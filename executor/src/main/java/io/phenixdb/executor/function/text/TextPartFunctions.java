@@ -6,13 +6,15 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.BitSet;
+import java.util.function.IntFunction;
 
 /** Functions that cut, pad, trim and repeat text. */
 final class TextPartFunctions {
   /** Longest text that REPEAT and the pads may make. */
   private static final int MAX_LENGTH = 64 * 1024 * 1024;
+
+  private static final BitSet BLANK = codePoints(" ");
 
   private TextPartFunctions() {}
 
@@ -23,7 +25,8 @@ final class TextPartFunctions {
     int end = args.end(0, row);
     long skip = Math.max(0, from);
     long take = Math.max(0, to - skip);
-    boolean single = !args.type(0).isCharacter() || Utf8.ascii(bytes, start, end);
+    int needed = (int) Math.min(end - start, Math.max(0, to));
+    boolean single = !args.type(0).isCharacter() || Utf8.ascii(bytes, start, start + needed);
     int first;
     int last;
     if (single) {
@@ -68,20 +71,27 @@ final class TextPartFunctions {
   }
 
   static RowFunction trim(Arguments args, boolean leading, boolean trailing) {
+    IntFunction<BitSet> characters =
+        args.count() > 1 ? args.meaning(1, TextPartFunctions::codePoints) : row -> BLANK;
     return (row, out) -> {
       String text = args.string(0, row);
-      String characters = args.count() > 1 ? args.string(1, row) : " ";
-      Set<Integer> removed = characters.codePoints().boxed().collect(Collectors.toSet());
+      BitSet removed = characters.apply(row);
       int start = 0;
       int end = text.length();
-      while (leading && start < end && removed.contains(text.codePointAt(start))) {
+      while (leading && start < end && removed.get(text.codePointAt(start))) {
         start += Character.charCount(text.codePointAt(start));
       }
-      while (trailing && start < end && removed.contains(text.codePointBefore(end))) {
+      while (trailing && start < end && removed.get(text.codePointBefore(end))) {
         end -= Character.charCount(text.codePointBefore(end));
       }
       out.appendString(text.substring(start, end));
     };
+  }
+
+  private static BitSet codePoints(String text) {
+    BitSet set = new BitSet();
+    text.codePoints().forEach(set::set);
+    return set;
   }
 
   private static void checkLength(long length, String function) {
@@ -141,18 +151,37 @@ final class TextPartFunctions {
         + text.substring(text.offsetByCodePoints(0, to));
   }
 
-  static String splitPart(Arguments args, int row) {
-    String text = args.string(0, row);
-    String delimiter = args.string(1, row);
+  /** Works on bytes: in UTF-8, a text occurs in another only at the start of a character. */
+  static void splitPart(Arguments args, int row, ColumnBuilder out) {
     long field = args.longAt(2, row);
     if (field == 0) {
       throw Errors.invalidArgument("the field of SPLIT_PART is 0; the first is 1, the last -1");
     }
-    if (delimiter.isEmpty()) {
-      return field == 1 || field == -1 ? text : "";
+    byte[] text = args.bytes(0);
+    int start = args.start(0, row);
+    int end = args.end(0, row);
+    byte[] delimiter = args.bytes(1);
+    int first = args.start(1, row);
+    int length = args.end(1, row) - first;
+    long skipped = field > 0 ? field - 1 : field + 1;
+    for (int at = start;
+        field < 0
+            && length > 0
+            && (at = Utf8.indexOf(text, at, end, delimiter, first, length)) >= 0;
+        at += length) {
+      skipped++;
     }
-    String[] parts = text.split(java.util.regex.Pattern.quote(delimiter), -1);
-    long index = field > 0 ? field - 1 : parts.length + field;
-    return index >= 0 && index < parts.length ? parts[(int) index] : "";
+    while (skipped >= 0) {
+      int found = length == 0 ? -1 : Utf8.indexOf(text, start, end, delimiter, first, length);
+      if (skipped-- == 0) {
+        out.appendBytes(text, start, (found < 0 ? end : found) - start);
+        return;
+      }
+      if (found < 0) {
+        break;
+      }
+      start = found + length;
+    }
+    out.appendBytes(text, 0, 0);
   }
 }

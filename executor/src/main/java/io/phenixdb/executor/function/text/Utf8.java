@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.text;
 
+import java.util.Arrays;
+
 /** Code points in UTF-8 bytes: counting and finding them without making strings. */
 final class Utf8 {
   private Utf8() {}
@@ -45,8 +47,8 @@ final class Utf8 {
     byte first = needle[needleStart];
     for (int i = start; i <= end - length; i++) {
       if (text[i] == first
-          && java.util.Arrays.equals(
-              text, i, i + length, needle, needleStart, needleStart + length)) {
+          && (length == 1
+              || Arrays.equals(text, i, i + length, needle, needleStart, needleStart + length))) {
         return i;
       }
     }
