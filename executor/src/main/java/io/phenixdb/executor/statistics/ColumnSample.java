@@ -123,6 +123,10 @@ final class ColumnSample {
             ? population
             : count * counted.size() / (count - once + once * count / drawnFrom);
     distinct *= population / drawnFrom;
+    if (values.getFirst().value() instanceof Long least
+        && values.getLast().value() instanceof Long most) {
+      distinct = Math.min(distinct, (double) most - least + 1); // There are no more integers.
+    }
     distinct = Math.clamp(distinct, counted.size(), Math.max(counted.size(), population));
     return new ColumnStatistics(distinct, nullShare, common(counted, distinct), bounds());
   }

@@ -4,6 +4,7 @@ import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.read.ScanStatistics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Statistics of the tables of one database, sampled when a plan first asks for a column and again
- * when the table has doubled or halved since. A sample reads at most {@value #MAX_BLOCKS} blocks,
- * whatever the size of the table, and leaves the cold tier alone as long as there are rows
- * elsewhere.
+ * when the table has doubled, halved or been altered since. A sample reads at most {@value
+ * #MAX_BLOCKS} blocks, whatever the size of the table, and leaves the cold tier alone as long as
+ * there are rows elsewhere.
  *
  * <p>Thread-safe. Two threads may sample the same column at the same time; either result serves.
  */
@@ -39,7 +41,8 @@ public final class SampledStatistics implements TableStatistics {
   private record ColumnKey(long tableId, int columnId) {}
 
   /** A sample and what it depends on. */
-  private record Sampled(@Nullable ColumnStatistics statistics, double rows, long catalogVersion) {}
+  private record Sampled(
+      @Nullable ColumnStatistics statistics, double rows, @Nullable TableDefinition table) {}
 
   /** Statistics of an engine's tables; the engine stays the caller's. */
   public SampledStatistics(StorageEngine engine) {
@@ -65,18 +68,19 @@ public final class SampledStatistics implements TableStatistics {
   @Override
   public @Nullable ColumnStatistics column(long tableId, int columnId) {
     double rows = rows(tableId);
-    long catalogVersion = engine.catalog().version();
-    if (newestCatalog.getAndAccumulate(catalogVersion, Math::max) < catalogVersion) {
+    Catalog catalog = engine.catalog();
+    if (newestCatalog.getAndAccumulate(catalog.version(), Math::max) < catalog.version()) {
       // Tables that were dropped would stay for ever.
-      columns.values().removeIf(sampled -> sampled.catalogVersion() < catalogVersion);
+      columns.keySet().removeIf(key -> catalog.table(key.tableId()) == null);
     }
+    TableDefinition table = catalog.table(tableId);
     ColumnKey key = new ColumnKey(tableId, columnId);
     Sampled known = columns.get(key);
     if (known == null
-        || known.catalogVersion() != catalogVersion
+        || !Objects.equals(known.table(), table)
         || rows > known.rows() * GROWTH
         || rows * GROWTH < known.rows()) {
-      known = new Sampled(sample(tableId, columnId, rows), rows, catalogVersion);
+      known = new Sampled(sample(tableId, columnId, rows), rows, table);
       columns.put(key, known);
     }
     return known.statistics();

@@ -2,6 +2,7 @@ package io.phenixdb.executor.statistics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -131,5 +132,15 @@ class SampledStatisticsTest {
     run("ALTER TABLE t DROP COLUMN few");
     run("SELECT COUNT(*) FROM t WHERE size < 5 AND half < 7");
     run("ROLLBACK");
+  }
+
+  @Test
+  void aSampleOutlivesChangesOfOtherTablesButNotOfItsOwn() {
+    ColumnStatistics first = column(1);
+    run("CREATE TABLE other (id INT)");
+    run("DROP TABLE other");
+    assertSame(first, column(1));
+    run("ALTER TABLE t ADD COLUMN more INT");
+    assertNotSame(first, column(1));
   }
 }

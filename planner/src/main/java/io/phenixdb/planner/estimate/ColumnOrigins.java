@@ -9,6 +9,7 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexInputRef;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,8 @@ public final class ColumnOrigins {
           field < aggregate.getGroupCount()
               ? of(aggregate.getInput(), aggregate.getGroupSet().nth(field))
               : null;
+      // The branches are assumed to hold similar values, as the partitions of a table do.
+      case Union union -> of(union.getInput(0), field);
       default -> null;
     };
   }

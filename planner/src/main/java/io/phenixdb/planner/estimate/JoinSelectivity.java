@@ -2,8 +2,10 @@ package io.phenixdb.planner.estimate;
 
 import io.phenixdb.planner.selectivity.ConditionShare;
 import io.phenixdb.planner.selectivity.KnownColumn;
+import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class JoinSelectivity {
   /** The share of a side's rows that a computed key is taken to have distinct. */
   private static final double COMPUTED_DISTINCT_SHARE = 0.25;
+
+  /** The ranges of two columns are compared when one has so many times the distinct values. */
+  private static final double MUCH_WIDER = 4;
 
   private final RexBuilder builder;
   private final IntFunction<@Nullable KnownColumn> columns;
@@ -62,7 +67,7 @@ public final class JoinSelectivity {
       }
       int first = field(condition, 0);
       int second = field(condition, 1);
-      share *= 1 / Math.max(distinct(first), distinct(second));
+      share /= distinct(first) >= distinct(second) ? domain(first, second) : domain(second, first);
       for (int field : new int[] {first, second}) {
         KnownColumn column = field < 0 ? null : columns.apply(field);
         if (column != null) {
@@ -103,6 +108,40 @@ public final class JoinSelectivity {
       node = ((RexCall) node).getOperands().get(0);
     }
     return node instanceof RexInputRef reference ? reference.getIndex() : -1;
+  }
+
+  /**
+   * The number of values among which an equality matches. A calendar may span centuries while the
+   * facts span a few years. A filter on the calendar is then assumed to ask for days that have
+   * facts, so the values outside the range of the facts do not count.
+   *
+   * @param wide the field with more distinct values
+   */
+  private double domain(int wide, int narrow) {
+    double all = distinct(wide);
+    if (narrow < 0 || all < MUCH_WIDER * distinct(narrow) || inputRows.apply(wide) >= all) {
+      return all;
+    }
+    double overlapping = all * shareInRange(columns.apply(wide), columns.apply(narrow));
+    return Math.max(Math.max(distinct(narrow), inputRows.apply(wide)), overlapping);
+  }
+
+  /** The share of a column's values between the least and greatest of another; 1 if unknown. */
+  private static double shareInRange(@Nullable KnownColumn column, @Nullable KnownColumn range) {
+    if (column == null
+        || range == null
+        || column.type().layout() != Layout.LONG
+        || column.type().kind() != range.type().kind()) {
+      return 1;
+    }
+    ColumnStatistics values = column.statistics();
+    ColumnStatistics ends = range.statistics();
+    if (values == null || ends == null || ends.bounds().isEmpty()) {
+      return 1;
+    }
+    Double belowFirst = values.shareBelow(ends.bounds().getFirst());
+    Double belowLast = values.shareBelow(ends.bounds().getLast());
+    return belowFirst == null || belowLast == null ? 1 : belowLast - belowFirst;
   }
 
   private double distinct(int field) {

@@ -25,6 +25,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class JoinGraphReader {
   private static final double MAX_KEPT_SHARE = 0.5;
 
+  /** Joins that keep less than this share of an input run before a semi-join with many rows. */
+  private static final double SELECTIVE_JOINS = 0.1;
+
   private final List<RelNode> inputs = new ArrayList<>();
   private final List<RelNode> written = new ArrayList<>();
   private final List<RexNode> conjuncts = new ArrayList<>();
@@ -106,6 +109,10 @@ final class JoinGraphReader {
     }
     RelMetadataQuery query = semi.getCluster().getMetadataQuery();
     double before = query.getRowCount(group.inputs().get(restricted));
+    if (query.getRowCount(semi.getRight()) > before * MAX_KEPT_SHARE
+        && query.getRowCount(semi.getLeft()) < before * SELECTIVE_JOINS) {
+      return -1; // Above the joins, their few rows are hashed instead of a large side.
+    }
     RelNode after = group.restrict(semi, fields, restricted);
     return query.getRowCount(after) < before * MAX_KEPT_SHARE ? restricted : -1;
   }

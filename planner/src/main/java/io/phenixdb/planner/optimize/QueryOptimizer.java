@@ -39,6 +39,7 @@ import org.apache.calcite.tools.RelBuilderFactory;
  *   <li>filters go down, projections merge, unused columns go away
  *   <li>searches of vectors and texts, and graph expansions, are recognised
  *   <li>inner joins get the order that is estimated to be cheapest
+ *   <li>aggregates go below joins where that is estimated to be cheaper
  *   <li>tables get their access paths
  * </ol>
  */
@@ -91,6 +92,8 @@ public final class QueryOptimizer {
     }
     RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
+    RelNode implied = rel.accept(new ImpliedFilters());
+    rel = implied.equals(rel) ? rel : pushDown(implied);
     if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
       rel = new ColumnPruner(builder).trim(rel);
     }
@@ -103,7 +106,7 @@ public final class QueryOptimizer {
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel = new GraphTrimmer(builder).trimGraphs(rel);
     rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
-    return SegmentScans.gather(rel);
+    return SegmentScans.gather(rel.accept(new EagerAggregation()));
   }
 
   /** Subqueries as joins: what every query needs. */

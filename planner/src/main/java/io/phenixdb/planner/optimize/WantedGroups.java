@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.adapter.segment.AccessPath;
+import io.phenixdb.planner.joinorder.JoinReordering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +14,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
@@ -22,6 +25,7 @@ import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,32 +161,72 @@ final class WantedGroups extends RelHomogeneousShuttle {
     if (keys.isEmpty() || estimates.getRowCount(input) < WORTH_ROWS) {
       return rel;
     }
-    double most = estimates.getRowCount(rel) / FEWER;
+    List<Integer> fields = keys.stream().map(Equality::wanted).toList();
+    RelNode keyValues =
+        LogicalAggregate.create(input, List.of(), ImmutableBitSet.of(fields), null, List.of());
+    // The groups may be many because of other columns, while every value of the keys is wanted.
+    double most =
+        Math.min(estimates.getRowCount(rel) / FEWER, estimates.getRowCount(keyValues) / 2);
     Source source = Source.of(wanting, keys.stream().map(Equality::wanting).toList(), most);
     if (source == null) {
       return rel;
     }
-    RexBuilder builder = rel.getCluster().getRexBuilder();
+    RelNode restricted = new JoinReordering().reorder(restricted(input, fields, keys, source));
+    return rel.copy(rel.getTraitSet(), List.of(restricted));
+  }
+
+  /** The rows whose fields the source has; the semi-join goes below projections and inner joins. */
+  private static RelNode restricted(
+      RelNode rel, List<Integer> fields, List<Equality> keys, Source source) {
+    if (rel instanceof Project project
+        && AccessPath.of(rel) == null
+        && !project.containsOver()
+        && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        && fields.stream()
+            .allMatch(field -> project.getProjects().get(field) instanceof RexInputRef)) {
+      List<Integer> below =
+          fields.stream()
+              .map(field -> ((RexInputRef) project.getProjects().get(field)).getIndex())
+              .toList();
+      return rel.copy(
+          rel.getTraitSet(), List.of(restricted(project.getInput(), below, keys, source)));
+    }
+    if (rel instanceof Join join && join.getJoinType() == JoinRelType.INNER) {
+      int width = join.getLeft().getRowType().getFieldCount();
+      if (fields.stream().allMatch(field -> field < width)) {
+        return rel.copy(
+            rel.getTraitSet(),
+            List.of(restricted(join.getLeft(), fields, keys, source), join.getRight()));
+      }
+      if (fields.stream().allMatch(field -> field >= width)) {
+        List<Integer> below = fields.stream().map(field -> field - width).toList();
+        return rel.copy(
+            rel.getTraitSet(),
+            List.of(join.getLeft(), restricted(join.getRight(), below, keys, source)));
+      }
+    }
+    return semiJoin(rel, fields, keys, source);
+  }
+
+  private static RelNode semiJoin(
+      RelNode input, List<Integer> fields, List<Equality> keys, Source source) {
+    RexBuilder builder = input.getCluster().getRexBuilder();
     int width = input.getRowType().getFieldCount();
     List<RexNode> conditions = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      int field = source.fields().get(i);
       conditions.add(
           builder.makeCall(
               keys.get(i).call().getOperator(),
-              builder.makeInputRef(input, keys.get(i).wanted()),
-              builder.makeInputRef(
-                  source.rel().getRowType().getFieldList().get(field).getType(), width + field)));
+              builder.makeInputRef(input, fields.get(i)),
+              RexUtil.shift(builder.makeInputRef(source.rel(), source.fields().get(i)), width)));
     }
-    RelNode semiJoin =
-        LogicalJoin.create(
-            input,
-            source.rel(),
-            List.of(),
-            RexUtil.composeConjunction(builder, conditions),
-            Set.of(),
-            JoinRelType.SEMI);
-    return rel.copy(rel.getTraitSet(), List.of(semiJoin));
+    return LogicalJoin.create(
+        input,
+        source.rel(),
+        List.of(),
+        RexUtil.composeConjunction(builder, conditions),
+        Set.of(),
+        JoinRelType.SEMI);
   }
 
   /** Rows that have all wanted keys in some fields, perhaps others too. */
