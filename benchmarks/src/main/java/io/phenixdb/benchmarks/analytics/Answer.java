@@ -54,6 +54,7 @@ record Answer(List<List<String>> rows) {
 
   /** First by the values that are not fractions, since those may differ in their last digits. */
   private List<List<String>> sorted() {
+    @SuppressWarnings("ArrayRecordComponent") // never compared for equality
     record Keyed(String[] texts, double[] fractions, List<String> row) {}
     return rows.stream()
         .map(row ->

@@ -8,6 +8,7 @@ import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,27 @@ final class AggregateCursor implements BatchCursor {
   /** Takes groups that were made elsewhere, one set for each of the operator's. */
   void take(GroupingSets sets) {
     finish(sets.all(), operator.groupingSets(), 0);
+  }
+
+  /** Takes the finished rows of all groups. */
+  void take(Batch groups) {
+    long bytes = 0;
+    for (int i = 0; i < groups.width(); i++) {
+      bytes += Columns.sizeBytes(groups.source(i));
+    }
+    buffer.resize(bytes);
+    results.add(new Slices(groups, null));
+  }
+
+  /** Removes the rows that are ready; they stay counted until {@link #next} is called. */
+  List<Batch> takeGroupsInMemory() {
+    List<Batch> batches = new ArrayList<>();
+    for (Slices slices = results.poll(); slices != null; slices = results.poll()) {
+      for (Batch batch = slices.next(); batch != null; batch = slices.next()) {
+        batches.add(batch);
+      }
+    }
+    return batches;
   }
 
   private void aggregate(BatchCursor rows, List<List<Integer>> groupingSets, int level) {

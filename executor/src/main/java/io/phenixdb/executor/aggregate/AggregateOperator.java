@@ -1,9 +1,12 @@
 package io.phenixdb.executor.aggregate;
 
+import io.phenixdb.executor.operator.BatchMorsels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
+import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.expression.AggregateCall;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
@@ -24,6 +27,9 @@ public record AggregateOperator(
     List<DataType> inputTypes,
     double expectedGroups)
     implements Operator {
+  /** Fewer groups are not worth reading on several threads. */
+  private static final double SPLIT_GROUPS = 32_768;
+
   public AggregateOperator {
     groupBy = List.copyOf(groupBy);
     groupingSets = List.copyOf(groupingSets);
@@ -33,24 +39,53 @@ public record AggregateOperator(
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    GroupingSets groups = new ParallelAggregation(this, context).run();
+    return aggregate(context);
+  }
+
+  @Override
+  public boolean splits(ExecutionContext context) {
+    return expectedGroups >= SPLIT_GROUPS && input.splits(context);
+  }
+
+  @Override
+  public Morsels split(ExecutionContext context, int most) {
+    AggregateCursor cursor = aggregate(context);
+    return new BatchMorsels(cursor.takeGroupsInMemory(), most, cursor);
+  }
+
+  private AggregateCursor aggregate(ExecutionContext context) {
     AggregateCursor cursor = new AggregateCursor(this, context);
-    boolean opened = false;
     try {
-      if (groups == null) {
+      if (!inParallel(cursor, context)) {
         try (BatchCursor rows = Gather.open(input, context)) {
           cursor.read(rows);
         }
-      } else {
+      }
+      return cursor;
+    } catch (RuntimeException | Error failure) {
+      cursor.close();
+      throw failure;
+    }
+  }
+
+  /** Gives all groups to a cursor, unless one thread has to aggregate. */
+  private boolean inParallel(AggregateCursor cursor, ExecutionContext context) {
+    if (PartitionedAggregation.suits(this, context)) {
+      Batch groups = new PartitionedAggregation(this, context).run();
+      if (groups != null) {
         cursor.take(groups);
       }
-      opened = true;
-      return cursor;
-    } finally {
-      if (!opened) {
-        cursor.close();
-      }
+      return groups != null;
     }
+    GroupingSets groups = new ParallelAggregation(this, context).run();
+    if (groups != null) {
+      cursor.take(groups);
+    }
+    return groups != null;
+  }
+
+  boolean hasDistinctCall() {
+    return calls.stream().anyMatch(AggregateCall::distinct);
   }
 
   /** The grouping sets without groups. */

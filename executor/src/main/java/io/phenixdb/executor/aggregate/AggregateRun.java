@@ -2,6 +2,7 @@ package io.phenixdb.executor.aggregate;
 
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.expression.SortKey;
@@ -13,6 +14,7 @@ import io.phenixdb.storage.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +29,26 @@ public final class AggregateRun {
   private final int[] kept;
   private final int width;
 
+  /** The distinct rows so far, if this run is to be merged into another one. */
+  private @Nullable List<Batch> distinctRows;
+
+  private long distinctRowBytes;
+
   /** No groups yet. */
   public AggregateRun(AggregateCall call, List<DataType> inputTypes) {
+    this(call, inputTypes, true);
+  }
+
+  /** The same; unless it is {@code grouped}, all rows are in group 0. */
+  AggregateRun(AggregateCall call, List<DataType> inputTypes, boolean grouped) {
     this.call = call;
     this.accumulator = accumulator(call, inputTypes);
     this.kept = keptColumns(call);
     this.width = inputTypes.size();
     this.distinct =
-        call.distinct() && !call.arguments().isEmpty() ? distinct(call, kept, inputTypes) : null;
+        call.distinct() && !call.arguments().isEmpty()
+            ? distinct(call, kept, inputTypes, grouped)
+            : null;
   }
 
   /** What a row of a DISTINCT call needs: its arguments, then what it is ordered by. */
@@ -45,13 +59,15 @@ public final class AggregateRun {
         .toArray();
   }
 
-  private static DistinctRows distinct(AggregateCall call, int[] kept, List<DataType> inputTypes) {
+  private static DistinctRows distinct(
+      AggregateCall call, int[] kept, List<DataType> inputTypes, boolean grouped) {
     List<DataType> types = new ArrayList<>();
     types.add(DataType.BIGINT);
     for (int column : kept) {
       types.add(inputTypes.get(column));
     }
-    return new DistinctRows(types, 1 + call.arguments().size(), 0);
+    int firstKey = grouped ? 0 : 1;
+    return new DistinctRows(types, firstKey, 1 + call.arguments().size() - firstKey, 0);
   }
 
   private static Accumulator accumulator(AggregateCall call, List<DataType> types) {
@@ -183,6 +199,10 @@ public final class AggregateRun {
     if (rows.size() == 0) {
       return;
     }
+    if (distinctRows != null) {
+      distinctRows.add(Columns.dense(rows));
+      distinctRowBytes += Columns.sizeBytes(rows);
+    }
     LongColumn groupOf = (LongColumn) rows.column(0);
     int[] groups = new int[rows.size()];
     for (int i = 0; i < groups.length; i++) {
@@ -198,14 +218,36 @@ public final class AggregateRun {
 
   /** Whether {@link #merge} can be called. */
   boolean merges() {
-    return distinct == null && accumulator.merges();
+    return distinct != null || accumulator.merges();
+  }
+
+  /** Prepares a run without rows to be merged into another one. */
+  void keepForMerge() {
+    distinctRows = distinct == null ? null : new ArrayList<>();
   }
 
   /** Adds the groups of a run of the same call over later rows. */
   void merge(AggregateRun other, int[] groups, int count, int groupCount) {
     accumulator.ensure(groupCount);
-    other.accumulator.ensure(count);
-    accumulator.merge(other.accumulator, groups, count);
+    if (distinct == null) {
+      other.accumulator.ensure(count);
+      accumulator.merge(other.accumulator, groups, count);
+      return;
+    }
+    for (Batch rows : Objects.requireNonNull(other.distinctRows)) {
+      LongColumn theirs = (LongColumn) rows.column(0);
+      long[] ours = new long[rows.size()];
+      Arrays.setAll(ours, row -> groups[(int) theirs.get(row)]);
+      ColumnVector[] columns = new ColumnVector[rows.width()];
+      Arrays.setAll(columns, rows::column);
+      columns[0] = new LongColumn(DataType.BIGINT, ours, null, ours.length);
+      addNew(distinct.fresh(Batch.of(ours.length, columns)));
+    }
+  }
+
+  /** {@link DecomposableAccumulator#carry} of a decomposable run. */
+  public void carry(int[] groups, int count) {
+    ((DecomposableAccumulator) accumulator).carry(groups, count);
   }
 
   /** Whether partial results may be combined in any order; see {@link DecomposableAccumulator}. */
@@ -248,6 +290,8 @@ public final class AggregateRun {
 
   /** Bytes held. */
   public long sizeBytes() {
-    return accumulator.sizeBytes() + (distinct == null ? 0 : distinct.sizeBytes());
+    return accumulator.sizeBytes()
+        + (distinct == null ? 0 : distinct.sizeBytes())
+        + distinctRowBytes;
   }
 }

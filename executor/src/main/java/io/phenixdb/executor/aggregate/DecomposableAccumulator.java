@@ -1,5 +1,6 @@
 package io.phenixdb.executor.aggregate;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -10,9 +11,20 @@ import java.util.stream.IntStream;
 interface DecomposableAccumulator extends Accumulator {
   /**
    * Adds group {@code sources[i]} of another accumulator of the same call to group {@code
-   * groups[i]}, for each {@code i} below {@code count}. No group receives a source twice.
+   * groups[i]}, for each {@code i} below {@code count}. No group receives a source twice. The pairs
+   * are added in their order, which {@link #carry} relies on.
    */
   void merge(Accumulator other, int[] sources, int[] groups, int count);
+
+  /**
+   * Adds to each of some groups, in ascending order, what the group before it holds by then: a
+   * prefix sum.
+   */
+  default void carry(int[] groups, int count) {
+    int[] sources = new int[count];
+    Arrays.setAll(sources, i -> groups[i] - 1);
+    merge(this, sources, groups, count);
+  }
 
   @Override
   default boolean merges() {

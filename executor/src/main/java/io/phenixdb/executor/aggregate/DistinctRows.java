@@ -14,14 +14,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The distinct rows of a stream, by their first columns. Once it is frozen no more keys are kept in
- * memory: rows of other keys go to temporary files by a hash of the key, and are made distinct file
- * by file at the end. Confined to one thread.
+ * The distinct rows of a stream, by some neighbouring columns. Once it is frozen no more keys are
+ * kept in memory: rows of other keys go to temporary files by a hash of the key, and are made
+ * distinct file by file at the end. Confined to one thread.
  */
 final class DistinctRows {
   private static final int MAX_LEVEL = 6;
 
   private final List<DataType> types;
+  private final int firstKey;
   private final int keyColumns;
   private final int level;
   private final KeyIndex seen;
@@ -31,14 +32,16 @@ final class DistinctRows {
    * No rows yet.
    *
    * @param types of the rows' columns
-   * @param keyColumns how many of them are the key
+   * @param firstKey the first column of the key
+   * @param keyColumns how many columns the key has
    * @param level how often the rows have been dealt to files
    */
-  DistinctRows(List<DataType> types, int keyColumns, int level) {
+  DistinctRows(List<DataType> types, int firstKey, int keyColumns, int level) {
+    this.firstKey = firstKey;
     this.types = List.copyOf(types);
     this.keyColumns = keyColumns;
     this.level = level;
-    this.seen = KeyIndex.grouping(types.subList(0, keyColumns));
+    this.seen = KeyIndex.grouping(types.subList(firstKey, firstKey + keyColumns));
   }
 
   /** From now on no more keys are kept in memory. */
@@ -53,7 +56,7 @@ final class DistinctRows {
     int size = rows.size();
     ColumnVector[] keys = new ColumnVector[keyColumns];
     for (int i = 0; i < keys.length; i++) {
-      keys[i] = rows.column(i);
+      keys[i] = rows.column(firstKey + i);
     }
     int known = seen.size();
     int[] ids = new int[size];
@@ -72,7 +75,7 @@ final class DistinctRows {
       return chosen;
     }
     for (int i = 0; i < keys.length; i++) {
-      keys[i] = chosen.column(i);
+      keys[i] = chosen.column(firstKey + i);
     }
     files.add(chosen, keys);
     return rows.select(new int[0], 0);
@@ -85,7 +88,7 @@ final class DistinctRows {
       return;
     }
     for (SpillFile file : files.finish()) {
-      DistinctRows part = new DistinctRows(types, keyColumns, level + 1);
+      DistinctRows part = new DistinctRows(types, firstKey, keyColumns, level + 1);
       Buffer buffer = context.workBuffer();
       try (file;
           BatchCursor cursor = file.read()) {

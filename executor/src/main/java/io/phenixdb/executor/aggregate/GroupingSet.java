@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,13 +66,13 @@ final class GroupingSet {
     this.kept = kept;
     this.inputTypes = inputTypes;
     List<DataType> types = kept.stream().map(k -> inputTypes.get(groupBy.get(k))).toList();
-    this.index = KeyIndex.grouping(types);
+    this.index = KeyIndex.ofGroups(types);
     types.forEach(type -> keys.add(new ColumnBuilder(type)));
     this.calls = calls;
     this.counting = calls.stream().map(AggregateCall::function).filter(COUNTING::contains).count();
     for (AggregateCall call : calls) {
       boolean constant = call.function() == AggregateFunction.GROUPING;
-      runs.add(constant ? null : new AggregateRun(call, inputTypes));
+      runs.add(constant ? null : new AggregateRun(call, inputTypes, !kept.isEmpty()));
     }
   }
 
@@ -182,6 +183,16 @@ final class GroupingSet {
     return runs.stream().allMatch(run -> run == null || run.merges());
   }
 
+  /** Prepares a set without rows to be merged into another one. */
+  void keepForMerge() {
+    runs.stream().filter(Objects::nonNull).forEach(AggregateRun::keepForMerge);
+  }
+
+  /** The group of each row of the batch that was added last. Not to be changed. */
+  int[] lastGroups() {
+    return rowGroups;
+  }
+
   /** Whether coarser sets can be computed from this one instead of from the rows. */
   boolean isDecomposable() {
     return runs.stream().allMatch(run -> run == null || run.isDecomposable());
@@ -240,7 +251,7 @@ final class GroupingSet {
     }
   }
 
-  private int groupCount() {
+  int groupCount() {
     return kept.isEmpty() ? 1 : index.size();
   }
 

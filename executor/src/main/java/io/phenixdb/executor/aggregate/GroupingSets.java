@@ -57,6 +57,11 @@ final class GroupingSets {
     return sets.getFirst().merges();
   }
 
+  /** Prepares sets without rows to be merged into others. */
+  void keepForMerge() {
+    sets.forEach(GroupingSet::keepForMerge);
+  }
+
   /** Adds the groups of the same sets over later rows, which are used up. */
   void merge(GroupingSets later) {
     if (finest != null && later.finest != null) {

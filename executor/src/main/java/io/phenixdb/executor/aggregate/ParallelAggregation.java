@@ -48,7 +48,10 @@ final class ParallelAggregation {
         || !operator.input().splits(context)) {
       return null;
     }
-    int perThread = operator.expectedGroups() > MANY_GROUPS ? 1 : PARTS_PER_THREAD;
+    int perThread =
+        operator.expectedGroups() > MANY_GROUPS || operator.hasDistinctCall()
+            ? 1
+            : PARTS_PER_THREAD;
     Morsels morsels = operator.input().split(context, perThread * context.parallelism());
     if (morsels == null) {
       return null;
@@ -66,7 +69,9 @@ final class ParallelAggregation {
     long limitBytes = context.workMemoryBytes() / 2 / Math.max(1, parts.length);
     context.inParallel(
         parts.length,
-        i -> parts[i].sets = read(morsels.open(i, parts[i].context), parts[i].context, limitBytes));
+        i ->
+            parts[i].sets =
+                read(morsels.open(i, parts[i].context), parts[i].context, limitBytes, i > 0));
     GroupingSets merged = null;
     for (Part part : parts) {
       GroupingSets sets = part.sets;
@@ -81,7 +86,7 @@ final class ParallelAggregation {
       }
       part.sets = null;
     }
-    GroupingSets rest = read(morsels.rest(context), context, limitBytes);
+    GroupingSets rest = read(morsels.rest(context), context, limitBytes, true);
     if (merged == null || rest == null) {
       return rest;
     }
@@ -89,8 +94,12 @@ final class ParallelAggregation {
     return merged;
   }
 
-  private @Nullable GroupingSets read(BatchCursor rows, ExecutionContext own, long limitBytes) {
+  private @Nullable GroupingSets read(
+      BatchCursor rows, ExecutionContext own, long limitBytes, boolean mergedLater) {
     GroupingSets sets = operator.newSets();
+    if (mergedLater) {
+      sets.keepForMerge();
+    }
     try (rows;
         Buffer buffer = new Buffer(own.memory(), limitBytes)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {

@@ -84,8 +84,8 @@ final class VarianceAccumulator implements DecomposableAccumulator {
     sumXx[group] += from.sumXx[other] + dx * dx * weight;
     sumYy[group] += from.sumYy[other] + dy * dy * weight;
     sumXy[group] += from.sumXy[other] + dx * dy * weight;
-    meanX[group] += dx * there / total;
-    meanY[group] += dy * there / total;
+    meanX[group] += dx * (there / total);
+    meanY[group] += dy * (there / total);
     counts[group] += from.counts[other];
   }
 

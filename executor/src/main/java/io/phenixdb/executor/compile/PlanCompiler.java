@@ -246,7 +246,8 @@ public final class PlanCompiler implements PlanRunner {
               expressions.compileOptional(limit.limit()),
               expressions.compileOptional(limit.offset()));
       case PhysicalPlan.UnionAll union ->
-          new UnionAllOperator(union.inputs().stream().map(this::operator).toList(), types(union));
+          new UnionAllOperator(
+              union.inputs().stream().map(this::operator).toList(), types(union), streams(union));
       case PhysicalPlan.RecursiveUnion union ->
           new RecursiveUnionOperator(
               union.name(),
@@ -279,6 +280,18 @@ public final class PlanCompiler implements PlanRunner {
               types(apply.right()));
       case ModifyPlan modify ->
           throw Errors.notSupported("a modification cannot be the input of another operator");
+    };
+  }
+
+  /** Whether a plan hands on the rows of tables without holding any. */
+  private static boolean streams(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.SegmentScan _,
+          PhysicalPlan.Filter _,
+          PhysicalPlan.Project _,
+          PhysicalPlan.UnionAll _ ->
+          plan.inputs().stream().allMatch(PlanCompiler::streams);
+      default -> false;
     };
   }
 

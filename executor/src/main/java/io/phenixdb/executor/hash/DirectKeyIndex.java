@@ -2,6 +2,7 @@ package io.phenixdb.executor.hash;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.NullBits;
 import java.util.Arrays;
 
 /**
@@ -42,9 +43,13 @@ final class DirectKeyIndex extends KeyIndex {
       long place = values[row] - least; // wraps around to a large number when it is far away
       ids[row] = place >= 0 & place < numbers.length ? numbers[(int) place] : ABSENT;
     }
-    for (int row = 0; nullable && row < rows; row++) {
-      if (column.isNull(row)) {
-        ids[row] = nullId;
+    long[] nulls = column.nulls();
+    for (int word = 0; nulls != null && word < NullBits.words(rows); word++) {
+      for (long bits = nulls[word]; bits != 0; bits &= bits - 1) {
+        int row = word * Long.SIZE + Long.numberOfTrailingZeros(bits);
+        if (row < rows) {
+          ids[row] = nullId;
+        }
       }
     }
   }

@@ -24,6 +24,7 @@ public abstract sealed class KeyIndex
         BloomFilteredKeyIndex,
         PackedKeyIndex,
         TextKeyIndex,
+        NumberedKeyIndex,
         EncodedKeyIndex {
 
   /** The number of a key that is not there. */
@@ -117,6 +118,13 @@ public abstract sealed class KeyIndex
   /** An empty index in which NULL equals NULL. */
   public static KeyIndex grouping(List<DataType> types) {
     return of(types, types.stream().map(type -> true).toList());
+  }
+
+  /** The same for GROUP BY, which one thread uses alone; it makes use of dictionaries. */
+  public static KeyIndex ofGroups(List<DataType> types) {
+    return types.size() > 1 && types.stream().anyMatch(DataType::isCharacter)
+        ? new NumberedKeyIndex(types)
+        : grouping(types);
   }
 
   /**

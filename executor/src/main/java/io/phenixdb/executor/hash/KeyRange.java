@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param places how many values the range has, both ends included
  */
-record KeyRange(long least, long places) {
+public record KeyRange(long least, long places) {
 
   /** The range, or null when there is no key or more places than a long counts. */
-  static @Nullable KeyRange of(LongColumn column) {
+  public static @Nullable KeyRange of(LongColumn column) {
     long least = Long.MAX_VALUE;
     long most = Long.MIN_VALUE;
     boolean nullable = column.mayHaveNulls();

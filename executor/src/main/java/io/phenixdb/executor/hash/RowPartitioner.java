@@ -1,6 +1,7 @@
 package io.phenixdb.executor.hash;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
 import java.util.Arrays;
 
 /**
@@ -12,12 +13,14 @@ public final class RowPartitioner {
   /** How many partitions there are. */
   public static final int PARTITIONS = 16;
 
+  private static final long ODD = 0x9E3779B97F4A7C15L;
+
   private final KeyEncoder encoder = new KeyEncoder();
   private final long salt;
 
   /** A partitioner of a level from 0 on. */
   public RowPartitioner(int level) {
-    this.salt = (level + 1) * 0x9E3779B97F4A7C15L;
+    this.salt = (level + 1) * ODD;
   }
 
   /**
@@ -28,12 +31,12 @@ public final class RowPartitioner {
   public int[][] partition(ColumnVector[] keys, int rows) {
     byte[] of = new byte[rows];
     int[] counts = new int[PARTITIONS];
+    long[] hashes = new long[rows];
+    for (ColumnVector key : keys) {
+      addHashes(key, hashes);
+    }
     for (int row = 0; row < rows; row++) {
-      encoder.clear();
-      for (ColumnVector key : keys) {
-        encoder.append(key, row);
-      }
-      int partition = KeyIndex.mix(encoder.hash() ^ salt) >>> 28;
+      int partition = KeyIndex.mix(hashes[row] ^ salt) >>> 28;
       of[row] = (byte) partition;
       counts[partition]++;
     }
@@ -44,5 +47,23 @@ public final class RowPartitioner {
       positions[of[row]][counts[of[row]]++] = row;
     }
     return positions;
+  }
+
+  private void addHashes(ColumnVector key, long[] hashes) {
+    long[] numbers = key instanceof LongColumn longs ? longs.values() : null;
+    boolean nullable = key.mayHaveNulls();
+    for (int row = 0; row < hashes.length; row++) {
+      long value;
+      if (nullable && key.isNull(row)) {
+        value = 0;
+      } else if (numbers != null) {
+        value = numbers[row];
+      } else {
+        encoder.clear();
+        encoder.append(key, row);
+        value = encoder.hash();
+      }
+      hashes[row] = Long.rotateLeft((hashes[row] ^ value) * ODD, 29);
+    }
   }
 }

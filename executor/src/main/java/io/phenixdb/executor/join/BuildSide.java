@@ -2,13 +2,17 @@ package io.phenixdb.executor.join;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.hash.KeyIndex;
+import io.phenixdb.executor.hash.KeyRange;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.Dictionaries;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param ends for a key's number + 1, where its part of {@code byKey} ends and the next begins
  * @param unique whether every row has a key of its own, whose number is the row's: then the arrays
  *     are empty
+ * @param ranges for each key column the range of its values; null where it has none
  * @param candidates of a join without keys; null if all pairs are compared
  */
 record BuildSide(
@@ -30,7 +35,9 @@ record BuildSide(
     int[] byKey,
     int[] ends,
     boolean unique,
+    List<@Nullable KeyRange> ranges,
     @Nullable CandidateIndex candidates) {
+  private static final long MAX_SHARED_BYTES = 4 << 20;
 
   /** Makes the hash table over rows; the buffer then counts what it holds. */
   static BuildSide of(
@@ -39,6 +46,27 @@ record BuildSide(
     BuildSide side = of(rows, join.rightKeys(), join.nullSafe(), context, buffer);
     CandidateIndex.Factory search = join.search();
     return search == null || rows.size() < 2 ? side : side.searched(search, context, buffer);
+  }
+
+  /**
+   * This side for a long probe side: joined rows refer to its texts instead of copying them. Rows
+   * that other operators keep may hold the texts longer than the join does, so only small columns
+   * are shared.
+   */
+  BuildSide withSharedTexts() {
+    ColumnVector[] columns = new ColumnVector[rows.width()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] =
+          rows.column(i) instanceof BytesColumn texts
+                  && texts.type().isCharacter()
+                  && texts.dictionary() == null
+                  && texts.size() > 0
+                  && Columns.sizeBytes(texts) <= MAX_SHARED_BYTES
+              ? texts.pinned()
+              : rows.column(i);
+    }
+    return new BuildSide(
+        Batch.of(rows.size(), columns), index, byKey, ends, unique, ranges, candidates);
   }
 
   /** This side with an index of candidates, if that can be built and fits in the buffer. */
@@ -51,7 +79,7 @@ record BuildSide(
       return this; // Another part of the condition may exclude the row that failed.
     }
     return buffer.tryResize(buffer.sizeBytes() + built.sizeBytes())
-        ? new BuildSide(rows, index, byKey, ends, unique, built)
+        ? new BuildSide(rows, index, byKey, ends, unique, ranges, built)
         : this;
   }
 
@@ -82,11 +110,15 @@ record BuildSide(
     ColumnVector[] keys = keys(rightKeys, rows, context);
     KeyIndex index =
         KeyIndex.forKeys(rightKeys.stream().map(Evaluator::type).toList(), nullSafe, keys);
+    List<@Nullable KeyRange> ranges = new ArrayList<>(keys.length);
+    for (ColumnVector key : keys) {
+      ranges.add(key instanceof LongColumn longs ? KeyRange.of(longs) : null);
+    }
     int size = rows.size();
     int[] ids = new int[size];
     index.assign(keys, size, ids, true);
     if (index.size() == size) {
-      return new BuildSide(rows, index, new int[0], new int[0], true, null);
+      return new BuildSide(rows, index, new int[0], new int[0], true, ranges, null);
     }
     int[] ends = new int[index.size() + 2];
     for (int id : ids) {
@@ -101,7 +133,7 @@ record BuildSide(
         byKey[ends[ids[row] + 1]++] = row;
       }
     }
-    return new BuildSide(rows, index, byKey, ends, false, null);
+    return new BuildSide(rows, index, byKey, ends, false, ranges, null);
   }
 
   /** Bytes held beside the rows. */

@@ -1,6 +1,8 @@
 package io.phenixdb.executor.join;
 
+import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.hash.KeyRange;
 import io.phenixdb.executor.join.CandidateIndex.Factory;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Morsels;
@@ -55,6 +57,44 @@ public record HashJoinOperator(
   @Override
   public @Nullable Morsels split(ExecutionContext context, int most) {
     return splits(context) ? new JoinRun(this, context).split(most) : null;
+  }
+
+  @Override
+  public Operator within(int column, long least, long most) {
+    boolean keepsLeftRows =
+        switch (kind) {
+          case INNER, LEFT, SEMI, ANTI -> true;
+          case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
+        };
+    return keepsLeftRows && column < leftTypes.size()
+        ? new HashJoinOperator(
+            left.within(column, least, most),
+            right,
+            kind,
+            leftKeys,
+            rightKeys,
+            nullSafe,
+            condition,
+            search,
+            leftTypes,
+            rightTypes)
+        : this;
+  }
+
+  /** The left side, which need not read rows whose keys lie outside those of all right rows. */
+  Operator leftFor(BuildSide build, ExecutionContext context) {
+    if (!needsRightRow() || !left.splits(context)) {
+      return left;
+    }
+    Operator narrowed = left;
+    for (int i = 0; i < leftKeys.size(); i++) {
+      if (!nullSafe.get(i)
+          && leftKeys.get(i) instanceof ColumnEvaluator key
+          && build.ranges().get(i) instanceof KeyRange range) {
+        narrowed = narrowed.within(key.index(), range.least(), range.least() + range.places() - 1);
+      }
+    }
+    return narrowed;
   }
 
   /** Whether nothing comes out when the right side is empty. */

@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
 import io.phenixdb.executor.operator.Morsels;
+import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.SpillPartitions;
 import io.phenixdb.executor.spill.SpillFile;
 import io.phenixdb.storage.batch.Batch;
@@ -67,11 +68,13 @@ final class JoinRun {
           buffer.close();
           return Morsels.none();
         }
-        Morsels lefts = join.left().split(context, most);
+        Operator probing = join.leftFor(build, context);
+        Morsels lefts = probing.split(context, most);
         morsels =
             lefts == null
-                ? Morsels.single(new HashJoinCursor(join, left.get(), build, buffer, context))
-                : new SplitJoin(join, lefts, build, buffer);
+                ? Morsels.single(
+                    new HashJoinCursor(join, probing.open(context), build, buffer, context))
+                : new SplitJoin(join, lefts, build.withSharedTexts(), buffer);
       }
       opened = true;
       return morsels;
@@ -106,7 +109,7 @@ final class JoinRun {
       BatchCursor cursor;
       if (reader.atEnd()) {
         right.close();
-        cursor = inMemory(left, rows, buffer);
+        cursor = inMemory(level == 0 ? null : left, rows, buffer);
       } else {
         cursor = beyondMemory(left, rows, reader, buffer, level);
       }
@@ -120,13 +123,16 @@ final class JoinRun {
     }
   }
 
-  private BatchCursor inMemory(Supplier<BatchCursor> left, List<Batch> rows, Buffer buffer) {
+  /** Joins in memory; {@code file} opens a part of the left side, and is null for all of it. */
+  private BatchCursor inMemory(
+      @Nullable Supplier<BatchCursor> file, List<Batch> rows, Buffer buffer) {
     BuildSide build = BuildSide.of(join, rows, context, buffer);
     if (build.rows().size() == 0 && join.needsRightRow()) {
       buffer.close();
       return Cursors.empty();
     }
-    return new HashJoinCursor(join, left.get(), build, buffer, context);
+    BatchCursor left = file == null ? join.leftFor(build, context).open(context) : file.get();
+    return new HashJoinCursor(join, left, build, buffer, context);
   }
 
   private BatchCursor dealt(

@@ -106,4 +106,23 @@ public final class Cursors {
       batch = null;
     }
   }
+
+  /** The rows of a cursor; closing it also releases something else. */
+  public static BatchCursor closing(BatchCursor cursor, Runnable release) {
+    return new BatchCursor() {
+      @Override
+      public @Nullable Batch next() {
+        return cursor.next();
+      }
+
+      @Override
+      public void close() {
+        try {
+          cursor.close();
+        } finally {
+          release.run();
+        }
+      }
+    };
+  }
 }

@@ -36,6 +36,11 @@ public record FilterOperator(Operator input, Evaluator condition) implements Ope
     return condition.constant() && !(condition.value(context) instanceof Long truth && truth != 0);
   }
 
+  @Override
+  public Operator within(int column, long least, long most) {
+    return new FilterOperator(input.within(column, least, most), condition);
+  }
+
   /** A cursor over the rows of another that pass the condition; it owns the other. */
   public static BatchCursor filter(
       BatchCursor cursor, Evaluator condition, ExecutionContext context) {

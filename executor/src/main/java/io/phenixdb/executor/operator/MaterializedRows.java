@@ -72,12 +72,21 @@ public final class MaterializedRows implements AutoCloseable {
 
   /** All rows from the first on; closing the cursor keeps them. */
   public BatchCursor read() {
-    return new Reader();
+    return new Reader(0);
+  }
+
+  /** The same rows in at most so many parts. */
+  Morsels split(int most) {
+    return new BatchMorsels(held, most, new Reader(held.size()));
   }
 
   private final class Reader implements BatchCursor {
     private int next;
     private final @Nullable BatchCursor rest = file == null ? null : file.read();
+
+    Reader(int firstBatch) {
+      this.next = firstBatch;
+    }
 
     @Override
     public @Nullable Batch next() {

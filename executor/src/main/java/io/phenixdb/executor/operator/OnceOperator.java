@@ -24,6 +24,16 @@ public record OnceOperator(PhysicalPlan first, Operator operator, List<DataType>
     return context.once(first, () -> rows(context)).read();
   }
 
+  @Override
+  public boolean splits(ExecutionContext context) {
+    return operator.splits(context);
+  }
+
+  @Override
+  public Morsels split(ExecutionContext context, int most) {
+    return context.once(first, () -> rows(context)).split(most);
+  }
+
   private MaterializedRows rows(ExecutionContext context) {
     MaterializedRows rows = new MaterializedRows(this, types, context);
     try (BatchCursor cursor = Gather.open(operator, context)) {

@@ -27,4 +27,16 @@ public interface Operator {
   default @Nullable Morsels split(ExecutionContext context, int most) {
     return null;
   }
+
+  /**
+   * An operator that may leave out the rows whose value in a column is NULL or outside a range. A
+   * hash join passes the range of its keys to the side that probes, so that scans skip blocks.
+   *
+   * @param column an output column whose layout is LONG
+   * @param least inclusive
+   * @param most inclusive
+   */
+  default Operator within(int column, long least, long most) {
+    return this;
+  }
 }

@@ -54,6 +54,11 @@ public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements 
     return Morsels.through(morsels, this::measured);
   }
 
+  @Override
+  public Operator within(int column, long least, long most) {
+    return new ProfiledOperator(plan, operator.within(column, least, most));
+  }
+
   private BatchCursor measured(BatchCursor cursor, ExecutionContext context) {
     OperatorProfile profile = context.profile(plan);
     return profile == null ? cursor : new MeasuredCursor(cursor, profile);

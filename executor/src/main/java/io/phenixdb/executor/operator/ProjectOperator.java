@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -40,6 +41,13 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions, boole
   public @Nullable Morsels split(ExecutionContext context, int most) {
     Morsels rows = input.split(context, most);
     return rows == null ? null : Morsels.through(rows, this::project);
+  }
+
+  @Override
+  public Operator within(int column, long least, long most) {
+    return expressions.get(column) instanceof ColumnEvaluator read
+        ? new ProjectOperator(input.within(read.index(), least, most), expressions, keepsMask)
+        : this;
   }
 
   private BatchCursor project(BatchCursor cursor, ExecutionContext context) {

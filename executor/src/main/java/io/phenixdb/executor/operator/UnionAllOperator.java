@@ -5,11 +5,18 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All rows of all inputs, one input after the other; an input is opened when its turn comes. */
-public record UnionAllOperator(List<Operator> inputs, List<DataType> types) implements Operator {
+/**
+ * All rows of all inputs, one input after the other; an input is opened when its turn comes.
+ *
+ * @param streams whether the inputs only scan, filter and project: then they hold no memory and
+ *     have no {@link Morsels#rest}, so the parts of all can be read at the same time
+ */
+public record UnionAllOperator(List<Operator> inputs, List<DataType> types, boolean streams)
+    implements Operator {
   public UnionAllOperator {
     inputs = List.copyOf(inputs);
     types = List.copyOf(types);
@@ -51,6 +58,62 @@ public record UnionAllOperator(List<Operator> inputs, List<DataType> types) impl
         }
       }
     };
+  }
+
+  @Override
+  public boolean splits(ExecutionContext context) {
+    return streams && inputs.stream().allMatch(input -> input.splits(context));
+  }
+
+  @Override
+  public @Nullable Morsels split(ExecutionContext context, int most) {
+    if (!splits(context)) {
+      return null;
+    }
+    Parts parts = new Parts();
+    for (Operator input : inputs) {
+      Morsels morsels = input.split(context, Math.max(2, most / inputs.size()));
+      if (morsels == null) {
+        parts.close();
+        return null;
+      }
+      parts.ofInputs.add(morsels);
+    }
+    return parts;
+  }
+
+  /** The parts of all inputs, numbered through. */
+  private final class Parts implements Morsels {
+    final List<Morsels> ofInputs = new ArrayList<>();
+
+    @Override
+    public int count() {
+      return ofInputs.stream().mapToInt(Morsels::count).sum();
+    }
+
+    @Override
+    public BatchCursor open(int part, ExecutionContext context) {
+      int input = 0;
+      int within = part;
+      while (within >= ofInputs.get(input).count()) {
+        within -= ofInputs.get(input++).count();
+      }
+      Morsels morsels = ofInputs.get(input);
+      int number = within;
+      Operator rows = own -> morsels.open(number, own);
+      return new UnionAllOperator(List.of(rows), types, false).open(context);
+    }
+
+    @Override
+    public void close() {
+      ofInputs.forEach(Morsels::close);
+    }
+  }
+
+  @Override
+  public Operator within(int column, long least, long most) {
+    return new UnionAllOperator(
+        inputs.stream().map(input -> input.within(column, least, most)).toList(), types, streams);
   }
 
   private Batch retyped(Batch batch) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.scan;
 
+import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.datetime.SpanFunctions;
 import io.phenixdb.executor.operator.Cursors;
@@ -15,7 +16,9 @@ import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TimeSpans;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
+import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -111,6 +114,22 @@ public final class SegmentScanOperator implements Operator {
             new ScannedRows(scan.open(part, own.statistics(counted)), share, own.progress()), own);
       }
     };
+  }
+
+  @Override
+  public Operator within(int column, long least, long most) {
+    DataType type = plan.columns().get(column).type();
+    if (columns[column] < 0 || type.layout() != Layout.LONG) {
+      return this;
+    }
+    List<Range> narrower = new ArrayList<>(ranges);
+    narrower.add(
+        new Range(
+            columns[column],
+            new ConstantEvaluator(least, type),
+            new ConstantEvaluator(most, type),
+            null));
+    return new SegmentScanOperator(plan, counted, narrower, filter);
   }
 
   /** The ordinals of the columns that it reads. Not to be changed. */

@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Slices;
 import io.phenixdb.executor.spill.SpillFile;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.Dictionaries;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.type.DataType;
@@ -67,9 +68,9 @@ public final class ExternalSorter implements AutoCloseable {
   }
 
   private Batch sorted() {
-    Batch rows = Columns.concat(held, types);
+    Batch rows = Dictionaries.concat(held, types);
     held.clear();
-    return rows.select(RowSorter.sort(rows, comparator), rows.size());
+    return rows.select(RowSorter.sort(rows, comparator, context), rows.size());
   }
 
   private void writeRun() {

@@ -1,98 +1,125 @@
 package io.phenixdb.executor.sort;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * A stable sort of row positions by unsigned longs, digit by digit from the lowest: O(rows) a digit
- * that differs. Where position and key fit one long together, one array is sorted instead of two.
+ * A stable sort of row positions by unsigned longs, digit by digit from the highest. The rows with
+ * one first digit fit the processor's cache better than all do, and threads sort them
+ * independently.
  *
  * <p>Source: D. Knuth, The Art of Computer Programming 3, 5.2.5 (sorting by distribution).
  */
 final class RadixSort {
   private static final int DIGIT_BITS = 8;
-  private static final int DIGITS = 1 << DIGIT_BITS;
+  private static final int INSERTION_LIMIT = 32;
 
-  private RadixSort() {}
+  private final long[] keys;
+  private final int[] positions;
+  private final Ties ties;
+
+  /** Orders the rows whose keys are equal. */
+  @FunctionalInterface
+  interface Ties {
+    void sort(int[] positions, int from, int to);
+  }
+
+  /** Where the rows of a range are put while they are distributed. */
+  private static final class Scratch {
+    final long[] keys;
+    final int[] positions;
+
+    Scratch(int size) {
+      keys = new long[size];
+      positions = new int[size];
+    }
+  }
+
+  private RadixSort(int size, Ties ties) {
+    this.keys = new long[size];
+    this.positions = new int[size];
+    this.ties = ties;
+  }
 
   /**
    * The positions of the keys in ascending order.
    *
-   * @param keys changed: scratch afterwards
    * @param bits in which keys may differ, from the lowest on
+   * @param ties called for disjoint ranges, perhaps by several threads
    */
-  static int[] sort(long[] keys, int bits) {
-    int positionBits = Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(keys.length));
-    return bits + positionBits <= Long.SIZE ? packed(keys, bits, positionBits) : pairs(keys, bits);
+  static int[] sort(long[] keys, int bits, Ties ties, Tasks tasks) {
+    RadixSort sort = new RadixSort(keys.length, ties);
+    int digitBits = Math.min(bits, DIGIT_BITS);
+    int shift = bits - digitBits;
+    int[] ends = starts(keys, 0, keys.length, shift, digitBits);
+    for (int row = 0; row < keys.length; row++) {
+      int at = ends[(int) (keys[row] >>> shift) & ends.length - 1]++;
+      sort.keys[at] = keys[row];
+      sort.positions[at] = row;
+    }
+    tasks.run(
+        ends.length,
+        digit -> sort.sortBucket(digit == 0 ? 0 : ends[digit - 1], ends[digit], shift));
+    return sort.positions;
   }
 
-  private static int[] packed(long[] keys, int bits, int positionBits) {
-    long[] from = keys;
-    for (int i = 0; i < from.length; i++) {
-      from[i] = from[i] << positionBits | i;
+  private void sortBucket(int from, int to, int bits) {
+    if (bits > 0 && to - from > 1) {
+      sortRange(from, to, bits, new Scratch(to - from));
     }
-    long[] to = new long[from.length];
-    for (int shift = positionBits; shift < positionBits + bits; shift += DIGIT_BITS) {
-      int[] starts = starts(from, shift);
-      if (starts == null) {
-        continue;
+    for (int first = from, next; first < to; first = next) {
+      next = first + 1;
+      while (next < to && keys[next] == keys[first]) {
+        next++;
       }
-      for (long value : from) {
-        to[starts[(int) (value >>> shift) & DIGITS - 1]++] = value;
+      if (next - first > 1) {
+        ties.sort(positions, first, next);
       }
-      long[] swapped = from;
-      from = to;
-      to = swapped;
     }
-    int[] positions = new int[from.length];
-    long mask = (1L << positionBits) - 1;
-    for (int i = 0; i < positions.length; i++) {
-      positions[i] = (int) (from[i] & mask);
-    }
-    return positions;
   }
 
-  private static int[] pairs(long[] keys, int bits) {
-    int size = keys.length;
-    long[] from = keys;
-    long[] to = new long[size];
-    int[] positions = new int[size];
-    int[] moved = new int[size];
-    for (int i = 0; i < size; i++) {
-      positions[i] = i;
+  private void sortRange(int from, int to, int bits, Scratch scratch) {
+    int size = to - from;
+    if (size <= INSERTION_LIMIT) {
+      insert(from, to);
+      return;
     }
-    for (int shift = 0; shift < bits; shift += DIGIT_BITS) {
-      int[] starts = starts(from, shift);
-      if (starts == null) {
-        continue;
-      }
-      for (int i = 0; i < size; i++) {
-        long value = from[i];
-        int at = starts[(int) (value >>> shift) & DIGITS - 1]++;
-        to[at] = value;
-        moved[at] = positions[i];
-      }
-      long[] swapped = from;
-      from = to;
-      to = swapped;
-      int[] swappedPositions = positions;
-      positions = moved;
-      moved = swappedPositions;
+    int digitBits = Math.min(Math.min(bits, DIGIT_BITS), 30 - Integer.numberOfLeadingZeros(size));
+    int shift = bits - digitBits;
+    int[] ends = starts(keys, from, to, shift, digitBits);
+    for (int i = from; i < to; i++) {
+      int at = ends[(int) (keys[i] >>> shift) & ends.length - 1]++;
+      scratch.keys[at] = keys[i];
+      scratch.positions[at] = positions[i];
     }
-    return positions;
+    System.arraycopy(scratch.keys, 0, keys, from, size);
+    System.arraycopy(scratch.positions, 0, positions, from, size);
+    for (int digit = 0, start = 0; shift > 0 && digit < ends.length; start = ends[digit++]) {
+      if (ends[digit] - start > 1) {
+        sortRange(from + start, from + ends[digit], shift, scratch);
+      }
+    }
   }
 
-  /** Where the values with each digit begin, or null when all have the same. */
-  private static int @Nullable [] starts(long[] values, int shift) {
-    int[] counts = new int[DIGITS];
-    for (long value : values) {
-      counts[(int) (value >>> shift) & DIGITS - 1]++;
+  private void insert(int from, int to) {
+    for (int i = from + 1; i < to; i++) {
+      long key = keys[i];
+      int position = positions[i];
+      int at = i;
+      for (; at > from && Long.compareUnsigned(keys[at - 1], key) > 0; at--) {
+        keys[at] = keys[at - 1];
+        positions[at] = positions[at - 1];
+      }
+      keys[at] = key;
+      positions[at] = position;
     }
-    int next = 0;
-    for (int digit = 0; digit < DIGITS; digit++) {
+  }
+
+  /** For each digit, how many keys of a range have a smaller one. */
+  private static int[] starts(long[] keys, int from, int to, int shift, int digitBits) {
+    int[] counts = new int[1 << digitBits];
+    for (int i = from; i < to; i++) {
+      counts[(int) (keys[i] >>> shift) & counts.length - 1]++;
+    }
+    for (int digit = 0, next = 0; digit < counts.length; digit++) {
       int count = counts[digit];
-      if (count == values.length) {
-        return null;
-      }
       counts[digit] = next;
       next += count;
     }

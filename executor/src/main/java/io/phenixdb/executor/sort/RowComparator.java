@@ -13,9 +13,11 @@ public final class RowComparator {
   private final boolean[] descending;
   private final boolean[] nullsFirst;
   private final ValueOrder[] orders;
+  private final List<DataType> types;
 
   /** A comparator of rows with columns of the given types. */
   public RowComparator(List<SortKey> keys, List<DataType> types) {
+    this.types = List.copyOf(types);
     int size = keys.size();
     columns = new int[size];
     descending = new boolean[size];
@@ -56,6 +58,10 @@ public final class RowComparator {
       }
     }
     return 0;
+  }
+
+  DataType type(int key) {
+    return types.get(columns[key]);
   }
 
   boolean descending(int key) {

@@ -1,8 +1,10 @@
 package io.phenixdb.executor.sort;
 
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A stable sort of row positions. The first keys are turned into a long whose order is theirs (see
@@ -14,6 +16,9 @@ public final class RowSorter {
 
   /** Fewer rows are merged: the counters of {@link RadixSort} cost more. */
   private static final int RADIX_ROWS = 512;
+
+  /** Fewer rows are sorted in less time than it takes to wake another thread. */
+  private static final int PARALLEL_ROWS = 32_768;
 
   private final RowComparator comparator;
   private final ColumnVector[] keys;
@@ -32,8 +37,25 @@ public final class RowSorter {
 
   /** The positions of the rows in sorted order; equal rows keep theirs. */
   public static int[] sort(Batch rows, RowComparator comparator) {
+    return sort(rows, comparator, Tasks.IN_TURN);
+  }
+
+  /** The same on as many threads as a statement may use; it stops when that is cancelled. */
+  public static int[] sort(Batch rows, RowComparator comparator, ExecutionContext context) {
+    Tasks parallel =
+        (count, task) ->
+            context.inParallel(
+                count,
+                i -> {
+                  context.checkCancelled();
+                  task.accept(i);
+                });
+    return sort(rows, comparator, rows.size() < PARALLEL_ROWS ? Tasks.IN_TURN : parallel);
+  }
+
+  private static int[] sort(Batch rows, RowComparator comparator, Tasks tasks) {
     RowSorter sorter = new RowSorter(comparator, rows);
-    return rows.size() < RADIX_ROWS ? sorter.merged() : sorter.dealt();
+    return rows.size() < RADIX_ROWS ? sorter.merged() : sorter.distributed(tasks);
   }
 
   private int[] merged() {
@@ -45,23 +67,22 @@ public final class RowSorter {
     return positions;
   }
 
-  private int[] dealt() {
-    boolean all = exactKeys == keys.length;
-    int[] positions = RadixSort.sort(all ? prefixes : prefixes.clone(), bits);
-    if (all) {
-      return positions;
+  private int[] distributed(Tasks tasks) {
+    if (exactKeys < keys.length) {
+      return RadixSort.sort(prefixes, bits, this::sortEqual, tasks);
     }
-    for (int from = 0; from < positions.length; ) {
-      int to = from + 1;
-      while (to < positions.length && prefixes[positions[to]] == prefixes[positions[from]]) {
-        to++;
+    return isInOrder()
+        ? IntStream.range(0, prefixes.length).toArray()
+        : RadixSort.sort(prefixes, bits, (positions, from, to) -> {}, tasks);
+  }
+
+  private boolean isInOrder() {
+    for (int row = 1; row < prefixes.length; row++) {
+      if (Long.compareUnsigned(prefixes[row - 1], prefixes[row]) > 0) {
+        return false;
       }
-      if (to - from > 1) {
-        sortEqual(positions, from, to);
-      }
-      from = to;
     }
-    return positions;
+    return true;
   }
 
   /** Sorts rows whose prefixes are equal. */

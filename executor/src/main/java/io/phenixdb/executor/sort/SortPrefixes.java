@@ -18,6 +18,8 @@ import io.phenixdb.storage.type.TypeKind;
  * @param exactKeys how many keys the values decide entirely; later ones are compared row by row
  */
 record SortPrefixes(long[] values, int bits, int exactKeys) {
+  /** Fewer rows are compared more quickly than their {@link SortCodes} are made. */
+  private static final int CODED_ROWS = 512;
 
   /** The prefixes of rows with the given key columns; O(rows * keys). */
   static SortPrefixes of(RowComparator comparator, ColumnVector[] keys, int rows) {
@@ -27,17 +29,21 @@ record SortPrefixes(long[] values, int bits, int exactKeys) {
       if (keys[key] instanceof VectorColumn || keys[key] instanceof ArrayColumn) {
         return new SortPrefixes(values, bits, key);
       }
-      boolean exact = !(keys[key] instanceof BytesColumn);
+      ColumnVector column =
+          rows >= CODED_ROWS && keys[key] instanceof BytesColumn bytes
+              ? SortCodes.of(bytes, comparator.type(key))
+              : keys[key];
+      boolean exact = !(column instanceof BytesColumn);
       boolean descending = comparator.descending(key);
       boolean nullsFirst = comparator.nullsFirst(key);
-      Range range = Range.of(keys[key], rows, descending);
+      Range range = Range.of(column, rows, descending);
       if (bits + range.bits() > Long.SIZE) {
         if (key > 0) {
           return new SortPrefixes(values, bits, key);
         }
-        return wide(keys[0], values, descending, nullsFirst, exact && !keys[0].mayHaveNulls());
+        return wide(column, values, descending, nullsFirst, exact && !column.mayHaveNulls());
       }
-      range.append(keys[key], values, descending, nullsFirst);
+      range.append(column, values, descending, nullsFirst);
       bits += range.bits();
       if (!exact) {
         return new SortPrefixes(values, bits, key);

@@ -5,13 +5,16 @@ import io.phenixdb.executor.aggregate.SegmentTree;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.planner.expression.AggregateCall;
+import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.physical.WindowFrame;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -55,7 +58,11 @@ final class FrameAggregate {
       return wholePartitions();
     }
     if (frames.running()) {
-      return running();
+      boolean extreme =
+          call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX;
+      return SegmentTree.supports(call, types)
+          ? prefixes()
+          : extreme && call.filter() < 0 ? extremes() : running();
     }
     return isWorthATree() ? fromTree() : oneByOne();
   }
@@ -86,11 +93,53 @@ final class FrameAggregate {
     int size = partitions.rows().size();
     int[] groups = new int[size];
     for (int p = 0; p < partitions.count(); p++) {
-      java.util.Arrays.fill(groups, partitions.starts()[p], partitions.starts()[p + 1], p);
+      Arrays.fill(groups, partitions.starts()[p], partitions.starts()[p + 1], p);
     }
     AggregateRun run = new AggregateRun(call, types);
     run.add(partitions.rows(), groups, partitions.count());
     return run.finish(partitions.count()).gather(groups, size);
+  }
+
+  /** Aggregates the rows that each frame adds, then carries each result into the next frame. */
+  private ColumnVector prefixes() {
+    int size = partitions.rows().size();
+    int[] steps = new int[size];
+    int[] continuing = new int[size];
+    int count = 0;
+    int step = 0;
+    for (int p = 0; p < partitions.count(); p++) {
+      int first = partitions.starts()[p];
+      for (int row = first; row < partitions.starts()[p + 1]; row = frames.end(row), step++) {
+        Arrays.fill(steps, row, frames.end(row), step);
+        continuing[count] = step;
+        count += row == first ? 0 : 1;
+      }
+    }
+    AggregateRun run = new AggregateRun(call, types);
+    run.add(partitions.rows(), steps, step);
+    run.carry(continuing, count);
+    ColumnVector results = run.finish(step);
+    return step == size ? results : results.gather(steps, size);
+  }
+
+  /** A running MIN or MAX of any type: each row refers to the row with the best value so far. */
+  private ColumnVector extremes() {
+    ColumnVector values = partitions.rows().column(call.arguments().getFirst());
+    ValueOrder order = ValueOrder.of(call.type());
+    int better = call.function() == AggregateFunction.MAX ? 1 : -1;
+    int[] bests = new int[values.size()];
+    for (int p = 0; p < partitions.count(); p++) {
+      int best = -1;
+      for (int row = partitions.starts()[p]; row < partitions.starts()[p + 1]; row++) {
+        if (!values.isNull(row)
+            && (best < 0 || Integer.signum(order.compare(values, row, values, best)) == better)) {
+          best = row;
+        }
+        bests[row] = best;
+      }
+    }
+    Arrays.setAll(bests, row -> bests[frames.end(row) - 1]);
+    return values.gather(bests, bests.length);
   }
 
   private ColumnVector running() {
@@ -144,14 +193,11 @@ final class FrameAggregate {
     int count = 0;
     for (int row = from; row < to; row++) {
       int added = rows.write(row, positions, count);
-      java.util.Arrays.fill(groups, count, count + added, row - from);
+      Arrays.fill(groups, count, count + added, row - from);
       count += added;
     }
     AggregateRun run = new AggregateRun(call, types);
-    run.add(
-        partitions.rows().select(positions, count),
-        java.util.Arrays.copyOf(groups, count),
-        to - from);
+    run.add(partitions.rows().select(positions, count), Arrays.copyOf(groups, count), to - from);
     return run.finish(to - from);
   }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorted rows with window functions: all at once when they are in memory, otherwise as many whole
- * partitions at a time as a batch ends. Confined to one thread.
+ * Rows that were sorted in temporary files, with window functions: as many whole partitions at a
+ * time as a batch ends. Confined to one thread.
  *
  * <p>Where functions only number rows, a partition may also be cut between two groups of peers; the
  * next piece goes on counting.
@@ -28,29 +28,25 @@ final class PartitionCursor implements BatchCursor {
   private final ExecutionContext context;
   private final RowComparator partitions;
   private final RowComparator peers;
-  private final @Nullable BatchCursor sorted;
+  private final BatchCursor sorted;
   private final List<Batch> held = new ArrayList<>();
   private @Nullable Slices result;
   private @Nullable Batch last;
   private Before before = Before.NOTHING;
 
   /**
-   * A cursor that owns sorter and buffer.
+   * A cursor that owns the sorter.
    *
    * @param sorter has all rows
    */
-  PartitionCursor(
-      WindowOperator window, ExternalSorter sorter, Buffer buffer, ExecutionContext context) {
+  PartitionCursor(WindowOperator window, ExternalSorter sorter, ExecutionContext context) {
     this.window = window;
     this.sorter = sorter;
-    this.buffer = buffer;
+    this.buffer = new Buffer(context.memory());
     this.context = context;
     this.partitions = window.partitionOrder();
     this.peers = window.peerOrder();
-    Batch all = sorter.finishInMemory();
-    this.sorted = all == null ? sorter.finish() : null;
-    this.result =
-        all == null ? null : new Slices(window.compute(all, before, buffer, context), null);
+    this.sorted = sorter.finish();
   }
 
   @Override
@@ -61,7 +57,7 @@ final class PartitionCursor implements BatchCursor {
         return batch;
       }
       result = null;
-      Batch rows = sorted == null ? null : nextPartitions(sorted);
+      Batch rows = nextPartitions(sorted);
       if (rows == null) {
         return null;
       }

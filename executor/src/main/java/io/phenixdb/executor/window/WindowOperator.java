@@ -1,7 +1,11 @@
 package io.phenixdb.executor.window;
 
+import io.phenixdb.executor.operator.BatchMorsels;
 import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Gather;
+import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.sort.ExternalSorter;
 import io.phenixdb.executor.sort.RowComparator;
@@ -43,27 +47,44 @@ public record WindowOperator(
 
   @Override
   public BatchCursor open(ExecutionContext context) {
+    Morsels rows = sorted(context, 1);
+    return Cursors.closing(rows.open(0, context), rows::close);
+  }
+
+  @Override
+  public boolean splits(ExecutionContext context) {
+    return !partitionBy.isEmpty() && input.splits(context);
+  }
+
+  @Override
+  public Morsels split(ExecutionContext context, int most) {
+    return sorted(context, most);
+  }
+
+  /** Sorts the input. The result has at least one part, and only one if the sort has spilled. */
+  private Morsels sorted(ExecutionContext context, int most) {
     List<SortKey> keys = new ArrayList<>(partitionKeys());
     keys.addAll(orderBy);
     ExternalSorter sorter =
         new ExternalSorter(this, new RowComparator(keys, inputTypes), inputTypes, context);
-    Buffer buffer = new Buffer(context.memory());
-    boolean opened = false;
     try {
-      try (BatchCursor cursor = input.open(context)) {
+      try (BatchCursor cursor = Gather.open(input, context)) {
         for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
           context.checkCancelled();
           sorter.add(batch);
         }
       }
-      BatchCursor result = new PartitionCursor(this, sorter, buffer, context);
-      opened = true;
-      return result;
-    } finally {
-      if (!opened) {
-        buffer.close();
-        sorter.close();
+      Batch all = sorter.finishInMemory();
+      if (all == null) {
+        return Morsels.single(new PartitionCursor(this, sorter, context));
       }
+      List<Batch> pieces = SortedPartitions.pieces(all, partitionOrder());
+      return Morsels.through(
+          new BatchMorsels(pieces, most, Cursors.closing(Cursors.empty(), sorter::close)),
+          (cursor, own) -> SortedPartitions.computed(this, cursor, own));
+    } catch (RuntimeException | Error failure) {
+      sorter.close();
+      throw failure;
     }
   }
 

@@ -3,12 +3,16 @@ package io.phenixdb.executor.sort;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import io.phenixdb.executor.fixture.Values;
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -87,6 +91,32 @@ class RowSorterTest {
           expected(rows, comparator),
           RowSorter.sort(rows, comparator),
           "round " + round + " by " + keys);
+    }
+  }
+
+  @Test
+  void textsThatRepeatAndWideDecimalsAreSortedByCodes() {
+    List<DataType> types = List.of(DataType.VARCHAR, DataType.decimal(38, 0));
+    for (int round = 0; round < 12; round++) {
+      ColumnBuilder texts = new ColumnBuilder(types.get(0));
+      ColumnBuilder numbers = new ColumnBuilder(types.get(1));
+      for (int row = 0; row < 6_000; row++) {
+        texts.appendString("a long prefix " + random.nextInt(1 << round));
+        BigDecimal number = BigDecimal.valueOf(random.nextLong() >> 5 * round);
+        Decimals.append(numbers, row == 77 && round % 3 == 0 ? number.movePointRight(15) : number);
+      }
+      Batch rows =
+          Batch.of(
+              6_000,
+              Columns.withNulls(texts.build(), nulls(6_000)),
+              Columns.withNulls(numbers.build(), nulls(6_000)));
+      List<SortKey> keys =
+          List.of(
+              new SortKey(round % 2, random.nextBoolean(), random.nextBoolean()),
+              new SortKey(1 - round % 2, random.nextBoolean(), random.nextBoolean()));
+      RowComparator comparator = new RowComparator(keys, types);
+      assertArrayEquals(
+          expected(rows, comparator), RowSorter.sort(rows, comparator), "round " + round);
     }
   }
 

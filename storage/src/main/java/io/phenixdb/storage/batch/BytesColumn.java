@@ -49,7 +49,7 @@ public final class BytesColumn implements ColumnVector {
   }
 
   /** Row {@code i} has the value of row {@code codes[i]} of the dictionary. */
-  private record Coded(BytesColumn dictionary, int[] codes) {}
+  private record Coded(BytesColumn dictionary, int[] codes, boolean pinned) {}
 
   private BytesColumn(
       DataType type,
@@ -87,7 +87,18 @@ public final class BytesColumn implements ColumnVector {
    */
   public static BytesColumn coded(
       DataType type, BytesColumn dictionary, int[] codes, long @Nullable [] nulls, int size) {
-    return new BytesColumn(type, null, new Coded(dictionary, codes), nulls, size);
+    return new BytesColumn(type, null, new Coded(dictionary, codes, false), nulls, size);
+  }
+
+  /**
+   * The same values, as the dictionary of all rows that are gathered from them, however few. Such
+   * rows copy no bytes, but keep all values in memory. The column has at least one row.
+   */
+  public BytesColumn pinned() {
+    int[] codes = new int[size];
+    Arrays.setAll(codes, row -> isNull(row) ? 0 : row);
+    BytesColumn values = new BytesColumn(type, flat(), null, null, size);
+    return new BytesColumn(type, null, new Coded(values, codes, true), nulls, size);
   }
 
   @Override
@@ -248,13 +259,14 @@ public final class BytesColumn implements ColumnVector {
   public BytesColumn gather(int[] positions, int count) {
     long[] taken = NullBits.gather(nulls, positions, count);
     // A few rows would keep a large dictionary in memory.
-    if (coded != null && coded.dictionary.size <= count) {
+    if (coded != null && (coded.pinned || coded.dictionary.size <= count)) {
       int[] codes = new int[count];
       for (int i = 0; i < count; i++) {
         int position = positions[i];
         codes[i] = position < 0 ? 0 : coded.codes[position];
       }
-      return coded(type, coded.dictionary, codes, taken, count);
+      return new BytesColumn(
+          type, null, new Coded(coded.dictionary, codes, coded.pinned), taken, count);
     }
     if (flat != null || coded == null) {
       return new BytesColumn(type, flat().gather(positions, count), null, taken, count);

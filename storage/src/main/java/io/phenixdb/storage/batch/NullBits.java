@@ -74,17 +74,20 @@ public final class NullBits {
     if (nulls == null && !anyNegative(positions, count)) {
       return null;
     }
-    long[] out = null;
-    for (int i = 0; i < count; i++) {
-      int position = positions[i];
-      if (position < 0 || isNull(nulls, position)) {
-        if (out == null) {
-          out = new long[words(count)];
-        }
-        set(out, i);
+    long[] out = new long[words(count)];
+    long any = 0;
+    for (int first = 0; first < count; first += Long.SIZE) {
+      long word = 0;
+      for (int i = first; i < Math.min(count, first + Long.SIZE); i++) {
+        int position = positions[i];
+        int row = position & ~(position >> 31);
+        long bit = nulls == null || nulls.length == 0 ? 0 : nulls[row >> 6] >>> row & 1;
+        word |= (bit | position >>> 31) << i;
       }
+      out[first >> 6] = word;
+      any |= word;
     }
-    return out;
+    return any == 0 ? null : out;
   }
 
   /** Without a branch, so that the compiler takes many at once. */

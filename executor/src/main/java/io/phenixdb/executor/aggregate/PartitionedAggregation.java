@@ -1,0 +1,172 @@
+package io.phenixdb.executor.aggregate;
+
+import io.phenixdb.executor.hash.RowPartitioner;
+import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Gather;
+import io.phenixdb.executor.sort.RowComparator;
+import io.phenixdb.executor.sort.RowSorter;
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.planner.expression.SortKey;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregation by several threads, each for the groups of some hash partitions. Nothing is merged,
+ * so it suits many groups and aggregates whose partial results are large or cannot be merged. A
+ * group sees its rows in their order, and the groups come out in the order of their first rows, as
+ * with one thread.
+ *
+ * <p>Steps: (1) collect a wave of batches; (2) in parallel, partition the rows of each batch; (3)
+ * in parallel, add the wave to each partition's groups; (4) after the last wave, interleave the
+ * groups.
+ */
+final class PartitionedAggregation {
+  private static final int WAVE_ROWS = 1 << 19;
+
+  /** So many groups are shared evenly enough among the partitions. */
+  private static final double SOME_GROUPS = 32;
+
+  /** With so many groups, merging the hash tables of the threads takes longer than partitioning. */
+  private static final double MANY_GROUPS = 500_000;
+
+  private final AggregateOperator operator;
+  private final ExecutionContext context;
+  private final Partition[] partitions = new Partition[RowPartitioner.PARTITIONS];
+  private final List<Batch> wave = new ArrayList<>();
+
+  /** The input columns whose hash chooses the partition. */
+  private final List<Integer> hashed;
+
+  private long rowsBeforeWave;
+
+  PartitionedAggregation(AggregateOperator operator, ExecutionContext context) {
+    this.operator = operator;
+    this.context = context;
+    List<Integer> keys =
+        operator.groupingSets().getFirst().stream().map(operator.groupBy()::get).toList();
+    List<Integer> numbers =
+        keys.stream()
+            .filter(key -> operator.inputTypes().get(key).layout() == Layout.LONG)
+            .toList();
+    // Several numbers spread the groups well enough, and cost less to hash than texts.
+    this.hashed = numbers.size() > 1 ? numbers : keys;
+    Arrays.setAll(partitions, i -> new Partition(operator.newSets().all().getFirst()));
+  }
+
+  /** Some groups, and for each the number of its first row among all rows of the input. */
+  private static final class Partition {
+    final GroupingSet groups;
+    final ColumnBuilder firstRows = new ColumnBuilder(DataType.BIGINT);
+
+    Partition(GroupingSet groups) {
+      this.groups = groups;
+    }
+
+    void add(Batch batch, int[] positions, long rowsBefore) {
+      groups.add(batch.select(positions, positions.length));
+      int[] ofRows = groups.lastGroups();
+      for (int i = 0; i < positions.length && firstRows.size() < groups.groupCount(); i++) {
+        if (ofRows[i] == firstRows.size()) {
+          firstRows.appendLong(rowsBefore + positions[i]);
+        }
+      }
+    }
+  }
+
+  /** Whether it is expected to be quicker than {@link ParallelAggregation}. */
+  static boolean suits(AggregateOperator operator, ExecutionContext context) {
+    if (operator.expectedGroups() < SOME_GROUPS
+        || operator.groupingSets().size() != 1
+        || operator.groupingSets().getFirst().isEmpty()
+        || context.parallelism() == 1
+        || !operator.input().splits(context)) {
+      return false;
+    }
+    // A table with one column as its key is merged quickly.
+    boolean many = operator.expectedGroups() >= MANY_GROUPS && operator.groupBy().size() > 1;
+    return many || operator.hasDistinctCall() || !operator.newSets().merges();
+  }
+
+  /** One row for each group, or null if the groups do not fit the work memory. */
+  @Nullable Batch run() {
+    try (Buffer buffer = new Buffer(context.memory(), context.workMemoryBytes() / 2);
+        BatchCursor rows = Gather.open(operator.input(), context)) {
+      long groupBytes = 0;
+      long waveBytes = 0;
+      int waveRows = 0;
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        context.checkCancelled();
+        wave.add(Columns.dense(batch));
+        waveRows += batch.size();
+        // The rows, and as much again for the groups that they may add.
+        waveBytes += 2 * Columns.sizeBytes(wave.getLast());
+        if (!buffer.tryResize(groupBytes + waveBytes) || waveRows >= WAVE_ROWS) {
+          groupBytes = addWave();
+          if (!buffer.tryResize(groupBytes)) {
+            return null;
+          }
+          waveBytes = 0;
+          waveRows = 0;
+        }
+      }
+      return buffer.tryResize(addWave()) ? interleaved() : null;
+    }
+  }
+
+  /** Returns the bytes that all groups hold afterwards. */
+  private long addWave() {
+    int[][][] positions = new int[wave.size()][][];
+    context.inParallel(wave.size(), i -> positions[i] = partition(wave.get(i)));
+    context.inParallel(
+        partitions.length,
+        partition -> {
+          long rowsBefore = rowsBeforeWave;
+          for (int i = 0; i < positions.length; rowsBefore += wave.get(i++).size()) {
+            context.checkCancelled();
+            if (positions[i][partition].length > 0) {
+              partitions[partition].add(wave.get(i), positions[i][partition], rowsBefore);
+            }
+          }
+        });
+    rowsBeforeWave += wave.stream().mapToLong(Batch::size).sum();
+    wave.clear();
+    return Arrays.stream(partitions)
+        .mapToLong(each -> each.groups.sizeBytes() + (long) Long.BYTES * each.firstRows.size())
+        .sum();
+  }
+
+  private int[][] partition(Batch batch) {
+    ColumnVector[] keys = hashed.stream().map(batch::column).toArray(ColumnVector[]::new);
+    return new RowPartitioner(0).partition(keys, batch.size());
+  }
+
+  private Batch interleaved() {
+    Batch[] results = new Batch[partitions.length];
+    context.inParallel(
+        results.length, i -> results[i] = partitions[i].groups.finish(operator, context));
+    List<DataType> types =
+        IntStream.range(0, results[0].width()).mapToObj(i -> results[0].column(i).type()).toList();
+    Batch groups = Columns.concat(List.of(results), types);
+    ColumnVector firstRows =
+        Columns.concat(
+            DataType.BIGINT,
+            Arrays.stream(partitions)
+                .map(each -> each.firstRows.build())
+                .toArray(ColumnVector[]::new),
+            groups.size());
+    RowComparator ascending =
+        new RowComparator(List.of(new SortKey(0, false, false)), List.of(DataType.BIGINT));
+    return groups.select(
+        RowSorter.sort(Batch.of(groups.size(), firstRows), ascending, context), groups.size());
+  }
+}
