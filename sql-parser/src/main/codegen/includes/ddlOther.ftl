@@ -570,3 +570,14 @@ Statement CommentStatement() :
     <IS> ( text = StringLiteral() | <NULL> )
     { return new CommentOn(s.end(this), object, name, table, text); }
 }
+
+/** After ALTER: SCHEMA name RENAME TO name. */
+SqlNode RenameSchemaStatement(Span s) :
+{
+    final SqlIdentifier name;
+    final SqlIdentifier newName;
+}
+{
+    <SCHEMA> name = SimpleIdentifier() <RENAME> <TO> newName = SimpleIdentifier()
+    { return new RenameSchema(s.end(this), name, newName); }
+}

@@ -51,6 +51,9 @@ SqlNode SqlStmt() :
         |
             statement = AlterTierStatement(s)
         |
+            LOOKAHEAD(<SCHEMA> SimpleIdentifier() <RENAME>)
+            statement = RenameSchemaStatement(s)
+        |
             statement = AlterOtherOwner(s)
         |
             statement = AlterPropertyGraphStatement(s)

@@ -3,6 +3,7 @@ package io.phenixdb.executor.compile;
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
 import io.phenixdb.executor.modify.InsertModification;
+import io.phenixdb.executor.modify.InsteadOfModification;
 import io.phenixdb.executor.modify.LockModification;
 import io.phenixdb.executor.modify.MergeModification;
 import io.phenixdb.executor.modify.Modification;
@@ -59,6 +60,9 @@ final class ModificationCompiler {
   private Modification compile(ModifyPlan.OfTable plan) {
     Operator input = plans.operator(plan.input());
     RowEvaluators evaluators = evaluators(plan);
+    if (plan.isOfView()) {
+      return new InsteadOfModification(plan, input, evaluators);
+    }
     return switch (plan) {
       case ModifyPlan.Insert insert ->
           new InsertModification(

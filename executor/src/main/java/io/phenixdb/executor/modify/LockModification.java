@@ -8,6 +8,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -153,9 +154,10 @@ public final class LockModification extends Modification {
     }
 
     private void hold(TableDefinition table, long[] rowIds, Supplier<Batch> values) {
-      switch (plan.strength()) {
-        case EXCLUSIVE -> writer.update(table, rowIds, values.get(), NOTHING);
-        case SHARED -> context.transaction().share(table, rowIds);
+      if (plan.strength() == LockStrength.SHARED || plan.keepsRowIds()) {
+        context.transaction().share(table, rowIds);
+      } else {
+        writer.update(table, rowIds, values.get(), NOTHING);
       }
     }
 

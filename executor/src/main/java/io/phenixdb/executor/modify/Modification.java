@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class Modification implements CompiledModification
     permits InsertModification,
+        InsteadOfModification,
         UpdateModification,
         DeleteModification,
         MergeModification,
@@ -147,7 +148,8 @@ public abstract sealed class Modification implements CompiledModification
     return !changes.isEmpty();
   }
 
-  private static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
+  /** The kinds of changes that a plan makes. */
+  static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
     TableDefinition table = plan.table();
     return switch (plan) {
       case ModifyPlan.Insert insert

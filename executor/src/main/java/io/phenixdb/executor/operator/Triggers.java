@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +87,17 @@ public interface Triggers extends AutoCloseable {
   /** The same for rows that are about to be deleted; gives their ids. */
   default long[] delete(TableDefinition table, long[] rowIds) {
     return rowIds;
+  }
+
+  /**
+   * Fires the INSTEAD OF triggers of a view.
+   *
+   * @param old null for an INSERT
+   * @param rows the new rows; null for a DELETE
+   * @return the rows for which no trigger has returned NULL, as the triggers have left them
+   */
+  default Batch instead(Change change, @Nullable Batch old, @Nullable Batch rows) {
+    return rows == null ? Objects.requireNonNull(old) : rows;
   }
 
   /** Queues the AFTER triggers for rows that are inserted. */

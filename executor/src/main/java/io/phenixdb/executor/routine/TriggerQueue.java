@@ -164,6 +164,11 @@ final class TriggerQueue implements Triggers {
         : rowIds;
   }
 
+  @Override
+  public Batch instead(Change change, @Nullable Batch old, @Nullable Batch rows) {
+    return before(queue(change), old, rows).rows();
+  }
+
   private Passed changed(Queued queue, long[] rowIds, @Nullable Batch rows) {
     TableDefinition table = queue.change().table();
     Batch old =

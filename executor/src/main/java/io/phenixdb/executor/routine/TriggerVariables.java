@@ -34,7 +34,7 @@ final class TriggerVariables {
         .assign(new Row(type, visible(call.oldRow(), call.table())), context);
     scope.declare("tg_op", Value.of(call.event().name()));
     scope.declare("tg_name", Value.of(trigger.name()));
-    scope.declare("tg_when", Value.of(trigger.before() ? "BEFORE" : "AFTER"));
+    scope.declare("tg_when", Value.of(context.transaction().catalog().timingOf(trigger)));
     scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
     scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
     scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));

@@ -9,10 +9,11 @@ import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Rows of information_schema about functions, triggers, roles and what they may do. */
@@ -40,23 +41,27 @@ final class RoutineRows {
   }
 
   static void triggers(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    Map<QualifiedName, Long> relations = new TreeMap<>();
+    reading.catalog().tables().forEach((name, table) -> relations.put(name, table.id()));
+    reading.catalog().views().forEach((name, view) -> relations.put(name, view.id()));
+    for (Map.Entry<QualifiedName, Long> relation : relations.entrySet()) {
+      QualifiedName name = relation.getKey();
       int order = 1;
-      for (TriggerDefinition trigger : reading.catalog().triggersOf(table.id())) {
+      for (TriggerDefinition trigger : reading.catalog().triggersOf(relation.getValue())) {
         for (TriggerDefinition.Event event : trigger.events()) {
           sink.add(
               reading.database(),
-              reading.schema(table.name().schema()),
+              reading.schema(name.schema()),
               trigger.name(),
               event.name(),
               reading.database(),
-              reading.schema(table.name().schema()),
-              table.name().name(),
+              reading.schema(name.schema()),
+              name.name(),
               order,
               trigger.condition(),
               "EXECUTE FUNCTION " + function(reading, trigger.functionId()) + "()",
               trigger.eachRow() ? "ROW" : "STATEMENT",
-              trigger.before() ? "BEFORE" : "AFTER");
+              reading.catalog().timingOf(trigger));
         }
         order++;
       }

@@ -24,6 +24,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
@@ -330,13 +331,13 @@ public final class StatementAuthorization {
       }
       case CatalogChange.DropFunction drop -> function(drop.functionId(), false);
       case CatalogChange.PutTrigger put -> {
-        owner(put.trigger().tableId(), created);
+        trigger(put.trigger(), created);
         check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
       }
       case CatalogChange.DropTrigger drop ->
           catalog.triggers().stream()
               .filter(trigger -> trigger.id() == drop.triggerId())
-              .forEach(trigger -> owner(trigger.tableId(), created));
+              .forEach(trigger -> trigger(trigger, created));
       // RolePlanner and GrantPlanner make these after checks of their own.
       case CatalogChange.PutRole ignored -> {}
       case CatalogChange.DropRole ignored -> {}
@@ -356,6 +357,15 @@ public final class StatementAuthorization {
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");
     }
+  }
+
+  private void trigger(TriggerDefinition trigger, Set<Long> created) {
+    catalog.views().values().stream()
+        .filter(view -> view.id() == trigger.tableId())
+        .findAny()
+        .ifPresentOrElse(
+            view -> owner(Kind.VIEW, view.id(), view.name()),
+            () -> owner(trigger.tableId(), created));
   }
 
   private void comment(Comment comment, Set<Long> created) {

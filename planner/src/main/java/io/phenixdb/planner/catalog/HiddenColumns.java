@@ -17,6 +17,9 @@ public final class HiddenColumns {
   /** The row id, BIGINT NOT NULL. */
   public static final String ROW_ID = "$row_id";
 
+  /** The name under which users read the row id, as a {@code tid}. */
+  public static final String CTID = "ctid";
+
   /** The tier in which the row lives, VARCHAR NOT NULL. */
   public static final String TIER = "$tier";
 
@@ -66,7 +69,7 @@ public final class HiddenColumns {
   /** The hidden column that a name stands for if no other column has it; else null. */
   public static @Nullable String calledBy(String name) {
     return switch (name) {
-      case "ctid" -> ROW_ID;
+      case CTID -> ROW_ID;
       case "tableoid" -> SystemTable.TABLE_OID;
       case "row_start" -> SystemVersioning.START;
       case "row_end" -> SystemVersioning.END;

@@ -91,9 +91,15 @@ final class ChangePlanner {
               : assigned(target, ordinal, value));
     }
 
+    if (target.isTriggeredView()) {
+      addColumns(items, target);
+    }
     SqlNode from = from(target, Command.UPDATE, statement.from());
     JoinedReturning joined =
-        JoinedReturning.of(statement.returning(), from, statement.from(), target, false, scope);
+        target.isTriggeredView()
+            ? null
+            : JoinedReturning.of(
+                statement.returning(), from, statement.from(), target, false, scope);
     int own = items.size();
     if (joined != null) {
       items.addAll(joined.carried());
@@ -154,14 +160,15 @@ final class ChangePlanner {
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
 
-    if (statement.returning() != null) {
-      for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
-        items.add(target.column(ordinal));
-      }
+    if (statement.returning() != null || target.isTriggeredView()) {
+      addColumns(items, target);
     }
     SqlNode from = from(target, Command.DELETE, statement.using());
     JoinedReturning joined =
-        JoinedReturning.of(statement.returning(), from, statement.using(), target, true, scope);
+        target.isTriggeredView()
+            ? null
+            : JoinedReturning.of(
+                statement.returning(), from, statement.using(), target, true, scope);
     int own = items.size();
     if (joined != null) {
       items.addAll(joined.carried());
@@ -185,6 +192,12 @@ final class ChangePlanner {
             returning.planColumns(),
             input.notes());
     return returning.modification(plan, target, scope);
+  }
+
+  private static void addColumns(List<SqlNode> items, TargetTable target) {
+    for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
+      items.add(target.column(ordinal));
+    }
   }
 
   private static SqlNode from(TargetTable target, Command command, @Nullable SqlNode others) {

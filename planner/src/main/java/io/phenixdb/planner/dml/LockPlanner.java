@@ -3,6 +3,7 @@ package io.phenixdb.planner.dml;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.dml.RowLock;
+import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.Modification;
 import io.phenixdb.planner.convert.StatementScope;
@@ -28,6 +29,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,7 @@ final class LockPlanner {
 
   Modification plan(RowLock lock) {
     SqlNode from = requireNonNull(lock.select().getFrom());
-    if (!RowLock.isTable(from)) {
+    if (!RowLock.isTable(from) || returnsRowIds(lock)) {
       return ofJoin(lock, from);
     }
     TargetTable target = target(from);
@@ -51,6 +53,21 @@ final class LockPlanner {
     ReturningClause returning =
         ReturningClause.direct(lock.select().getSelectList(), target, scope);
     return modification(lock, target.definition(), List.of(), input, returning);
+  }
+
+  private static boolean returnsRowIds(RowLock lock) {
+    boolean[] found = {false};
+    lock.select()
+        .getSelectList()
+        .accept(
+            new SqlBasicVisitor<@Nullable Void>() {
+              @Override
+              public @Nullable Void visit(SqlIdentifier name) {
+                found[0] |= name.names.getLast().equals(HiddenColumns.CTID);
+                return null;
+              }
+            });
+    return found[0];
   }
 
   private TargetTable target(SqlNode item) {
@@ -144,6 +161,7 @@ final class LockPlanner {
               case NOWAIT -> ModifyPlan.Locked.FAIL;
               case SKIP_LOCKED -> ModifyPlan.Locked.SKIP;
             },
+            returnsRowIds(lock),
             count(lock.fetch()),
             count(lock.offset()),
             joined,

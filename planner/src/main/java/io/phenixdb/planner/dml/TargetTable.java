@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param alias the name by which expressions qualify its columns
  * @param view through which it is changed, or null
- * @param partition the partition that the statement names in place of the table, or null
+ * @param partition the partition that the statement names in place of the table, or the view whose
+ *     INSTEAD OF triggers make the change; else null
  * @param inherited for a table that is changed because the statement names its ancestor, the name
  *     of its rows; else null
  */
@@ -105,6 +106,9 @@ record TargetTable(
       new AccessCheck(scope.context()).require(privilege, view);
       return new TargetTable(table, name, null, view);
     }
+    if (TriggeredViews.isTriggered(view, privilege, scope.context().catalog())) {
+      return TriggeredViews.target(view, name, privilege, scope);
+    }
     ViewRows rows = new ViewReader(scope, privilege, node).view(view, scope.context(), false);
     return new TargetTable(rows.table(), name, rows, null);
   }
@@ -138,6 +142,11 @@ record TargetTable(
     return view != null || partition != null || inherited != null;
   }
 
+  /** Whether it is a view whose INSTEAD OF triggers make the change. */
+  boolean isTriggeredView() {
+    return partitionId() == definition.id();
+  }
+
   /** The id of the view of the partition that the statement names, or 0. */
   long partitionId() {
     return partition == null ? 0 : partition.id();
@@ -159,7 +168,8 @@ record TargetTable(
     return SystemTableDefinitions.find(schema, CatalogNames.last(name)) != null
         ? StatementErrors.at(
             name, SqlState.FEATURE_NOT_SUPPORTED, "the system table " + text + " cannot be changed")
-        : StatementErrors.at(name, SqlState.UNDEFINED_TABLE, "there is no table " + text);
+        : StatementErrors.at(
+            name, SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
   }
 
   /** The ordinals of the columns that a statement means which names none. */

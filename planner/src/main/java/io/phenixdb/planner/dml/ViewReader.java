@@ -67,6 +67,14 @@ final class ViewReader {
   ViewRows view(ViewDefinition view, PlanningContext user, boolean checked) {
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
     new AccessCheck(user).require(privilege, view);
+    if (TriggeredViews.isTriggered(view, privilege, user.catalog())) {
+      throw StatementErrors.unsupported(
+          place,
+          "the view cannot be changed: it reads "
+              + view.name().name()
+              + ", which has an INSTEAD OF trigger",
+          "give it an INSTEAD OF trigger of its own");
+    }
     SqlNode query = StoredSql.query(view.sql());
     String obstacle = ChangeableQueries.obstacle(query);
     if (obstacle != null) {

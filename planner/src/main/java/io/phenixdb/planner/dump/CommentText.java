@@ -53,7 +53,7 @@ record CommentText(Catalog catalog) {
           catalog.triggers().stream()
               .filter(trigger -> trigger.id() == id)
               .flatMap(trigger ->
-                  permanent(table(trigger.tableId()))
+                  permanent(catalog.relationOf(trigger))
                       .map(name -> "TRIGGER " + Identifiers.text(trigger.name()) + " ON " + name));
     };
   }

@@ -26,6 +26,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -244,6 +245,11 @@ public final class DumpScript {
     tables.forEach(this::constraints);
     tables.forEach(table -> new TableStatements(table, catalog).lineage().forEach(this::add));
     permanent(catalog.sequences()).forEach(this::sequenceState);
+    for (ViewDefinition view : permanent(catalog.views())) {
+      catalog
+          .triggersOf(view.id())
+          .forEach(trigger -> add(view.name(), RoutineText.of(trigger, catalog)));
+    }
     for (TableDefinition table : tables) {
       catalog
           .triggersOf(table.id())

@@ -129,7 +129,7 @@ public final class RoutineText {
         .formatted(
             trigger.traits().deferrable() ? "CONSTRAINT " : "",
             Identifiers.text(trigger.name()),
-            trigger.before() ? "BEFORE" : "AFTER",
+            catalog.timingOf(trigger),
             trigger.events().stream()
                 .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
                 .collect(Collectors.joining(" OR ")),

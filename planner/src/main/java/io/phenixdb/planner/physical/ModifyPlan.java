@@ -25,6 +25,14 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       return 0;
     }
 
+    /**
+     * Whether the table stands for a view whose INSTEAD OF triggers make the change. The input of
+     * an UPDATE or DELETE then ends with the old row.
+     */
+    default boolean isOfView() {
+      return partitionId() == table().id();
+    }
+
     PhysicalPlan input();
 
     /**
@@ -164,6 +172,8 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    *
    * @param strength EXCLUSIVE for FOR UPDATE
    * @param locked what happens at a row that another transaction has locked
+   * @param keepsRowIds whether the rows are held without being written, which would change their
+   *     ids
    * @param limit how many rows are locked at most: a constant or parameter, or null
    * @param offset how many rows that could be locked are left out first, or null
    * @param joined empty for one table; for a join the tables that are locked, and the input has the
@@ -174,6 +184,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       PhysicalPlan input,
       LockStrength strength,
       Locked locked,
+      boolean keepsRowIds,
       @Nullable Expression limit,
       @Nullable Expression offset,
       List<TableDefinition> joined,

@@ -73,7 +73,7 @@ public final class UserFunctionNames {
   }
 
   /** A call with the same arguments under another name. */
-  static SqlCall renamed(SqlCall call, List<String> names) {
+  public static SqlCall renamed(SqlCall call, List<String> names) {
     SqlParserPos position = call.getParserPosition();
     return new SqlUnresolvedFunction(
             new SqlIdentifier(names, position),

@@ -14,6 +14,7 @@ public final class CreateTrigger extends Statement {
   /**
    * What the statement says.
    *
+   * @param instead whether it is INSTEAD OF; then it is {@code before} too
    * @param events INSERT, UPDATE, DELETE and TRUNCATE, in upper case
    * @param columns of UPDATE OF, or empty
    * @param condition in SQL, or null
@@ -22,6 +23,7 @@ public final class CreateTrigger extends Statement {
       String name,
       boolean replace,
       boolean before,
+      boolean instead,
       List<String> events,
       List<String> columns,
       List<String> table,

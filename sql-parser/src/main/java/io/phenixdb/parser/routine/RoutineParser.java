@@ -162,12 +162,10 @@ public final class RoutineParser {
 
   private Statement trigger(SqlParserPos start, boolean replace) {
     String name = reader.name();
-    boolean before = reader.take("BEFORE");
+    boolean instead = reader.take("INSTEAD", "OF");
+    boolean before = instead || reader.take("BEFORE");
     if (!before && !reader.take("AFTER")) {
-      throw ParseError.unsupported(
-          reader.place(),
-          "only triggers that run BEFORE or AFTER a change are supported",
-          "a simple view is changed without INSTEAD OF");
+      throw reader.unexpected("BEFORE, AFTER or INSTEAD OF");
     }
     List<String> events = new ArrayList<>();
     List<String> columns = new ArrayList<>();
@@ -202,6 +200,7 @@ public final class RoutineParser {
             name,
             replace,
             before,
+            instead,
             events,
             columns,
             table,

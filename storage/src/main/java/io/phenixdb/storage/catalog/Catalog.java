@@ -129,13 +129,21 @@ public interface Catalog {
         .toList();
   }
 
-  /** The name of the table or partition that a trigger is for. */
+  /** The name of the table, partition or view that a trigger is for. */
   default QualifiedName relationOf(TriggerDefinition trigger) {
     return views().values().stream()
         .filter(view -> view.id() == trigger.relationId())
         .map(ViewDefinition::name)
         .findFirst()
         .orElseGet(() -> Objects.requireNonNull(table(trigger.tableId())).name());
+  }
+
+  /** When a trigger runs, in SQL: BEFORE, AFTER or INSTEAD OF. */
+  default String timingOf(TriggerDefinition trigger) {
+    if (!trigger.before()) {
+      return "AFTER";
+    }
+    return trigger.eachRow() && table(trigger.tableId()) == null ? "INSTEAD OF" : "BEFORE";
   }
 
   /** The table of which a view is a partition; null for other views. Linear in the tables. */

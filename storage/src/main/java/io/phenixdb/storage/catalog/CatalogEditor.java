@@ -98,6 +98,7 @@ final class CatalogEditor {
       case CatalogChange.DropView drop -> {
         remove(views, ViewDefinition::id, drop.viewId(), "view");
         forget(SecuredObject.Kind.VIEW, drop.viewId());
+        triggers.values().removeIf(trigger -> trigger.tableId() == drop.viewId());
       }
       case CatalogChange.CreateIndex create -> {
         requireFreeIndex(create.index().name());
@@ -145,7 +146,9 @@ final class CatalogEditor {
       }
       case CatalogChange.PutTrigger put -> {
         TriggerDefinition trigger = put.trigger();
-        requireTable(trigger.tableId());
+        if (views.values().stream().noneMatch(view -> view.id() == trigger.tableId())) {
+          requireTable(trigger.tableId());
+        }
         triggers
             .values()
             .removeIf(old ->
@@ -266,8 +269,9 @@ final class CatalogEditor {
     access = access.without(SecuredObject.of(kind, id));
   }
 
-  /** What replaces an object keeps its owner, its privileges and its comments. */
+  /** What replaces an object keeps its owner, its privileges, its comments and its triggers. */
   private void inherit(SecuredObject.Kind kind, long from, long to) {
+    triggers.replaceAll((_, each) -> each.tableId() == from ? each.moved(to, 0) : each);
     access = access.moved(SecuredObject.of(kind, from), SecuredObject.of(kind, to));
     comments.replaceAll(each -> each.ownerId() == from ? each.movedTo(to, each.name()) : each);
   }

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id unique among all catalog objects, never used again
  * @param name unique among the triggers of its table, which run in the order of their names
- * @param before whether it runs before a row is written, and may change it
+ * @param tableId id of its table or view
+ * @param before whether it runs before a row is written, and may change it; for the rows of a view
+ *     it runs instead of the change
  * @param columns names of the columns whose assignment makes an UPDATE one that it runs for; empty
  *     for any
  * @param condition what must be true of OLD and NEW, in SQL, or null

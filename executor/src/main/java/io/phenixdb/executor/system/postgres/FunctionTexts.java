@@ -109,7 +109,9 @@ final class FunctionTexts {
             .collect(Collectors.joining(", "));
     return (trigger.traits().deferrable() ? "CREATE CONSTRAINT TRIGGER " : "CREATE TRIGGER ")
         + SchemaNames.quoted(trigger.name())
-        + (trigger.before() ? " BEFORE " : " AFTER ")
+        + " "
+        + objects.catalog().timingOf(trigger)
+        + " "
         + events
         + " ON "
         + schemas.full(objects.catalog().relationOf(trigger))

@@ -45,12 +45,15 @@ final class RelationRows {
         .values()
         .forEach(table -> parents.addAll(Lineage.of(table).parentIds()));
     Set<Long> triggered = new HashSet<>();
-    objects.catalog().triggers().forEach(trigger -> triggered.add(trigger.relationId()));
+    objects
+        .catalog()
+        .triggers()
+        .forEach(trigger -> triggered.add(ObjectIds.of(trigger.relationId())));
     // PostgreSQL keeps foreign keys by triggers: psql looks for keys of such tables alone.
     for (TableDefinition table : objects.catalog().tables().values()) {
       for (ForeignKeyDefinition key : table.foreignKeys()) {
-        triggered.add(table.id());
-        triggered.add(key.referencedTableId());
+        triggered.add(ObjectIds.of(table.id()));
+        triggered.add(ObjectIds.of(key.referencedTableId()));
       }
     }
     for (Relation relation : objects.relations()) {
@@ -95,7 +98,7 @@ final class RelationRows {
               ? 0
               : ObjectIds.of(Lineage.of(table).typeId()),
           "relhastriggers",
-          triggered.contains(id),
+          triggered.contains(relation.oid()),
           "relrowsecurity",
           security.enabled(),
           "relforcerowsecurity",
@@ -248,7 +251,13 @@ final class RelationRows {
 
   void triggers(CatalogRows rows) {
     for (TriggerDefinition trigger : objects.catalog().triggers()) {
-      int kind = (trigger.eachRow() ? 1 : 0) | (trigger.before() ? 2 : 0);
+      int kind =
+          (trigger.eachRow() ? 1 : 0)
+              | switch (objects.catalog().timingOf(trigger)) {
+                case "BEFORE" -> 2;
+                case "AFTER" -> 0;
+                default -> 64;
+              };
       for (TriggerDefinition.Event event : trigger.events()) {
         kind |=
             switch (event) {

@@ -230,7 +230,9 @@ public final class DropSet {
         .sorted(Comparator.reverseOrder())
         .forEach(id -> changes.add(new CatalogChange.DropType(id)));
     for (TriggerDefinition trigger : scope.catalog().triggers()) {
-      if (functionIds.contains(trigger.functionId()) && !tables.containsKey(trigger.tableId())) {
+      if (functionIds.contains(trigger.functionId())
+          && !tables.containsKey(trigger.tableId())
+          && !changes.contains(new CatalogChange.DropView(trigger.tableId()))) {
         requireCascade(place, "trigger " + trigger.name());
         changes.add(new CatalogChange.DropTrigger(trigger.id()));
       }

@@ -100,6 +100,14 @@ public final class IndexRenewal {
                     .orElse(null));
   }
 
+  /** The changes that move a table and its indexes to another schema. No stored text follows. */
+  public List<CatalogChange> moved(TableDefinition table, String schema) {
+    Alteration alteration = new Alteration(scope, table);
+    rename(alteration, index -> new QualifiedName(schema, index.name()));
+    alteration.draft.name = new QualifiedName(schema, table.name().name());
+    return alteration.changes();
+  }
+
   /** Gives the indexes of a table other names; those that keep theirs stay as they are. */
   void rename(Alteration alteration, UnaryOperator<QualifiedName> names) {
     for (Index index : of(alteration.table)) {

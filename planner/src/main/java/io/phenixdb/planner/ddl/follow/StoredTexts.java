@@ -268,6 +268,9 @@ public final class StoredTexts {
   }
 
   private void trigger(TriggerDefinition trigger) {
+    if (trigger.condition() == null) {
+      return;
+    }
     String condition =
         text(
             "trigger " + trigger.name(),

@@ -5,7 +5,6 @@ import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UserFunctionNames;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -32,21 +32,21 @@ public final class TriggerPlanner {
   public Command create(CreateTrigger statement) {
     CreateTrigger.Clauses clauses = statement.clauses();
     SqlIdentifier written = new SqlIdentifier(clauses.table(), statement.getParserPosition());
-    PartitionedRelation relation = PartitionedRelation.of(written, scope);
-    TableDefinition table =
-        relation.view() == null
-            ? scope.names().allStored(written, "have triggers")
-            : relation.table();
-    TriggerDefinition known = find(relation, clauses.name());
+    Subject subject = subject(written);
+    TriggerDefinition known = find(subject, clauses.name());
     if (known != null && !clauses.replace()) {
       throw StatementErrors.at(
           statement,
           SqlState.DUPLICATE_OBJECT,
-          "trigger \"" + clauses.name() + "\" of table " + table.name().name() + " already exists",
+          "trigger \"" + clauses.name() + "\" of table " + subject.name() + " already exists",
           "write CREATE OR REPLACE TRIGGER");
     }
-    for (String column : clauses.columns()) {
-      CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
+    TableDefinition table = subject.table();
+    checkTiming(statement, subject);
+    if (table != null) {
+      for (String column : clauses.columns()) {
+        CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
+      }
     }
     FunctionDefinition function = function(statement);
     CreateTrigger.Options options = clauses.options();
@@ -54,7 +54,7 @@ public final class TriggerPlanner {
         new TriggerDefinition(
             known == null ? scope.newId() : known.id(),
             clauses.name(),
-            table.id(),
+            table == null ? subject.id() : table.id(),
             clauses.before(),
             clauses.events().stream().map(TriggerDefinition.Event::valueOf).toList(),
             clauses.columns(),
@@ -68,12 +68,66 @@ public final class TriggerPlanner {
                 options.deferrable(),
                 options.deferred(),
                 false,
-                relation.view() == null ? 0 : relation.id()));
+                table == null || table.id() == subject.id() ? 0 : subject.id()));
     check(statement, trigger, table);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
   }
 
-  private void check(SqlNode place, TriggerDefinition trigger, TableDefinition table) {
+  /**
+   * What a trigger is for: a table, a partition or a view.
+   *
+   * @param table that has the rows; null for a view
+   */
+  private record Subject(long id, String name, @Nullable TableDefinition table) {}
+
+  private Subject subject(SqlIdentifier name) {
+    ViewDefinition view =
+        scope.names().findTable(name) == null
+            ? scope.names().find(name, scope.catalog()::view)
+            : null;
+    if (view != null) {
+      return new Subject(view.id(), view.name().name(), scope.catalog().partitioned(view.id()));
+    }
+    TableDefinition table = scope.names().allStored(name, "have triggers");
+    return new Subject(table.id(), table.name().name(), table);
+  }
+
+  /** The rows of a view have INSTEAD OF triggers, and nothing else has. */
+  private static void checkTiming(CreateTrigger statement, Subject subject) {
+    CreateTrigger.Clauses clauses = statement.clauses();
+    if (subject.table() != null) {
+      if (clauses.instead()) {
+        throw StatementErrors.at(
+            statement,
+            SqlState.WRONG_OBJECT_TYPE,
+            "\"" + subject.name() + "\" is a table, which cannot have INSTEAD OF triggers");
+      }
+      return;
+    }
+    CreateTrigger.Options options = clauses.options();
+    if ((clauses.eachRow() && !clauses.instead())
+        || clauses.events().contains("TRUNCATE")
+        || options.oldTable() != null
+        || options.newTable() != null
+        || options.deferrable()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.WRONG_OBJECT_TYPE,
+          "\""
+              + subject.name()
+              + "\" is a view, which has INSTEAD OF triggers for rows and plain triggers for statements");
+    }
+    if (clauses.instead() && !clauses.eachRow()) {
+      throw StatementErrors.unsupported(
+          statement, "INSTEAD OF triggers must be FOR EACH ROW", null);
+    }
+    if (clauses.condition() != null || !clauses.columns().isEmpty()) {
+      throw StatementErrors.unsupported(
+          statement, "the triggers of a view cannot have a WHEN condition or a column list", null);
+    }
+  }
+
+  private void check(SqlNode place, TriggerDefinition trigger, @Nullable TableDefinition table) {
     TriggerDefinition.Options options = trigger.traits();
     boolean tables = options.oldTable() != null || options.newTable() != null;
     if (trigger.before() && (tables || options.deferrable())) {
@@ -92,7 +146,7 @@ public final class TriggerPlanner {
     if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE) && options.partitionId() != 0) {
       throw StatementErrors.unsupported(place, "a partition has no TRUNCATE triggers", null);
     }
-    if (trigger.condition() instanceof String condition) {
+    if (table != null && trigger.condition() instanceof String condition) {
       var unused =
           scope
               .queries()
@@ -131,7 +185,7 @@ public final class TriggerPlanner {
     return function;
   }
 
-  private @Nullable TriggerDefinition find(PartitionedRelation table, String name) {
+  private @Nullable TriggerDefinition find(Subject table, String name) {
     return scope.catalog().triggers().stream()
         .filter(trigger -> trigger.relationId() == table.id() && trigger.name().equals(name))
         .findFirst()
@@ -141,10 +195,10 @@ public final class TriggerPlanner {
   /** Plans DROP TRIGGER. */
   Command drop(RoutineStatement statement, RoutineStatement.DropTrigger drop) {
     SqlIdentifier written = new SqlIdentifier(drop.table(), statement.getParserPosition());
-    PartitionedRelation table =
-        drop.ifExists() && scope.names().findTable(written) == null
-            ? PartitionedRelation.partition(written, scope)
-            : PartitionedRelation.of(written, scope);
+    boolean exists =
+        scope.names().findTable(written) != null
+            || scope.names().find(written, scope.catalog()::view) != null;
+    Subject table = drop.ifExists() && !exists ? null : subject(written);
     if (table == null || (drop.ifExists() && find(table, drop.name()) == null)) {
       return DdlScope.skipped(statement.title(), missing(drop.name(), drop.table().getLast()));
     }
@@ -155,9 +209,7 @@ public final class TriggerPlanner {
 
   /** Plans ALTER TRIGGER. */
   Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
-    PartitionedRelation table =
-        PartitionedRelation.of(
-            new SqlIdentifier(rename.table(), statement.getParserPosition()), scope);
+    Subject table = subject(new SqlIdentifier(rename.table(), statement.getParserPosition()));
     if (find(table, rename.newName()) != null) {
       throw StatementErrors.at(
           statement,
@@ -169,11 +221,10 @@ public final class TriggerPlanner {
   }
 
   /** A trigger of a table; 42704 when there is none of the name. */
-  private TriggerDefinition required(SqlNode place, PartitionedRelation table, String name) {
+  private TriggerDefinition required(SqlNode place, Subject table, String name) {
     TriggerDefinition trigger = find(table, name);
     if (trigger == null) {
-      throw StatementErrors.at(
-          place, SqlState.UNDEFINED_OBJECT, missing(name, table.name().name()));
+      throw StatementErrors.at(place, SqlState.UNDEFINED_OBJECT, missing(name, table.name()));
     }
     return trigger;
   }

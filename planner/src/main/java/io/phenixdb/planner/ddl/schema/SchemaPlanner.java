@@ -38,25 +38,36 @@ public final class SchemaPlanner {
     String name = CatalogNames.last(statement.name());
     Catalog catalog = scope.catalog();
     boolean usual = scope.context().isDefaultSchema(name);
-    boolean exists =
-        catalog.schemas().contains(name) || CatalogNames.SYSTEM_SCHEMAS.contains(name) || usual;
-    if (exists && statement.ifNotExists()) {
+
+    if (exists(name, scope) && statement.ifNotExists()) {
       return DdlScope.skipped(statement.title(), "schema \"" + name + "\" already exists");
     }
     if (usual && names(catalog).noneMatch(each -> each.schema().equals(Catalog.DEFAULT_SCHEMA))) {
       return DdlScope.changed(statement.title(), List.of());
     }
+    requireFree(statement.name(), scope);
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateSchema(name)));
+  }
+
+  private static boolean exists(String name, DdlScope scope) {
+    return scope.catalog().schemas().contains(name)
+        || CatalogNames.SYSTEM_SCHEMAS.contains(name)
+        || scope.context().isDefaultSchema(name);
+  }
+
+  /** Refuses the name of a schema that is taken or reserved. */
+  static void requireFree(SqlIdentifier written, DdlScope scope) {
+    String name = CatalogNames.last(written);
     if (name.startsWith(PlanningContext.TEMPORARY_SCHEMA_PREFIX)) {
       throw StatementErrors.at(
-          statement.name(),
+          written,
           SqlState.INVALID_NAME,
           "schemas named " + name + " hold the temporary tables of sessions");
     }
-    if (exists) {
+    if (exists(name, scope)) {
       throw StatementErrors.at(
-          statement.name(), SqlState.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
+          written, SqlState.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
     }
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateSchema(name)));
   }
 
   /**

@@ -146,17 +146,19 @@ public final class TypePlanner {
     List<CatalogChange> texts =
         new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
     texts.addAll(renaming.functions());
-    TypeDefinition renamed =
-        type.isDomain()
-            ? type.named(name)
-            : type.type().enumeration() instanceof EnumType enumeration
-                ? TypeDefinition.of(
-                    name,
-                    new EnumType(
-                        type.id(), name.name(), ObjectText.name(name), enumeration.labels()))
-                : CompositePlanner.definition(
-                    type.id(), name, Objects.requireNonNull(type.type().row()).fields());
-    return followed(statement, texts, renamed, type.name().name());
+    return followed(statement, texts, named(type, name), type.name().name());
+  }
+
+  /** A type of any kind under another name. */
+  static TypeDefinition named(TypeDefinition type, QualifiedName name) {
+    if (type.isDomain()) {
+      return type.named(name);
+    }
+    return type.type().enumeration() instanceof EnumType enumeration
+        ? TypeDefinition.of(
+            name, new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels()))
+        : CompositePlanner.definition(
+            type.id(), name, Objects.requireNonNull(type.type().row()).fields());
   }
 
   /** A renaming together with the changes of the texts that have the old name. */

@@ -73,8 +73,8 @@ public final class CommentPlanner {
               new CatalogChange.PutType(
                   find(catalog::type, SqlState.UNDEFINED_OBJECT).withComment(text));
           case SCHEMA -> ofSchema();
-          case CONSTRAINT, TRIGGER, POLICY ->
-              ofPart(scope.names().table(requireNonNull(statement.table())));
+          case TRIGGER -> ofTrigger(requireNonNull(statement.table()));
+          case CONSTRAINT, POLICY -> ofPart(scope.names().table(requireNonNull(statement.table())));
           case PROPERTY_GRAPH, TIER, COLLATION -> null;
         };
     return change == null
@@ -126,15 +126,24 @@ public final class CommentPlanner {
     return put(Comment.Kind.SCHEMA, 0, schema);
   }
 
+  private CatalogChange ofTrigger(SqlIdentifier relation) {
+    long id =
+        scope.names().findTable(relation) == null
+                && scope.names().find(relation, catalog::view) instanceof ViewDefinition view
+            ? view.id()
+            : scope.names().table(relation).id();
+    return catalog.triggers().stream()
+        .filter(
+            trigger -> trigger.relationId() == id && trigger.name().equals(CatalogNames.last(name)))
+        .findFirst()
+        .map(trigger -> put(Comment.Kind.TRIGGER, trigger.id(), ""))
+        .orElseThrow(() -> missing(SqlState.UNDEFINED_OBJECT));
+  }
+
   private CatalogChange ofPart(TableDefinition table) {
     String part = CatalogNames.last(name);
     Optional<CatalogChange> change =
         switch (statement.object()) {
-          case TRIGGER ->
-              catalog.triggersOf(table.id()).stream()
-                  .filter(trigger -> trigger.name().equals(part))
-                  .findFirst()
-                  .map(trigger -> put(Comment.Kind.TRIGGER, trigger.id(), ""));
           case POLICY ->
               catalog.rowPolicies().of(table.id()).stream()
                   .filter(policy -> policy.name().equals(part))

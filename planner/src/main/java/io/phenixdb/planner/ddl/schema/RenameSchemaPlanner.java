@@ -1,0 +1,158 @@
+package io.phenixdb.planner.ddl.schema;
+
+import io.phenixdb.parser.ddl.RenameSchema;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.IndexRenewal;
+import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.follow.SchemaRenaming;
+import io.phenixdb.planner.ddl.follow.StoredTexts;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans ALTER SCHEMA ... RENAME: creates the new schema, moves every object there, rewrites the
+ * stored texts and drops the old schema. Objects keep their ids; indexes are built again. Used
+ * once.
+ */
+public final class RenameSchemaPlanner {
+  private final DdlScope scope;
+  private final Catalog catalog;
+  private final RenameSchema statement;
+  private final String oldName;
+  private final String newName;
+  private final List<CatalogChange> changes = new ArrayList<>();
+
+  /** Plans with the catalog and the names of a statement. */
+  public RenameSchemaPlanner(DdlScope scope, RenameSchema statement) {
+    this.scope = scope;
+    this.catalog = scope.catalog();
+    this.statement = statement;
+    this.oldName = scope.context().schemaNamed(CatalogNames.last(statement.name()));
+    this.newName = CatalogNames.last(statement.newName());
+  }
+
+  /** The command. */
+  public Command plan() {
+    requireMovable();
+    SchemaPlanner.requireFree(statement.newName(), scope);
+    SchemaRenaming renaming = new SchemaRenaming(oldName, newName);
+    changes.add(new CatalogChange.CreateSchema(newName));
+    moveTypes();
+    moveRelations();
+    moveFunctions(renaming);
+    moveAccess();
+    changes.addAll(StoredTexts.rewritten(catalog.after(changes), renaming::in, scope::newId));
+    DependentTexts dependents = new DependentTexts(scope);
+    changes.addAll(dependents.derived(changes));
+    changes.add(new CatalogChange.DropSchema(oldName));
+    dependents.requireValid(
+        statement, "rename schema " + oldName, changes, text -> renaming.concerns(text.sql()));
+    return new Command.ChangeCatalog(
+        statement.title(), changes, dependents.functionWarning(oldName, _ -> true));
+  }
+
+  private void requireMovable() {
+    scope.names().requireOwnSchema(statement.name(), oldName);
+    if (oldName.equals(Catalog.DEFAULT_SCHEMA)
+        || oldName.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
+      throw StatementErrors.unsupported(
+          statement.name(),
+          "the default schema and temporary schemas cannot be renamed",
+          "move the objects with SET SCHEMA");
+    }
+    Optional<QualifiedName> fixed =
+        Stream.of(
+                catalog.graphs().keySet().stream(),
+                catalog.collations().keySet().stream(),
+                catalog.tables().values().stream()
+                    .filter(table -> table.continuous() != null)
+                    .map(TableDefinition::name))
+            .flatMap(names -> names)
+            .filter(this::moves)
+            .findFirst();
+    if (fixed.isPresent()) {
+      throw StatementErrors.unsupported(
+          statement.name(),
+          "a schema with a property graph, a collation or a continuous aggregate cannot be renamed",
+          "drop " + fixed.get() + " first and create it again afterwards");
+    }
+  }
+
+  private boolean moves(QualifiedName name) {
+    return name.schema().equals(oldName);
+  }
+
+  private QualifiedName moved(QualifiedName name) {
+    return moves(name) ? new QualifiedName(newName, name.name()) : name;
+  }
+
+  /** Each type is read anew, because it holds copies of the types of its fields. */
+  private void moveTypes() {
+    for (TypeDefinition type : catalog.types().values()) {
+      if (moves(type.name())) {
+        TypeDefinition current = Objects.requireNonNull(catalog.after(changes).type(type.id()));
+        changes.add(new CatalogChange.PutType(TypePlanner.named(current, moved(type.name()))));
+      }
+    }
+  }
+
+  private void moveRelations() {
+    for (TableDefinition table : catalog.tables().values()) {
+      if (moves(table.name())) {
+        changes.addAll(new IndexRenewal(scope).moved(table, newName));
+      }
+    }
+    for (SequenceDefinition sequence : catalog.sequences().values()) {
+      if (moves(sequence.name())) {
+        changes.add(new CatalogChange.AlterSequence(sequence.named(moved(sequence.name()))));
+      }
+    }
+    for (ViewDefinition view : catalog.views().values()) {
+      if (moves(view.name())) {
+        changes.add(new CatalogChange.CreateView(view.with(moved(view.name()), view.sql()), true));
+      }
+    }
+  }
+
+  private void moveFunctions(SchemaRenaming renaming) {
+    for (FunctionDefinition old : catalog.functions()) {
+      FunctionDefinition function = old.named(moved(old.name())).withTypes(renaming::inType);
+      if (!function.equals(old)) {
+        changes.add(new CatalogChange.PutFunction(function));
+      }
+    }
+  }
+
+  /** The owner, the privileges and the comment of a schema are kept under its name. */
+  private void moveAccess() {
+    SecuredObject from = SecuredObject.schema(oldName);
+    SecuredObject to = SecuredObject.schema(newName);
+    AccessControl access = catalog.access().moved(from, to);
+    access.owners().stream()
+        .filter(owner -> owner.object().equals(to))
+        .forEach(owner -> changes.add(new CatalogChange.SetOwner(owner)));
+    access.grants().stream()
+        .filter(grant -> grant.object().equals(to))
+        .forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    catalog.comments().stream()
+        .filter(comment -> comment.kind() == Comment.Kind.SCHEMA && comment.name().equals(oldName))
+        .forEach(comment -> changes.add(new CatalogChange.PutComment(comment.movedTo(0, newName))));
+  }
+}

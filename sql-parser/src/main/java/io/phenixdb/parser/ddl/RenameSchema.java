@@ -1,0 +1,57 @@
+package io.phenixdb.parser.ddl;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ALTER SCHEMA name RENAME TO name}. */
+public final class RenameSchema extends Statement {
+  private final SqlIdentifier name;
+  private final SqlIdentifier newName;
+
+  /** Creates the node. */
+  public RenameSchema(SqlParserPos position, SqlIdentifier name, SqlIdentifier newName) {
+    super(position);
+    this.name = name;
+    this.newName = newName;
+  }
+
+  /** Returns the name that the schema has. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  /** Returns the name that it gets. */
+  public SqlIdentifier newName() {
+    return newName;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER SCHEMA";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(name, newName);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new RenameSchema(position, children.name(0), children.name(1));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), name);
+    Texts.clause(writer, "RENAME TO", newName);
+  }
+}
