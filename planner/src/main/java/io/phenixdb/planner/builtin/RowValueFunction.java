@@ -20,6 +20,11 @@ public enum RowValueFunction implements ExtendedFunction {
   ROW_IS_NOT_NULL(Declaration.operator().seesNulls().neverNull()),
   /** Arguments: a row [, whether its fields stand on separate lines]. */
   ROW_TO_JSON(takes(ANY, BOOLEAN).requiring(1).gives(JSON)),
+  /**
+   * Arguments: a NULL of the result's type; a value. Rows in the value take their fields by name,
+   * and fields that they lack are NULL.
+   */
+  FIELDS_BY_NAME(takes(ANY, ANY).gives(ResultType.typeOf(0)).nullable().seesNulls().hidden()),
   /** Arguments: a row, which may be NULL; a JSON object whose members replace its fields. */
   JSON_POPULATE_RECORD(
       takes(ANY, JSON)

@@ -8,6 +8,10 @@ import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.extended.RowCodec;
 import io.phenixdb.planner.builtin.RowValueFunction;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,15 @@ public final class RowValueFunctions {
       case ROW -> RowValueFunctions::row;
       case FIELD ->
           args -> (row, out) -> BoxedValues.append(out, fields(args, row)[args.intAt(1, row)]);
+      case FIELDS_BY_NAME ->
+          args ->
+              (row, out) ->
+                  BoxedValues.append(
+                      out,
+                      byName(
+                          BoxedValues.get(args.column(1), args.position(1, row)),
+                          args.type(1),
+                          out.type()));
       case ROW_TO_JSON -> JsonRecords::toJson;
       case JSON_POPULATE_RECORD -> JsonRecords::populate;
       case JSON_POPULATE_RECORDS -> JsonRecords::populateAll;
@@ -46,6 +59,31 @@ public final class RowValueFunctions {
 
   private static @Nullable Object[] fields(Arguments args, int row) {
     return RowCodec.fields(args.value(0, row));
+  }
+
+  private static @Nullable Object byName(@Nullable Object value, DataType from, DataType to) {
+    if (value == null || from.equals(to)) {
+      return value;
+    }
+    if (from.component() instanceof DataType element && to.component() instanceof DataType wanted) {
+      return Arrays.stream((Object[]) value).map(each -> byName(each, element, wanted)).toArray();
+    }
+    if (!(from.row() instanceof RowType old) || !(to.row() instanceof RowType row)) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "a field of type " + from + " cannot become one of type " + to);
+    }
+    @Nullable Object[] stored = RowCodec.fields((byte[]) value);
+    @Nullable Object[] fields = new Object[row.fields().size()];
+    for (int i = 0; i < fields.length; i++) {
+      RowType.Field field = row.fields().get(i);
+      int position = old.position(field.name());
+      fields[i] =
+          position < 0
+              ? null
+              : byName(stored[position], old.fields().get(position).type(), field.type());
+    }
+    return RowCodec.box(fields, to);
   }
 
   private static RowFunction row(Arguments args) {

@@ -9,6 +9,7 @@ import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.InheritedAlteration;
+import io.phenixdb.planner.ddl.alter.StoredRowValues;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
@@ -24,7 +25,10 @@ import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -80,8 +84,8 @@ public final class CompositePlanner {
   }
 
   /**
-   * Plans the changes of attributes. While a column stores values of the type, they can only be
-   * renamed.
+   * Plans the changes of attributes. While a column stores the type, no attribute can change its
+   * own type.
    */
   public Command alter(AlterAttributes statement) {
     TypeDefinition type = new TypePlanner(scope).find(statement.name());
@@ -99,15 +103,26 @@ public final class CompositePlanner {
           SqlState.INVALID_TABLE_DEFINITION,
           "type " + type.name() + " cannot contain itself");
     }
-    if (!fields.equals(row.fields()) && !(statement.actions().getFirst() instanceof RenameColumn)) {
-      requireUnstored(statement, type);
+    StoredRowValues stored = new StoredRowValues(scope, statement, type, dropped(statement));
+    if (!fields.equals(row.fields())
+        && statement.actions().stream().anyMatch(SetColumnType.class::isInstance)) {
+      stored.requireNone();
     }
     List<CatalogChange> changes =
         List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields)));
     new DependentTexts(scope)
         .requireValid(statement, "alter type " + type.name(), changes, _ -> true);
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
-    stages.add(_ -> DdlScope.changed(statement.title(), changes));
+    boolean rewrites =
+        statement.actions().stream()
+            .anyMatch(action -> action instanceof AddColumn || action instanceof DropColumn);
+    List<CatalogChange> detached = rewrites ? stored.detached() : List.of();
+    stages.add(_ ->
+        DdlScope.changed(
+            statement.title(), Stream.concat(detached.stream(), changes.stream()).toList()));
+    if (rewrites) {
+      stages.addAll(stored.conversions());
+    }
     for (TableDefinition table : scope.catalog().tables().values()) {
       if (Lineage.of(table).typeId() != type.id()) {
         continue;
@@ -153,18 +168,12 @@ public final class CompositePlanner {
     }
   }
 
-  private void requireUnstored(SqlNode place, TypeDefinition type) {
-    for (TableDefinition table : scope.catalog().tables().values()) {
-      if (table.columns().stream().anyMatch(column -> column.type().uses(type.id()))) {
-        throw StatementErrors.unsupported(
-            place,
-            "the fields of type "
-                + type.name()
-                + " cannot change while table "
-                + table.name()
-                + " stores its values",
-            null);
-      }
-    }
+  private static Set<String> dropped(AlterAttributes statement) {
+    return statement.actions().stream()
+        .flatMap(action ->
+            action instanceof DropColumn drop
+                ? Stream.of(CatalogNames.last(drop.column()))
+                : Stream.empty())
+        .collect(Collectors.toSet());
   }
 }
