@@ -8,6 +8,7 @@ Statement CopyTableStatement() :
     boolean from;
     final SqlNode file;
     final SqlNodeList options;
+    SqlNode condition = null;
 }
 {
     <COPY> { s = span(); }
@@ -21,7 +22,8 @@ Statement CopyTableStatement() :
     )
     file = CopiedFile(from)
     options = CopyOptions()
-    { return new CopyStatement(s.end(this), source, columns, from, file, options); }
+    [ <WHERE> condition = Expression(ExprContext.ACCEPT_NON_QUERY) ]
+    { return new CopyStatement(s.end(this), source, columns, from, file, options).withCondition(condition); }
 }
 
 /** Null for STDIN, whose rows follow the statement. */
@@ -56,14 +58,10 @@ SqlNodeList CopyOptions() :
         <RPAREN>
     |
         (
-            LOOKAHEAD({ getToken(1).kind == NULL || getToken(1).kind != SEMICOLON && getToken(1).kind != EOF })
+            LOOKAHEAD({ getToken(1).kind == NULL || getToken(1).kind != SEMICOLON && getToken(1).kind != EOF
+                && getToken(1).kind != WHERE })
             AddCopyWord(list)
         )+
-    ]
-    [
-        <WHERE>
-        { throw ParseError.unsupported(getPos(), "COPY has no WHERE",
-            "write INSERT INTO t SELECT * FROM 'file.csv' WHERE ..."); }
     ]
     { return list.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(list, SqlParserPos.sum(list)); }
 }

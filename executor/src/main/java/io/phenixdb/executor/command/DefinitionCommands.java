@@ -238,7 +238,8 @@ final class DefinitionCommands {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   Outcome createTableAs(

@@ -8,7 +8,6 @@ import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.routine.RoutineCache;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CopySource;
-import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
@@ -81,6 +80,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   private final SessionLocks locks;
   private final DeferredTriggers deferredTriggers;
 
+  private volatile Consumer<String> endListener = _ -> {};
   private volatile boolean closed;
 
   private volatile String endReason = "the session is closed";
@@ -105,7 +105,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
-        new TransactionScope(services.engine(), id, temporaryTables::endTransaction, effects);
+        new TransactionScope(services, id, temporaryTables::endTransaction, effects);
     this.locks =
         new SessionLocks(
             services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
@@ -139,7 +139,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
         settings.dateOrder(),
         this::option,
         sequences,
-        new OtherSessions(this, services.registry()));
+        new OtherSessions(this, services, transactions));
   }
 
   // What statements need of their session.
@@ -433,10 +433,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
     return schemas.current();
   }
 
-  Databases databases() {
-    return services.databases();
-  }
-
   @Override
   public void setSchema(String name) {
     locked(() -> schemas.setSchema(name));
@@ -564,9 +560,15 @@ public final class EmbeddedSession implements Session, SessionInfo {
   }
 
   @Override
+  public void onEnd(Consumer<String> listener) {
+    endListener = listener;
+  }
+
+  @Override
   public void end(String reason) {
     endReason = reason;
     close();
+    endListener.accept(reason);
   }
 
   @Override

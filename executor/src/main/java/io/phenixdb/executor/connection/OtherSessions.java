@@ -7,6 +7,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class OtherSessions implements SessionControl {
   private final EmbeddedSession session;
   private final SessionRegistry registry;
+  private final SessionServices services;
+  private final TransactionScope transactions;
 
-  OtherSessions(EmbeddedSession session, SessionRegistry registry) {
+  OtherSessions(EmbeddedSession session, SessionServices services, TransactionScope transactions) {
+    this.services = services;
+    this.transactions = transactions;
     this.session = session;
-    this.registry = registry;
+    this.registry = services.registry();
   }
 
   @Override
@@ -81,11 +86,21 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public List<String> databases() {
-    return session.databases().names();
+    return services.databases().names();
   }
 
   @Override
   public List<String> searchPath() {
     return session.schemas().existing();
+  }
+
+  @Override
+  public @Nullable Instant transactionStart() {
+    return transactions.start();
+  }
+
+  @Override
+  public Instant currentTime() {
+    return services.clock().instant();
   }
 }

@@ -6,6 +6,8 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionScope {
   private final StorageEngine engine;
+  private final Clock clock;
   private final long sessionId;
   private final Consumer<Transaction> lastStep;
   private final TransactionEffects effects;
@@ -34,6 +37,9 @@ final class TransactionScope {
   private final List<TransactionBound> held = new ArrayList<>();
 
   private @Nullable Transaction open;
+
+  /** When the open transaction began. The threads of its statements read it. */
+  private volatile @Nullable Instant start;
 
   /** Why the transaction is lost that the client still believes to be open. */
   private @Nullable DatabaseException lost;
@@ -63,12 +69,13 @@ final class TransactionScope {
    * @param effects what else the end of a transaction does
    */
   TransactionScope(
-      StorageEngine engine,
+      SessionServices services,
       long sessionId,
       Consumer<Transaction> lastStep,
       TransactionEffects effects) {
     this.effects = effects;
-    this.engine = engine;
+    this.engine = services.engine();
+    this.clock = services.clock();
     this.sessionId = sessionId;
     this.lastStep = lastStep;
   }
@@ -108,6 +115,10 @@ final class TransactionScope {
 
   @Nullable Transaction open() {
     return open;
+  }
+
+  @Nullable Instant start() {
+    return start;
   }
 
   /** Whether the client has a transaction to end. */
@@ -333,6 +344,7 @@ final class TransactionScope {
     Transaction transaction = beginNew(level, onlyRead);
     open = transaction;
     steps = 0;
+    start = clock.instant();
     return transaction;
   }
 
@@ -491,6 +503,7 @@ final class TransactionScope {
   private void end() {
     open = null;
     steps = 0;
+    start = null;
     restricted = false;
     savepoints.clear();
     List<TransactionBound> ending = List.copyOf(bound);

@@ -3,6 +3,7 @@ package io.phenixdb.executor.conversion;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.ExtendedKind;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
@@ -53,6 +54,10 @@ public final class JavaValueTypes {
    * @return null where converting the value to the inferred type changes no result
    */
   public static @Nullable DataType needed(Object value, DataType inferred, ParameterUse use) {
+    if (value instanceof Object[] array && hasMoreDimensions(array, inferred)) {
+      DataType deeper = DataType.array(inferred);
+      return Objects.requireNonNullElse(needed(value, deeper, use), deeper);
+    }
     if (use == ParameterUse.ASSIGNED) {
       return null;
     }
@@ -78,6 +83,20 @@ public final class JavaValueTypes {
           case NULL, BOOLEAN, UUID, JSON, ENUM, VECTOR, EXTENDED -> null;
         };
     return inferred.equals(own) ? null : own;
+  }
+
+  /** Whether an array is nested more deeply than a type. A vector may be given as an array. */
+  private static boolean hasMoreDimensions(@Nullable Object[] array, DataType type) {
+    if (!(type.component() instanceof DataType element)
+        || array.length == 0
+        || !(array[0] instanceof Object[] inner)) {
+      return false;
+    }
+    boolean vector =
+        element.kind() == TypeKind.VECTOR
+            || element.is(ExtendedKind.VECTOR)
+            || element.is(ExtendedKind.HALFVEC);
+    return element.component() == null ? !vector : hasMoreDimensions(inner, element);
   }
 
   private static boolean exceeds(int length, DataType type) {

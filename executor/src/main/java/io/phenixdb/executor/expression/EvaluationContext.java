@@ -16,8 +16,16 @@ public interface EvaluationContext {
   /** A parameter's value in the layout of its type: Long, Double, byte[], float[], Object[]. */
   @Nullable Object parameter(int index);
 
-  /** The instant that CURRENT_TIMESTAMP and its kin report throughout the statement. */
+  /** When the statement began. */
   Instant statementStart();
+
+  /**
+   * The instant that CURRENT_TIMESTAMP and its kin report: the start of the transaction on the
+   * PostgreSQL port, else that of the statement.
+   */
+  default Instant now() {
+    return statementStart();
+  }
 
   /** The session's time zone. */
   ZoneId zone();

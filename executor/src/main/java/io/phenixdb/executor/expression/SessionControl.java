@@ -1,6 +1,7 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.lock.SessionLocks;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,4 +42,14 @@ public interface SessionControl {
 
   /** Ends a session: what it runs is cancelled, its transaction rolled back. As above. */
   boolean end(long sessionId);
+
+  /** When the session's open transaction began; null if the statement is one of its own. */
+  default @Nullable Instant transactionStart() {
+    return null;
+  }
+
+  /** The time by the database's clock. */
+  default Instant currentTime() {
+    return Instant.now();
+  }
 }

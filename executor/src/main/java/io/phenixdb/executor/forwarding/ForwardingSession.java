@@ -294,6 +294,11 @@ final class ForwardingSession implements Session {
   }
 
   @Override
+  public void onEnd(Consumer<String> listener) {
+    local.onEnd(listener);
+  }
+
+  @Override
   public Inbox inbox() {
     route.takeNotifications();
     return local.inbox();

@@ -215,7 +215,7 @@ final class ForwardingStatement implements PreparedStatement {
 
   @Override
   public boolean returnsRows() {
-    return !columns().isEmpty();
+    return description().returnsRows() || !columns().isEmpty();
   }
 
   @Override

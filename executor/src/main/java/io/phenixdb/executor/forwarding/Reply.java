@@ -46,11 +46,17 @@ record Reply(Answer answer, @Nullable Status status, @Nullable SessionState stat
   /** The call has succeeded; the value is that of a setting, or empty. */
   record Done(String value) implements Answer {}
 
-  /** A prepared statement. */
-  record Described(String tag, List<DataType> parameters, List<ResultColumn> columns)
+  /**
+   * A prepared statement.
+   *
+   * @param returnsRows whether it has a result, which may be one without columns
+   */
+  record Described(
+      String tag, List<DataType> parameters, List<ResultColumn> columns, boolean returnsRows)
       implements Answer {
     static Described of(PreparedStatement statement) {
-      return new Described(statement.tag(), statement.parameters(), statement.columns());
+      return new Described(
+          statement.tag(), statement.parameters(), statement.columns(), statement.returnsRows());
     }
   }
 

@@ -326,6 +326,12 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
+  public Instant now() {
+    Instant begun = sessions().transactionStart();
+    return begun != null && hasPostgresNames() ? begun : statementStart;
+  }
+
+  @Override
   public DatetimeInput datetimeInput() {
     DatetimeOutput styles = postgresOutput();
     boolean standardSign = styles == null || styles.intervalStyle() == IntervalStyle.SQL_STANDARD;

@@ -51,7 +51,8 @@ public record ApplyOperator(
 
     @Override
     public @Nullable Batch next() {
-      if (waiting instanceof Batch rows) {
+      Batch rows = waiting;
+      if (rows != null) {
         waiting = null;
         return rows;
       }

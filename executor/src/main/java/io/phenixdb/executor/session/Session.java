@@ -121,6 +121,9 @@ public interface Session extends AutoCloseable {
    */
   default void onNotice(Consumer<Notice> listener) {}
 
+  /** Tells a listener the reason when another session or a time limit ends this one. */
+  default void onEnd(Consumer<String> listener) {}
+
   /** Where what arrives on the channels that it listens to waits to be taken. */
   default Inbox inbox() {
     return new Inbox();

@@ -128,7 +128,7 @@ final class InformationSchemaRows {
                 && own.dimensionsAbove(type) == 0
             ? own
             : null;
-    TypeWords words = TypeWords.of(type, reading);
+    TypeWords words = TypeWords.of(type, reading).declaredAs(column.declaredType());
     SequenceDefinition sequence = identity ? reading.catalog().sequence(column.sequenceId()) : null;
     sink.add(
         reading.database(),

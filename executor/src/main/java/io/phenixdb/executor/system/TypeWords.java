@@ -37,6 +37,24 @@ record TypeWords(
     return reading.execution().hasPostgresNames() ? postgres(type, reading) : standard(type);
   }
 
+  /** The same with the name that a column was declared with, if any, in PostgreSQL's words. */
+  TypeWords declaredAs(@Nullable String declared) {
+    PostgresType type = declared == null ? null : PostgresType.named(declared);
+    if (type == null || udtName == null) {
+      return this;
+    }
+    boolean array = udtName.startsWith("_");
+    return new TypeWords(
+        array ? name : type.sqlName(),
+        length,
+        precision,
+        radix,
+        scale,
+        datetimePrecision,
+        udtSchema,
+        (array ? "_" : "") + declared);
+  }
+
   private static TypeWords standard(DataType type) {
     boolean number = type.isNumeric();
     return new TypeWords(

@@ -62,7 +62,8 @@ public final class PostgresValues {
     return "{" + String.join(",", texts) + "}";
   }
 
-  private static String vector(float[] values, boolean bits) {
+  /** The text of a vector, or of a string of bits. */
+  public static String vector(float[] values, boolean bits) {
     List<String> texts = new ArrayList<>();
     for (float value : values) {
       texts.add(bits ? value == 0 ? "0" : "1" : PostgresNumbers.of(value));

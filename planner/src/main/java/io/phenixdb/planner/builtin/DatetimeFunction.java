@@ -100,13 +100,14 @@ public enum DatetimeFunction implements ScalarFunction {
   CURRENT_TIME(takes().gives(TIME).named("CURRENT_TIME", "LOCALTIME").varying(Stability.STATEMENT)),
   LOCALTIMESTAMP(takes().gives(TIMESTAMP).varying(Stability.STATEMENT)),
   CURRENT_TIMESTAMP(
-      takes().gives(TIMESTAMP_TZ).named("CURRENT_TIMESTAMP", "NOW").varying(Stability.STATEMENT)),
-  /** The moment at which the statement began, as a function with parentheses. */
-  STATEMENT_TIMESTAMP(
       takes()
           .gives(TIMESTAMP_TZ)
-          .varying(Stability.STATEMENT)
-          .named("STATEMENT_TIMESTAMP", "TRANSACTION_TIMESTAMP", "CLOCK_TIMESTAMP"));
+          .named("CURRENT_TIMESTAMP", "NOW", "TRANSACTION_TIMESTAMP")
+          .varying(Stability.STATEMENT)),
+  /** The moment at which the statement began, as a function with parentheses. */
+  STATEMENT_TIMESTAMP(takes().gives(TIMESTAMP_TZ).varying(Stability.STATEMENT)),
+  /** The moment of the call. */
+  CLOCK_TIMESTAMP(takes().gives(TIMESTAMP_TZ).varying(Stability.CALL));
 
   private final Declaration declaration;
 

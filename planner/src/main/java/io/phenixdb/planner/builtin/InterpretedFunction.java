@@ -48,4 +48,9 @@ public record InterpretedFunction(FunctionDefinition definition, Shape shape, @N
         .seesNulls()
         .varying(definition.isVolatile() ? Stability.EFFECT : Stability.STATEMENT);
   }
+
+  @Override
+  public boolean isVoid() {
+    return shape == Shape.VALUE && FunctionDefinition.VOID.equals(definition.result());
+  }
 }

@@ -43,4 +43,17 @@ public enum LockFunction implements ScalarFunction {
   public Declaration declaration() {
     return declaration;
   }
+
+  @Override
+  public boolean isVoid() {
+    return switch (this) {
+      case PG_ADVISORY_LOCK,
+          PG_ADVISORY_LOCK_SHARED,
+          PG_ADVISORY_XACT_LOCK,
+          PG_ADVISORY_XACT_LOCK_SHARED,
+          PG_ADVISORY_UNLOCK_ALL ->
+          true;
+      default -> false;
+    };
+  }
 }

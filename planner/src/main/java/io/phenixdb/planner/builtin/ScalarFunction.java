@@ -41,6 +41,11 @@ public sealed interface ScalarFunction
     return declaration().strict();
   }
 
+  /** Whether it returns nothing. Its value is then an empty text. */
+  default boolean isVoid() {
+    return false;
+  }
+
   /** Whether equal arguments give equal results for so long. */
   default boolean isSteadyFor(Stability span) {
     return declaration().stability().compareTo(span) <= 0;

@@ -81,4 +81,9 @@ public enum SessionFunction implements ScalarFunction {
   public Declaration declaration() {
     return declaration;
   }
+
+  @Override
+  public boolean isVoid() {
+    return this == PG_SLEEP || this == PG_NOTIFY;
+  }
 }

@@ -242,12 +242,13 @@ public sealed interface Command extends PlannedStatement {
       @Nullable String file,
       @Nullable String data,
       String format,
-      FileOptions options)
+      FileOptions options,
+      @Nullable String conditionSql)
       implements Command {
 
     /** INSERT with one parameter for each of some columns, planned and executed in batches. */
     public String insertSql(List<Integer> ordinals) {
-      return InsertText.of(table, ordinals);
+      return InsertText.of(table, ordinals, conditionSql);
     }
   }
 

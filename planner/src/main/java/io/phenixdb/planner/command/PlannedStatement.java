@@ -23,6 +23,7 @@ public sealed interface PlannedStatement
    * @param table or empty
    * @param column name in the table, or empty
    * @param enumerationId the id of the enumeration whose labels the texts are, or 0
+   * @param isVoid whether it is the empty result of a function that returns nothing
    */
   record ResultColumn(
       String label,
@@ -32,7 +33,8 @@ public sealed interface PlannedStatement
       String table,
       String column,
       boolean autoIncrement,
-      long enumerationId) {
+      long enumerationId,
+      boolean isVoid) {
     /** A column that holds no labels. */
     public ResultColumn(
         String label,
@@ -42,7 +44,7 @@ public sealed interface PlannedStatement
         String table,
         String column,
         boolean autoIncrement) {
-      this(label, type, nullable, schema, table, column, autoIncrement, 0);
+      this(label, type, nullable, schema, table, column, autoIncrement, 0, false);
     }
   }
 

@@ -92,7 +92,8 @@ public final class ShownResults {
                 column.table(),
                 column.column(),
                 column.autoIncrement(),
-                column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0))
+                column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0,
+                column.isVoid()))
         .toList();
   }
 }

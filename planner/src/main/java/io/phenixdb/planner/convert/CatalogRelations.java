@@ -263,7 +263,7 @@ final class CatalogRelations implements Relations {
       throw StatementErrors.at(
           name,
           SqlState.UNDEFINED_TABLE,
-          "table \"" + String.join(".", name.names) + "\" does not exist");
+          "relation \"" + String.join(".", name.names) + "\" does not exist");
     }
     user.guard().read(table);
     RelNode scan =

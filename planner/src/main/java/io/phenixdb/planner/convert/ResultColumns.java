@@ -5,7 +5,9 @@ import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
 import io.phenixdb.planner.bind.scope.Relation;
 import io.phenixdb.planner.bind.value.ObjectNames;
+import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.planner.type.TypeMapping;
@@ -19,7 +21,11 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +80,11 @@ final class ResultColumns {
           && readsOnlyCatalog(plan)) {
         output = new BoundQuery.Output(output.name(), OBJECT_IDS, null);
       }
-      columns.add(column(output, type, declared.isNullable(), catalog));
+      columns.add(
+          isVoid(query.rel(), i)
+              ? new PlannedStatement.ResultColumn(
+                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true)
+              : column(output, type, declared.isNullable(), catalog));
     }
     return columns;
   }
@@ -101,6 +111,19 @@ final class ResultColumns {
         origin.table(),
         origin.column(),
         column != null && column.identity() != IdentityKind.NONE);
+  }
+
+  private static boolean isVoid(RelNode rel, int field) {
+    return switch (rel) {
+      case Project project when project.getProjects().get(field) instanceof RexInputRef below ->
+          isVoid(project.getInput(), below.getIndex());
+      case Project project ->
+          BuiltinOperator.functionOf(project.getProjects().get(field))
+                  instanceof ScalarFunction function
+              && function.isVoid();
+      case Sort sort -> isVoid(sort.getInput(), field);
+      default -> false;
+    };
   }
 
   private static boolean readsOnlyCatalog(PhysicalPlan plan) {

@@ -73,7 +73,7 @@ record ReturningClause(
         .anyMatch(position -> position >= target.columnCount())) {
       throw StatementErrors.unsupported(
           items,
-          "RETURNING and FOR UPDATE cannot return ctid or the tier of a row",
+          "RETURNING cannot return ctid, and neither it nor FOR UPDATE the tier of a row",
           "return its key");
     }
     return new ReturningClause(scalars.expressions(), scalars.columns(), null);

@@ -4,12 +4,16 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses how a join runs: by looking keys up, by hashing, or by comparing all pairs. */
 final class JoinLowering {
+  private static final String ATTRIBUTES = "pg_attribute";
+
   private final RelLowering lowering;
   private final Join join;
   private final int leftWidth;
@@ -47,12 +53,36 @@ final class JoinLowering {
           lowering.columns(join.getRowType()),
           lowering.notes(join));
     }
-    boolean swap =
-        join.getJoinType() == JoinRelType.INNER && rows(join.getLeft()) < rows(join.getRight());
+    boolean swap = join.getJoinType() == JoinRelType.INNER && buildsLeft();
     if (isExistence() && rows(join.getLeft()) * 2 < rows(join.getRight())) {
       return turnedExistence();
     }
     return swap ? swapped() : hashed();
+  }
+
+  /**
+   * Whether an inner join hashes its left side: the smaller one. Among catalog tables pg_attribute
+   * is never hashed, because clients such as ADBC rely on the order of its rows without ORDER BY.
+   */
+  private boolean buildsLeft() {
+    Set<String> left = new HashSet<>();
+    Set<String> right = new HashSet<>();
+    boolean ofCatalog =
+        readsCatalogOnly(join.getLeft(), left) && readsCatalogOnly(join.getRight(), right);
+    return ofCatalog && left.contains(ATTRIBUTES) != right.contains(ATTRIBUTES)
+        ? right.contains(ATTRIBUTES)
+        : rows(join.getLeft()) < rows(join.getRight());
+  }
+
+  /** Whether all leaves of a plan are system tables, whose names it collects. */
+  private static boolean readsCatalogOnly(RelNode rel, Set<String> names) {
+    if (rel instanceof TableScan scan
+        && scan.getTable().unwrap(SystemTable.class) instanceof SystemTable table) {
+      names.add(table.name());
+      return true;
+    }
+    return !rel.getInputs().isEmpty()
+        && rel.getInputs().stream().allMatch(input -> readsCatalogOnly(input, names));
   }
 
   private boolean isExistence() {

@@ -4,6 +4,7 @@ import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorElement;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
@@ -30,6 +31,9 @@ final class TypeText {
       case ExtendedTypeNameSpec sized ->
           sized.getTypeName().getSimple().replace("varbit", "bit varying")
               + (sized.length() < 0 ? "" : "(" + sized.length() + ")");
+      case SqlUserDefinedTypeNameSpec user
+          when user.getTypeName().names.equals(List.of("varchar")) ->
+          "character varying";
       case SqlUserDefinedTypeNameSpec user ->
           user.getTypeName().names.stream().map(naming::quoted).collect(Collectors.joining("."));
       default -> type.getTypeName().toString().toLowerCase(Locale.ROOT);

@@ -28,6 +28,8 @@ public enum PostgresType {
   REGPROC(24, 1008, 4, 'N', "regproc", DataType.BIGINT),
   TEXT(25, 1009, -1, 'S', "text", DataType.VARCHAR),
   OID(26, 1028, 4, 'N', "oid", DataType.BIGINT),
+  /** The identifier of a row, which is shown as a block and an offset. */
+  TID(27, 1010, 6, 'U', "tid", DataType.BIGINT),
   XID(28, 1011, 4, 'U', "xid", DataType.BIGINT),
   /** An array that begins at 0. */
   OIDVECTOR(30, 1013, -1, 'A', "oidvector", DataType.array(DataType.BIGINT)),
@@ -263,10 +265,10 @@ public enum PostgresType {
     return columnType;
   }
 
-  /** Whether its values are OIDs that are shown as names. */
+  /** Whether its values are numbers that identify an object or a row, and are shown as text. */
   public boolean isReference() {
     return switch (this) {
-      case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGNAMESPACE, REGROLE -> true;
+      case REGPROC, REGPROCEDURE, REGCLASS, REGTYPE, REGNAMESPACE, REGROLE, TID -> true;
       default -> false;
     };
   }

@@ -40,6 +40,7 @@ final class ClientConnection implements Runnable {
   private volatile ClientLink link;
   private volatile @Nullable ClientSession session;
   private volatile boolean stopping;
+  private volatile String stopReason = "terminating connection due to administrator command";
 
   ClientConnection(PostgresServer server, ClientLink link) {
     this.server = server;
@@ -104,6 +105,10 @@ final class ClientConnection implements Runnable {
                 server.answered()))) {
       StartUp.configure(engine, opening);
       session = served;
+      engine.onEnd(reason -> {
+        stopReason = "terminating connection: " + reason;
+        stop();
+      });
       int process = (int) engine.id();
       int secret = server.keys().add(process, served::cancel);
       try {
@@ -131,8 +136,7 @@ final class ClientConnection implements Runnable {
       goesOn = serve(served);
     }
     if (stopping) {
-      throw new DatabaseException(
-          SqlState.SHUTTING_DOWN, "terminating connection due to administrator command");
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, stopReason);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.server.SchemaFeatures;
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.replication.ClusterOptions;
@@ -365,6 +367,36 @@ class ForwardWritesTest {
       var unused = leader();
       run(idle, "INSERT INTO t VALUES (4, 'after')");
       assertEquals("4", value(idle, "SELECT SUM(id) FROM t"));
+    }
+  }
+
+  @Test
+  void aQueryWithoutColumnsIsForwarded() throws SQLException {
+    try (Connection connection = inSchema(Port.POSTGRES, "bare");
+        Statement statement = connection.createStatement()) {
+      run(connection, "BEGIN", "INSERT INTO t (v) VALUES ('a'), ('b')");
+      try (ResultSet rows = statement.executeQuery("SELECT FROM t")) {
+        assertEquals(0, rows.getMetaData().getColumnCount());
+        assertTrue(rows.next() && rows.next());
+        assertFalse(rows.next());
+      }
+      run(connection, "COMMIT");
+    }
+  }
+
+  @Test
+  void inheritancePartitionsConstraintsAndTriggersAreReplicated() throws SQLException {
+    try (Connection connection = inSchema(Port.POSTGRES, "features")) {
+      SchemaFeatures.create(connection);
+      SchemaFeatures.assertRules(connection);
+    }
+    for (int node = 0; node < servers.size(); node++) {
+      databases.get(node).engine().catchUp(0);
+      try (Connection connection =
+          DriverManager.getConnection(servers.get(node).jdbcUrl(), "admin", PASSWORD)) {
+        run(connection, "SET search_path = featuresPOSTGRES");
+        SchemaFeatures.assertRows(connection);
+      }
     }
   }
 }

@@ -2,12 +2,14 @@ package io.phenixdb.server.postgres;
 
 import static io.phenixdb.server.postgres.WireClient.state;
 import static io.phenixdb.server.postgres.WireClient.types;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.server.postgres.WireClient.Body;
 import io.phenixdb.server.postgres.WireClient.Message;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -205,6 +207,65 @@ class MessagesTest {
     try (WireClient client = client()) {
       client.send('Q', new Body().raw(new byte[] {'S', (byte) 0xff, 0}));
       assertEquals("22021", state(client.untilReady()));
+    }
+  }
+
+  @Test
+  void moveSkipsTheRowsOfAPortal() throws IOException {
+    try (WireClient client = client()) {
+      client.query("BEGIN");
+      client.parse("", "SELECT id FROM t WHERE id < 4 ORDER BY id").bind("p", "").sync();
+      assertEquals(List.of("MOVE 2"), client.query("MOVE 2 IN p").getFirst().strings());
+      List<Message> rest = client.execute("p", 0).sync();
+      assertEquals("DCZ", types(rest));
+      assertArrayEquals(new byte[] {0, 1, 0, 0, 0, 1, '3'}, rest.getFirst().body());
+    }
+  }
+
+  @Test
+  void aLetterAndAnInt2vectorHaveBinaryForms() throws IOException {
+    try (WireClient client = client()) {
+      client.parse(
+          "",
+          "SELECT relkind, attidentity, indkey FROM pg_class JOIN pg_index ON indrelid = oid"
+              + " JOIN pg_attribute ON attrelid = oid WHERE relname = 't' AND attnum = 1");
+      client.send('B', new Body().string("").string("").int16(0).int16(0).int16(1).int16(1));
+      ByteBuffer row = ByteBuffer.allocate(42).putShort((short) 3);
+      row.putInt(1).put((byte) 'r').putInt(1).put((byte) 0);
+      // One dimension, no NULL, int2, one element from index 0.
+      row.putInt(26)
+          .putInt(1)
+          .putInt(0)
+          .putInt(21)
+          .putInt(1)
+          .putInt(0)
+          .putInt(2)
+          .putShort((short) 1);
+      assertArrayEquals(row.array(), client.execute("", 0).sync().get(2).body());
+    }
+  }
+
+  @Test
+  void executeRunsWhatParseHasPrepared() throws IOException {
+    try (WireClient client = client()) {
+      client.parse("Few", "SELECT id FROM t WHERE id <= $1 AND id > $2 AND id <> $2").sync();
+      assertEquals("TDDCZ", types(client.query("EXECUTE \"Few\" (1 + 1, COALESCE(0, 1))")));
+      assertEquals("42601", state(client.query("EXECUTE \"Few\" (1)")));
+      assertEquals("42P05", state(client.query("PREPARE \"Few\" AS SELECT 1")));
+      client.query("DEALLOCATE \"Few\"");
+      assertEquals("26000", state(client.query("EXECUTE \"Few\" (1, 1)")));
+    }
+  }
+
+  @Test
+  void aTerminatedSessionIsToldWithoutAsking() throws IOException {
+    try (WireClient victim = client();
+        WireClient other = client()) {
+      victim.query("SET application_name = victim");
+      other.query(
+          "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+              + " WHERE application_name = 'victim'");
+      assertEquals("57P01", victim.next().field('C'));
     }
   }
 }

@@ -14,8 +14,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code COPY {table [(columns)] | (query)} {FROM | TO} {file | STDIN | STDOUT} [WITH (options)]}.
- * The rows of STDIN follow the statement in the same text, those of STDOUT are its result.
+ * {@code COPY {table [(columns)] | (query)} {FROM | TO} {file | STDIN | STDOUT} [WITH (options)]
+ * [WHERE condition]}. The rows of STDIN follow the statement in the same text, those of STDOUT are
+ * its result.
  */
 public final class CopyStatement extends Statement {
 
@@ -24,6 +25,7 @@ public final class CopyStatement extends Statement {
   private final boolean from;
   private final @Nullable SqlNode file;
   private final SqlNodeList options;
+  private final @Nullable SqlNode condition;
   private final @Nullable String data;
 
   /** Creates the node, without data. */
@@ -34,7 +36,7 @@ public final class CopyStatement extends Statement {
       boolean from,
       @Nullable SqlNode file,
       SqlNodeList options) {
-    this(position, source, columns, from, file, options, null);
+    this(position, source, columns, from, file, options, null, null);
   }
 
   private CopyStatement(
@@ -44,8 +46,10 @@ public final class CopyStatement extends Statement {
       boolean from,
       @Nullable SqlNode file,
       SqlNodeList options,
+      @Nullable SqlNode condition,
       @Nullable String data) {
     super(position);
+    this.condition = condition;
     this.source = source;
     this.columns = columns;
     this.from = from;
@@ -56,7 +60,19 @@ public final class CopyStatement extends Statement {
 
   /** The same statement with the rows that follow it. */
   public CopyStatement withData(String rows) {
-    return new CopyStatement(getParserPosition(), source, columns, from, file, options, rows);
+    return new CopyStatement(
+        getParserPosition(), source, columns, from, file, options, condition, rows);
+  }
+
+  /** The same statement with the condition that rows must satisfy to be loaded, or with none. */
+  public CopyStatement withCondition(@Nullable SqlNode where) {
+    return new CopyStatement(
+        getParserPosition(), source, columns, from, file, options, where, data);
+  }
+
+  /** Returns the condition of WHERE, or null. */
+  public @Nullable SqlNode condition() {
+    return condition;
   }
 
   /** Returns the rows of STDIN as text, or null when none follow. */
@@ -101,7 +117,7 @@ public final class CopyStatement extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(source, columns, file, options);
+    return Arrays.asList(source, columns, file, options, condition);
   }
 
   @Override
@@ -113,6 +129,7 @@ public final class CopyStatement extends Statement {
         from,
         children.findNode(2),
         children.list(3),
+        children.findNode(4),
         data);
   }
 
@@ -136,5 +153,8 @@ public final class CopyStatement extends Statement {
       Texts.clause(writer, from ? "FROM" : "TO", file);
     }
     Texts.listClause(writer, "WITH", options.isEmpty() ? null : options);
+    if (condition != null) {
+      Texts.clause(writer, "WHERE", condition);
+    }
   }
 }

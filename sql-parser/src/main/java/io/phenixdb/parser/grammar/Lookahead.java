@@ -318,7 +318,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   /** Returns whether the select list that would begin here has no items. */
   boolean emptySelectListAhead() {
     return switch (kind(1)) {
-      case FROM, WHERE, UNION, INTERSECT, EXCEPT, RPAREN -> true;
+      case FROM, WHERE, UNION, INTERSECT, EXCEPT, RPAREN, SEMICOLON, EOF -> true;
       default -> false;
     };
   }

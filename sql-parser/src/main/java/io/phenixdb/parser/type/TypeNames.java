@@ -69,7 +69,7 @@ public final class TypeNames {
 
   private static SqlTypeNameSpec resolve(SqlIdentifier name, SqlParserPos position) {
     return switch (name.getSimple()) {
-      case "text", "string", "ntext" -> basic(SqlTypeName.VARCHAR, position);
+      case "text", "string", "ntext" -> new TextTypeNameSpec(position);
       case "longvarchar", "longnvarchar" -> basic(SqlTypeName.VARCHAR, position);
       case "byte" -> basic(SqlTypeName.TINYINT, position);
       case "bool" -> basic(SqlTypeName.BOOLEAN, position);
@@ -79,7 +79,7 @@ public final class TypeNames {
       case "float4" -> basic(SqlTypeName.REAL, position);
       case "float8" -> basic(SqlTypeName.DOUBLE, position);
       case "bytea", "longvarbinary" -> basic(SqlTypeName.VARBINARY, position);
-      case "regconfig", "jsonpath" -> basic(SqlTypeName.VARCHAR, position);
+      case "regconfig", "jsonpath" -> new TextTypeNameSpec(position);
       case "tsvector" -> new SearchTypeNameSpec(position, false);
       case "tsquery" -> new SearchTypeNameSpec(position, true);
       case "json" -> new JsonTypeNameSpec(position);

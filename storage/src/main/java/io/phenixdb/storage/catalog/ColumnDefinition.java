@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param initial what rows hold that are older than the column, as {@code codec.InitialValue}
  *     writes it; null for NULL
  * @param collation the order of its texts, or null for the default
+ * @param declaredType PostgreSQL's name for the type of the column or its elements where {@code
+ *     type} does not tell it; else null
  */
 public record ColumnDefinition(
     int id,
@@ -30,7 +32,11 @@ public record ColumnDefinition(
     @Nullable String generationSql,
     long domainId,
     @Nullable String initial,
-    @Nullable Collation collation) {
+    @Nullable Collation collation,
+    @Nullable String declaredType) {
+
+  /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
+  public static final String VARCHAR = "varchar";
 
   /** What the names of columns that keep an expression for indexes begin with. */
   public static final String INDEX_EXPRESSION = "$expression_";
@@ -81,6 +87,54 @@ public record ColumnDefinition(
         null);
   }
 
+  /** A column whose type tells its name. */
+  public ColumnDefinition(
+      int id,
+      String name,
+      DataType type,
+      boolean nullable,
+      @Nullable String defaultSql,
+      IdentityKind identity,
+      long sequenceId,
+      @Nullable String comment,
+      @Nullable String generationSql,
+      long domainId,
+      @Nullable String initial,
+      @Nullable Collation collation) {
+    this(
+        id,
+        name,
+        type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        comment,
+        generationSql,
+        domainId,
+        initial,
+        collation,
+        null);
+  }
+
+  /** The column with another name of its type. */
+  public ColumnDefinition declaredAs(@Nullable String other) {
+    return new ColumnDefinition(
+        id,
+        name,
+        type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        comment,
+        generationSql,
+        domainId,
+        initial,
+        collation,
+        other);
+  }
+
   /** The column with another value in rows that are older. */
   public ColumnDefinition withInitial(@Nullable String value) {
     return new ColumnDefinition(
@@ -95,7 +149,8 @@ public record ColumnDefinition(
         generationSql,
         domainId,
         value,
-        collation);
+        collation,
+        declaredType);
   }
 
   /** The column with another text of what it is generated from. */
@@ -112,7 +167,8 @@ public record ColumnDefinition(
         sql,
         domainId,
         initial,
-        collation);
+        collation,
+        declaredType);
   }
 
   /** The column as one of a domain, or of none for 0. */
@@ -129,7 +185,8 @@ public record ColumnDefinition(
         generationSql,
         other,
         initial,
-        collation);
+        collation,
+        declaredType);
   }
 
   /** Whether it, its elements or any of its fields are of a domain. */
@@ -156,7 +213,8 @@ public record ColumnDefinition(
         generationSql,
         domainId,
         initial,
-        collation);
+        collation,
+        declaredType);
   }
 
   /** The column with another collation, or with the default one. */
@@ -173,7 +231,8 @@ public record ColumnDefinition(
         generationSql,
         domainId,
         initial,
-        other);
+        other,
+        declaredType);
   }
 
   /**

@@ -34,7 +34,7 @@ record Age(long months, long days, long micros, boolean negative) {
             ? local(args, first, row)
             : DateTimes.local(
                     DateTimes.toLocal(
-                        DateTimes.micros(args.context().statementStart()), args.context().zone()))
+                        DateTimes.micros(args.context().now()), args.context().zone()))
                 .toLocalDate()
                 .atStartOfDay();
     LocalDateTime from = local(args, both ? first + 1 : first, row);

@@ -73,14 +73,20 @@ public final class DatetimeFunctions {
               (row, out) ->
                   out.appendLong(
                       DateTimes.roundToPrecision(localNow(args), out.type().precision()));
-      case CURRENT_TIMESTAMP, STATEMENT_TIMESTAMP ->
+      case STATEMENT_TIMESTAMP ->
+          args -> (row, out) -> out.appendLong(DateTimes.micros(args.context().statementStart()));
+      case CLOCK_TIMESTAMP ->
+          args ->
+              (row, out) ->
+                  out.appendLong(DateTimes.micros(args.context().sessions().currentTime()));
+      case CURRENT_TIMESTAMP ->
           args ->
               (row, out) ->
                   out.appendLong(
                       DateTimes.roundToPrecision(
                           out.type().kind() == TypeKind.TIMESTAMP
                               ? localNow(args)
-                              : DateTimes.micros(args.context().statementStart()),
+                              : DateTimes.micros(args.context().now()),
                           out.type().precision()));
     };
   }
@@ -99,8 +105,7 @@ public final class DatetimeFunctions {
   }
 
   private static long localNow(Arguments args) {
-    return DateTimes.toLocal(
-        DateTimes.micros(args.context().statementStart()), args.context().zone());
+    return DateTimes.toLocal(DateTimes.micros(args.context().now()), args.context().zone());
   }
 
   /** The year of a date that is made of its parts: a negative one is before Christ. */

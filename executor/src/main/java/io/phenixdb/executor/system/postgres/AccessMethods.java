@@ -44,7 +44,7 @@ final class AccessMethods {
   static {
     for (PostgresType type : PostgresType.values()) {
       switch (type) {
-        case VARCHAR, CHAR, PG_NODE_TREE, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, BIT -> {}
+        case VARCHAR, CHAR, PG_NODE_TREE, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, BIT, TID -> {}
         case VECTOR, HALFVEC -> {
           for (String distance : new String[] {"l2", "ip", "cosine", "l1"}) {
             CLASSES.put(type.typeName() + "_" + distance + "_ops", type);

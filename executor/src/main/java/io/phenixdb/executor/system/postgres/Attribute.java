@@ -84,7 +84,11 @@ record Attribute(
     return new Attribute(
         number,
         column.name(),
-        typeOid(column.type(), column.domainId(), catalog),
+        column.declaredType() == null
+            ? typeOid(column.type(), column.domainId(), catalog)
+            : column.type().component() == null
+                ? PostgresType.VARCHAR.oid()
+                : PostgresType.VARCHAR.arrayOid(),
         domain ? PostgresType.NO_MODIFIER : PostgresType.modifier(column.type()),
         length(column.type()),
         column.type().component() == null ? 0 : 1,
@@ -104,12 +108,18 @@ record Attribute(
     }
     String sql = column.defaultSql();
     DataType own = column.type();
+    boolean varchar =
+        column.declaredType() != null
+            || own.parts()
+                .limit(own.dimensions() + 1)
+                .anyMatch(part -> PostgresType.of(part) == PostgresType.VARCHAR);
     String type =
-        switch (own.kind()) {
-          case ENUM, JSON, ARRAY, UUID -> own.toString();
-          case VARCHAR -> own.precision() == DataType.UNBOUNDED ? "VARCHAR" : "";
-          default -> "";
-        };
+        varchar
+            ? "\"varchar\"" + (own.component() == null ? "" : " ARRAY")
+            : switch (own.kind()) {
+              case ENUM, JSON, ARRAY, UUID, VARCHAR -> own.toString();
+              default -> "";
+            };
     return sql == null || type.isEmpty() || !sql.startsWith("'")
         ? sql
         : "CAST(" + sql + " AS " + type + ")";

@@ -85,6 +85,9 @@ final class ObjectNames {
 
   /** The OID that a text names or is; null where there is no such object. */
   @Nullable Long find(PostgresType reference, String text) {
+    if (reference == PostgresType.TID) {
+      return TupleIds.parse(text);
+    }
     if (text.equals(NONE)) {
       return 0L;
     }
@@ -128,6 +131,11 @@ final class ObjectNames {
 
   /** The error that a name means nothing. */
   static DatabaseException undefined(PostgresType reference, String text) {
+    if (reference == PostgresType.TID) {
+      return new DatabaseException(
+          SqlState.INVALID_TEXT_REPRESENTATION,
+          "invalid input syntax for type tid: \"" + text + "\"");
+    }
     SqlState state =
         switch (reference) {
           case REGCLASS -> SqlState.UNDEFINED_TABLE;
@@ -148,6 +156,9 @@ final class ObjectNames {
 
   /** The name of an object; the number of one that does not exist. */
   String text(PostgresType reference, long oid) {
+    if (reference == PostgresType.TID) {
+      return TupleIds.text(oid);
+    }
     if (oid == 0) {
       return NONE;
     }

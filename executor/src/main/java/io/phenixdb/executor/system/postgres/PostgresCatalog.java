@@ -122,6 +122,7 @@ public final class PostgresCatalog {
     return version;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable Version kept(Catalog catalog) {
     synchronized (recent) {
       for (Iterator<Version> versions = recent.iterator(); versions.hasNext(); ) {

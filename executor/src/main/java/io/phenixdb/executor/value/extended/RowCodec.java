@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
@@ -79,7 +80,10 @@ public final class RowCodec implements TypeCodec {
     @Nullable Object[] fields = fields(value);
     out.integer(fields.length, 4);
     for (int i = 0; i < fields.length; i++) {
-      out.oid(types.get(i)).value(types.get(i), fields[i]);
+      long domainId = Objects.requireNonNull(type.row()).fields().get(i).domainId();
+      boolean domain = domainId != 0 && types.get(i).component() == null;
+      (domain ? out.integer(ObjectIds.of(domainId), 4) : out.oid(types.get(i)))
+          .value(types.get(i), fields[i]);
     }
   }
 

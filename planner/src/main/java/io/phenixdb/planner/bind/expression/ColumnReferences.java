@@ -15,6 +15,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -107,7 +108,14 @@ public final class ColumnReferences {
       return new Column(column.name(), column.constant());
     }
     scope.noteUse(column.value(), name);
-    return column;
+    boolean tupleId =
+        column.name().equals(HiddenColumns.ROW_ID)
+            && name.names.getLast().equals(HiddenColumns.CTID);
+    return tupleId
+        ? new Column(
+            HiddenColumns.CTID,
+            functions.coercion().convert(column.value(), make.types().of(PostgresType.TID, false)))
+        : column;
   }
 
   private Column simple(SqlIdentifier name, Scope scope) {

@@ -84,7 +84,13 @@ final class ColumnTypePlanner {
       }
     }
     long domainId = scope.domainId(set.type());
-    draft.columns.set(ordinal, draft.columns.get(ordinal).withDomain(domainId));
+    draft.columns.set(
+        ordinal,
+        draft
+            .columns
+            .get(ordinal)
+            .withDomain(domainId)
+            .declaredAs(new ColumnPlanner(scope).declaredType(set.type())));
     if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
       alteration.touch(set, List.of(ordinal), null);
     }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.ddl.session;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.names;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.CopyStatement;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.parser.tree.OptionEntry;
@@ -51,8 +52,16 @@ public final class CopyPlanner {
     Map<FileOption, List<String>> options = options(statement.options());
     List<String> formats = options.remove(FileOption.FORMAT);
     String format = formats == null ? "" : formats.getFirst();
+    DdlScope.requireNoParameters(statement.condition(), "the WHERE of COPY");
     if (statement.from()) {
       return from(statement, format, new FileOptions(options));
+    }
+    if (statement.condition() != null) {
+      throw StatementErrors.at(
+          statement.condition(),
+          SqlState.SYNTAX_ERROR,
+          "COPY TO has no WHERE",
+          "write COPY (SELECT ... WHERE ...) TO");
     }
     SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement);
     PlannedStatement.Query query = ShownResults.of(scope.queries().query(source));
@@ -115,7 +124,8 @@ public final class CopyPlanner {
         file == null ? null : file(file),
         statement.data(),
         format,
-        options);
+        options,
+        statement.condition() == null ? null : CanonicalText.of(statement.condition()));
   }
 
   /**

@@ -28,7 +28,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column by another name. */
@@ -45,7 +46,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column under another id: one with values of its own. */
@@ -62,7 +64,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         null,
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column with another type; it is of no domain then. */
@@ -79,7 +82,8 @@ public final class ColumnChanges {
         column.generationSql(),
         0,
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column with another default, or none. */
@@ -96,7 +100,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   static ColumnDefinition commented(ColumnDefinition column, @Nullable String comment) {
@@ -112,7 +117,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column as an identity over a sequence. */
@@ -130,7 +136,8 @@ public final class ColumnChanges {
         column.generationSql(),
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /** The column with the expression that computes it, or none. */
@@ -148,7 +155,8 @@ public final class ColumnChanges {
         generationSql,
         column.domainId(),
         column.initial(),
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   /**

@@ -19,15 +19,20 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
 /** Plans columns: types, defaults and identities. */
@@ -56,8 +61,24 @@ public final class ColumnPlanner {
     appendPlain(draft, node, columnId, changes);
     ColumnDefinition column = draft.columns.removeLast();
     draft.columns.add(
-        column.withCollation(
-            scope.names().collation(node.properties().collation(), column.type())));
+        column
+            .declaredAs(declaredType(node.type()))
+            .withCollation(scope.names().collation(node.properties().collation(), column.type())));
+  }
+
+  /** What {@link ColumnDefinition#declaredType} is for a type as a statement writes it. */
+  public @Nullable String declaredType(SqlDataTypeSpec type) {
+    SqlTypeNameSpec name = type.getTypeNameSpec();
+    while (name instanceof SqlCollectionTypeNameSpec array) {
+      name = array.getElementTypeName();
+    }
+    // TEXT, JSON and the text search types are subclasses.
+    boolean varchar =
+        name instanceof SqlBasicTypeNameSpec basic
+            && basic.getClass() == SqlBasicTypeNameSpec.class
+            && basic.getTypeName().getSimple().equals(SqlTypeName.VARCHAR.name())
+            && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
+    return varchar && scope.context().postgresNames() ? ColumnDefinition.VARCHAR : null;
   }
 
   private void appendPlain(

@@ -121,7 +121,8 @@ final class LikePlanner {
         generated ? column.generationSql() : null,
         column.domainId(),
         null,
-        column.collation());
+        column.collation(),
+        column.declaredType());
   }
 
   private @Nullable SequenceDefinition sequence(ColumnDefinition column) {

@@ -31,6 +31,7 @@ public final class ClientSession implements AutoCloseable {
   private final SettingReports settings;
   private final StatementRunner runner;
   private final Portals portals = new Portals();
+  private final ProtocolStatements statements = new ProtocolStatements();
   private final Cursors cursors;
   private final PreparedQueries prepared;
   private final Arrivals arrivals;
@@ -57,7 +58,7 @@ public final class ClientSession implements AutoCloseable {
         new CopyIn(out, () -> new CopyStream(in, rules.limits(), () -> cancelled), rules.values());
     session.setCopySource(copyIn);
     session.onNotice(notice -> ErrorReport.notice(out, notice));
-    ProtocolStatements statements = new ProtocolStatements();
+
     this.runner = new StatementRunner(out, block, settings, rules, copyIn, statements);
     this.cursors = new Cursors(portals, block, runner, out);
     this.arrivals = new Arrivals(session.inbox(), out, () -> !busy && !block.isOpen());
@@ -165,13 +166,13 @@ public final class ClientSession implements AutoCloseable {
   private void query(ClientMessage message) {
     StatementText current = null;
     try {
-      List<StatementText> statements = StatementText.of(message.string(), false);
-      if (statements.isEmpty()) {
+      List<StatementText> texts = StatementText.of(message.string(), false);
+      if (texts.isEmpty()) {
         out.begin('I').end();
       }
-      for (StatementText statement : statements) {
-        current = statement;
-        run(statement, statements.size() == 1);
+      for (StatementText text : texts) {
+        current = text;
+        run(statements.resolve(text), texts.size() == 1);
       }
       current = null;
       block.end();

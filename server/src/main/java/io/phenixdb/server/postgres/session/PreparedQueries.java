@@ -62,15 +62,13 @@ final class PreparedQueries implements AutoCloseable {
     for (int i = 0; i < declared.length; i++) {
       declared[i] = message.int32();
     }
-    current = texts.isEmpty() ? null : texts.getFirst();
+    current = texts.isEmpty() ? null : statements.resolve(texts.getFirst());
     if (texts.size() > 1) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
     }
     if (!name.isEmpty() && statements.get(name) != null) {
-      throw new DatabaseException(
-          SqlState.DUPLICATE_PREPARED_STATEMENT,
-          "prepared statement \"" + name + "\" already exists");
+      throw ProtocolStatements.duplicate(name);
     }
     statements.close(name);
     int most = limits.get().statements();
@@ -83,6 +81,7 @@ final class PreparedQueries implements AutoCloseable {
     }
     statements.put(
         name,
+        text,
         PreparedText.of(
             session,
             current,

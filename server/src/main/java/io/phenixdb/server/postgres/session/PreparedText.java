@@ -4,8 +4,10 @@ import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.type.ParameterValue;
 import io.phenixdb.server.postgres.type.WireType;
@@ -202,9 +204,15 @@ final class PreparedText implements AutoCloseable {
     if (!binary) {
       return ParameterValue.ofText(value, type);
     }
-    return oids[index] == WireType.oid(type)
-        ? ParameterValue.ofBinary(value, type)
-        : ParameterValue.ofBinary(value, oids[index]);
+    Object read =
+        oids[index] == WireType.oid(type)
+            ? ParameterValue.ofBinary(value, type)
+            : ParameterValue.ofBinary(value, oids[index]);
+    return read instanceof float[] vector && type.isCharacter()
+        ? PostgresValues.vector(
+            vector,
+            oids[index] == PostgresType.BIT.oid() || oids[index] == PostgresType.VARBIT.oid())
+        : read;
   }
 
   @Override

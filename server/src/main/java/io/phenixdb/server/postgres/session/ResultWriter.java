@@ -74,6 +74,9 @@ final class ResultWriter implements RowWriter {
 
   /** The type that a column is described with. Labels travel as texts, in both forms. */
   static int oid(ResultColumn column) {
+    if (column.isVoid()) {
+      return (int) PostgresType.VOID.oid();
+    }
     if (column.enumerationId() == 0) {
       return WireType.oid(column.type());
     }

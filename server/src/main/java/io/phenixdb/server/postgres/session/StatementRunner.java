@@ -138,6 +138,9 @@ final class StatementRunner {
     if (tag.equals(StatementTag.INSERT)) {
       return tag + " 0 " + rows;
     }
+    if (tag.equals("COMMENT ON")) {
+      return "COMMENT";
+    }
     if (tag.equals(StatementTag.ROLLBACK_TO)) {
       return StatementTag.ROLLBACK;
     }
