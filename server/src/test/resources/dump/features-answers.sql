@@ -23,3 +23,4 @@ INSERT INTO queue DEFAULT VALUES;
 SELECT * FROM queue ORDER BY 1;
 DROP TABLE queue;
 SELECT nextval('tickets');
+SELECT * FROM folded;

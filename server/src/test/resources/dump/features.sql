@@ -46,3 +46,9 @@ ALTER SEQUENCE tickets OWNED BY queue.nr;
 INSERT INTO queue DEFAULT VALUES;
 CREATE FUNCTION hit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.hits := NEW.hits + 1; RETURN NEW; END $$;
 CREATE TRIGGER hit BEFORE INSERT OR UPDATE OF nr ON queue FOR EACH ROW WHEN (NEW.nr > 0) EXECUTE FUNCTION hit();
+CREATE FUNCTION longer(a TEXT, b TEXT) RETURNS TEXT LANGUAGE sql STRICT
+  AS $$ SELECT CASE WHEN length(b) > length(a) THEN b ELSE a END $$;
+CREATE AGGREGATE longest(TEXT) (SFUNC = longer, STYPE = TEXT, FINALFUNC = upper);
+CREATE AGGREGATE product(INT) (SFUNC = int4mul, STYPE = INT, INITCOND = '1');
+CREATE VIEW folded AS
+  SELECT longest(s ORDER BY n DESC), product(n) FROM (VALUES ('ab', 2), ('cd', 3)) AS v (s, n);

@@ -235,6 +235,17 @@ class ReleasedDataTest {
     }
   }
 
+  @Test
+  void viewsWithStarsKeepTheirMeaningWhenATableGetsAColumn() throws Exception {
+    String url = "jdbc:phenix:" + unzipped("views-0cf23f79.zip", folder.resolve("database"));
+    try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
+      statement.execute("ALTER TABLE b ADD COLUMN x INT DEFAULT 0");
+      assertEquals("1|10|100", answer(statement, "SELECT * FROM natural_join"));
+      assertEquals("1|10 1|100", answer(statement, "SELECT * FROM both_tables ORDER BY x"));
+      assertEquals("10|100", answer(statement, "SELECT * FROM unqualified"));
+    }
+  }
+
   /** Release 0cf23f79 stored the label of an added column's default where its code belongs. */
   @Test
   void columnsOfAnEnumerationThatWereAddedWithADefaultOpenWhole() throws Exception {
