@@ -1062,6 +1062,13 @@
       <replacevalue><![CDATA[]]></replacevalue>
     </change-template>
 
+    <change-template why="A star before a comparison compares the binary forms of rows.">
+      <replacetoken><![CDATA[<STAR> { return SqlStdOperatorTable.MULTIPLY; }]]></replacetoken>
+      <replacevalue><![CDATA[<STAR>
+    [ LOOKAHEAD(1) ( <EQ> | <NE> | <LT> | <LE> | <GT> | <GE> ) { return FunctionOperator.ofType("*" + token.image); } ]
+    { return SqlStdOperatorTable.MULTIPLY; }]]></replacevalue>
+    </change-template>
+
     <change-template why="The select list may be empty, as in EXISTS (SELECT FROM t).">
       <replacetoken><![CDATA[    AddSelectItem(selectList)
     ( <COMMA> AddSelectItem(selectList) )*

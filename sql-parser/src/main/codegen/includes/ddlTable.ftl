@@ -32,7 +32,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     [ LOOKAHEAD(2, { temporary }) onCommit = OnCommitClause() ]
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
     [
-        <AS> query = QueryOnly()
+        <AS> ( query = ExecuteStatement() | query = QueryOnly() )
         withData = WithData()
     ]
     {
@@ -415,6 +415,7 @@ ColumnDefinition.Properties GeneratedProperty(ColumnDefinition.Properties proper
 }
 {
     <GENERATED>
+    { TableElementRules.requireNotGenerated(properties, getPos()); }
     ( <ALWAYS> { always = true; } | <BY> <DEFAULT_> { always = false; } )
     <AS>
     (
@@ -828,6 +829,9 @@ SqlNode NamedAction() :
         <SET> { s.add(this); kind = NamedAction.Kind.SET_SCHEMA; } <SCHEMA> name = SimpleIdentifier()
     |
         <ALTER> { s.add(this); } <CONSTRAINT> name = SimpleIdentifier() timing = ConstraintTiming() {
+            if (timing.notValid() || timing.noInherit()) {
+                throw ParseError.unsupported(getPos(), "ALTER CONSTRAINT only changes when a foreign key is checked", null);
+            }
             kind = timing.deferred() ? NamedAction.Kind.DEFERRED
                 : timing.deferrable() ? NamedAction.Kind.DEFERRABLE : NamedAction.Kind.NOT_DEFERRABLE;
         }

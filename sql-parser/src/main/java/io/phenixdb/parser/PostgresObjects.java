@@ -197,9 +197,16 @@ final class PostgresObjects {
       case "DATABASE" ->
           verb.equals("CREATE") || verb.equals("DROP") || cursor.takeAny(DATABASE_ACTIONS) != null;
       case "COLLATION" -> verb.equals("CREATE") || verb.equals("DROP");
-      case "CONSTRAINT", "TRIGGER" -> verb.equals("COMMENT ON");
+      case "CONSTRAINT" -> verb.equals("COMMENT ON") && !isOfDomain();
+      case "TRIGGER" -> verb.equals("COMMENT ON");
       default -> false;
     };
+  }
+
+  /** Whether {@code name ON DOMAIN domain} follows; a table may be called domain too. */
+  private boolean isOfDomain() {
+    String unused = cursor.writtenName();
+    return cursor.take("ON", "DOMAIN") && cursor.seesAnyName() && !cursor.sees("IS");
   }
 
   private Statement unusedProperty() {

@@ -56,13 +56,12 @@ class PostgresExpressionsTest {
           // PostgreSQL 15 overflows or rounds here, and its zones have other local mean times.
           "^RIGHT.*-2147483648",
           "^WIDTH_BUCKET.*(1e308.* not -2147483648|'1e-20' AS numeric)",
-          "BC' AS date\\).* in Europe/Oslo",
+          "^(?=.*Europe/Oslo).*BC' AS date\\)",
           // A bare number in the place of an interval counts days.
           "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",
-          // Search values are ordered as their texts are, have no escapes, and take in a text.
+          // Search values are ordered as their texts are, and take in a text.
           "^(GREATEST|LEAST).*AS ts(vector|query)\\)|AS ts(vector|query)\\) (<|>|(NOT )?BETWEEN)",
           "(<=?|>=?|BETWEEN|AND) CAST\\('[^']*' AS ts(vector|query)\\).* gave [tf] .* not [tf] ",
-          "^(?=.*(AS ts(vector|query)\\)|^(TSVECTOR_TO_ARRAY|STRIP|SETWEIGHT|TS_DELETE))).*\\\\",
           " \\|\\| .*\\(tsvector\\), not .*\\(text\\)",
           // The words of a text, and dates without a year.
           "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
@@ -72,7 +71,7 @@ class PostgresExpressionsTest {
           "^PG_TYPEOF\\(CAST\\(NULL AS char",
           // The digits of a double, other texts as the format of a number, and a time's date.
           "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
-          "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-z][^)]*|[^09]*)' AS ",
+          "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-zA-Z][^)]*|[^09]*)' AS ",
           "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
           // An untyped parameter is a position, and a size is a whole number of bytes.
           "^SUBSTRING.* as UNTYPED_PARAMETER",

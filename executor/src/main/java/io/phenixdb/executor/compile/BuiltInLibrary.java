@@ -5,6 +5,7 @@ import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
 import io.phenixdb.executor.function.network.NetworkFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
+import io.phenixdb.executor.function.row.RowImageFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
 import io.phenixdb.executor.function.vector.OpenVectorFunction;
@@ -26,7 +27,8 @@ public final class BuiltInLibrary implements FunctionLibrary {
             NetworkFunction.values(),
             RangeFunction.values(),
             ContribFunction.values(),
-            PostgresFunction.values())
+            PostgresFunction.values(),
+            RowImageFunction.values())
         .<LibraryFunction>flatMap(Arrays::stream)
         .toList();
   }

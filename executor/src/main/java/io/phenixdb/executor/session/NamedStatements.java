@@ -46,7 +46,9 @@ public final class NamedStatements {
 
   /** The text to run for an EXECUTE; 26000 when there is no statement of the name. */
   public String text(Command.ExecuteNamed execute) {
-    return find(execute.name()).with(execute.name(), execute.arguments());
+    return execute.before()
+        + find(execute.name()).with(execute.name(), execute.arguments())
+        + execute.behind();
   }
 
   private NamedStatement find(String name) {

@@ -111,8 +111,13 @@ public sealed interface Command extends PlannedStatement {
   /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */
   record PrepareNamed(String name, NamedStatement statement) implements Command {}
 
-  /** EXECUTE, until the session has put the statement of that name in its place. */
-  record ExecuteNamed(String name, List<String> arguments) implements Command {}
+  /**
+   * EXECUTE, until the session has put the statement of that name in its place.
+   *
+   * @param before the text before it, as in CREATE TABLE ... AS EXECUTE
+   */
+  record ExecuteNamed(String name, List<String> arguments, String before, String behind)
+      implements Command {}
 
   /** DEALLOCATE; null for all. */
   record DeallocateNamed(@Nullable String name) implements Command {}

@@ -157,6 +157,8 @@ public final class CommandPlanner {
     DdlScope scope = DdlScope.of(context, queries);
     return switch (statement) {
       case ExplainStatement explain -> null;
+      case CreateTable create when create.query() instanceof ExecuteNamed execute ->
+          NamedStatementPlanner.execute(execute, create);
       case CreateTable create -> new CreateTablePlanner(scope).plan(create);
       case AlterTable alter -> new AlterTablePlanner(scope).plan(alter);
       case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
@@ -223,7 +225,7 @@ public final class CommandPlanner {
       case DescribeTable describe -> new ShowPlanner(scope).describe(describe);
       case DescribeQuery describe -> new ShowPlanner(scope).describe(describe);
       case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare);
-      case ExecuteNamed execute -> NamedStatementPlanner.execute(execute);
+      case ExecuteNamed execute -> NamedStatementPlanner.execute(execute, execute);
       case DeallocateNamed deallocate -> {
         SqlIdentifier name = deallocate.name();
         yield new Command.DeallocateNamed(name == null ? null : CatalogNames.last(name));

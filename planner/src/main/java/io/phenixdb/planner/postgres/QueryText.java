@@ -2,6 +2,7 @@ package io.phenixdb.planner.postgres;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.MergedAlias;
+import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.bind.macro.ItemNames;
 import java.util.List;
@@ -236,9 +237,28 @@ final class QueryText {
       case SqlCall function when function.getKind() == SqlKind.COLLECTION_TABLE ->
           expressions.of(function.operand(0));
       case SqlCall unnest when unnest.getKind() == SqlKind.UNNEST -> unnest(unnest);
+      case SqlCall functions when functions.getOperator() == RowsFrom.INSTANCE ->
+          functions.getOperandList().stream()
+              .map(this::sideBySide)
+              .collect(Collectors.joining(", ", "ROWS FROM(", ")"));
+      case SqlCall function when function.getOperator() == RecordColumns.INSTANCE ->
+          withColumns(function, name(RecordColumns.alias(function)));
       case SqlCall query when query.isA(SqlKind.QUERY) -> nested(query);
       default -> CanonicalText.of(source);
     };
+  }
+
+  /** A function in ROWS FROM, where it has no alias. */
+  private String sideBySide(SqlNode item) {
+    return item instanceof SqlCall function && function.getOperator() == RecordColumns.INSTANCE
+        ? withColumns(function, "AS ")
+        : from(item);
+  }
+
+  private String withColumns(SqlCall function, String alias) {
+    return RecordColumns.columns(function).stream()
+        .map(column -> name(column.name()) + " " + expressions.of(column.type()))
+        .collect(Collectors.joining(", ", from(function.operand(0)) + " " + alias + "(", ")"));
   }
 
   private String unnest(SqlCall unnest) {
@@ -247,7 +267,7 @@ final class QueryText {
       return expressions.of(unnest.<SqlCall>operand(0).operand(0)) + " WITH ORDINALITY";
     }
     if (unnest.operand(0) instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE) {
-      return CanonicalText.of(unnest);
+      return from(call) + " WITH ORDINALITY";
     }
     return "unnest("
         + expressions.list(unnest.getOperandList())

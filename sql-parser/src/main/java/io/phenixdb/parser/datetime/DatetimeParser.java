@@ -99,8 +99,10 @@ public final class DatetimeParser {
 
   /** Whether the value of a text depends on the current time or on the setting DateStyle. */
   public static boolean dependsOnSession(String text) {
+    DatetimeFields monthFirst = tryTimestamp(text, DateOrder.MDY);
     return isRelative(text)
-        || !Objects.equals(tryTimestamp(text, DateOrder.DMY), tryTimestamp(text, DateOrder.MDY));
+        || !Objects.equals(tryTimestamp(text, DateOrder.DMY), monthFirst)
+        || (monthFirst == null && tryTimestamp(text, DateOrder.YMD) != null);
   }
 
   /** Whether a text is the same instant in every session: it has an offset, or is infinite. */

@@ -3,6 +3,7 @@ package io.phenixdb.parser.ddl;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.ddl.alter.SetLineage;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * What the grammar of CREATE TABLE cannot express: columns have types, unless a query gives them.
@@ -41,6 +42,17 @@ public final class TableElementRules {
           table.name().getParserPosition(),
           "the table " + table.name() + " has no columns",
           "write (name type, ...) or AS SELECT behind it");
+    }
+  }
+
+  /** Refuses a second GENERATED clause of a column, which would replace the first. */
+  public static void requireNotGenerated(
+      ColumnDefinition.Properties properties, SqlParserPos place) {
+    if (properties.identity() != null || properties.generation() != null) {
+      throw ParseError.syntax(
+          place,
+          "the column is already serial, an identity or generated",
+          "keep one of the clauses");
     }
   }
 }

@@ -98,9 +98,17 @@ public final class FunctionOperator extends SqlBinaryOperator {
   public static final FunctionOperator AT_TIME_ZONE =
       new FunctionOperator("AT TIME ZONE", "timezone", TIGHT_PRECEDENCE, true);
 
-  /** The operators of ranges, networks and trigrams, with the names of PostgreSQL's functions. */
+  /**
+   * The operators of rows, ranges, networks and trigrams, with the names of PostgreSQL's functions.
+   */
   private static final Map<String, String> OF_TYPES =
       Map.ofEntries(
+          Map.entry("*=", "record_image_eq"),
+          Map.entry("*<>", "record_image_ne"),
+          Map.entry("*<", "record_image_lt"),
+          Map.entry("*<=", "record_image_le"),
+          Map.entry("*>", "record_image_gt"),
+          Map.entry("*>=", "record_image_ge"),
           Map.entry("<<=", "network_subeq"),
           Map.entry(">>=", "network_supeq"),
           Map.entry("-|-", "range_adjacent"),
@@ -144,7 +152,7 @@ public final class FunctionOperator extends SqlBinaryOperator {
     return new FunctionOperator(symbol, function, precedence, false);
   }
 
-  /** Returns the operator of a symbol that only ranges, networks or trigrams have. */
+  /** Returns the operator of a symbol that only rows, ranges, networks or trigrams have. */
   public static FunctionOperator ofType(String symbol) {
     return of(symbol, Objects.requireNonNull(OF_TYPES.get(symbol)), LOOSE_PRECEDENCE);
   }

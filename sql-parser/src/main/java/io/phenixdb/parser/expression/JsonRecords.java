@@ -9,9 +9,11 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -28,7 +30,19 @@ final class JsonRecords {
 
   /** Returns whether a call is one of a function that makes records of JSON. */
   static boolean isCall(SqlCall call) {
-    return call.operandCount() == 1 && FUNCTIONS.contains(name(call));
+    return call.operandCount() == 1
+        ? FUNCTIONS.contains(name(call))
+        : call.operandCount() == 2
+            && FUNCTIONS.contains(name(call).replace("_populate_", "_to_"))
+            && isNullRecord(call.operand(0));
+  }
+
+  /** {@code json_populate_record(NULL::record, x)} means {@code json_to_record(x)}. */
+  private static boolean isNullRecord(SqlNode base) {
+    return base.getKind() == SqlKind.CAST
+        && SqlUtil.isNullLiteral(base, true)
+        && ((SqlCall) base).operand(1) instanceof SqlDataTypeSpec type
+        && type.getTypeName().names.equals(List.of(ROW));
   }
 
   private static String name(SqlCall call) {
@@ -38,11 +52,11 @@ final class JsonRecords {
   /** Returns the rows of such a call. */
   static SqlNode rows(
       SqlCall call, SqlIdentifier alias, List<Column> columns, SqlParserPos position) {
+    SqlNode document = call.getOperandList().getLast();
     SqlNode objects =
         name(call).endsWith("set")
-            ? FunctionOperator.call("json_elements", position, call.getOperandList())
-            : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
-                position, json(call.operand(0)));
+            ? FunctionOperator.call("json_elements", position, List.of(document))
+            : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(position, json(document));
     SqlNode from =
         SqlStdOperatorTable.AS.createCall(
             position,

@@ -238,7 +238,8 @@ class ReleasedDataTest {
   @Test
   void viewsWithStarsKeepTheirMeaningWhenATableGetsAColumn() throws Exception {
     String url = "jdbc:phenix:" + unzipped("views-0cf23f79.zip", folder.resolve("database"));
-    try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
       statement.execute("ALTER TABLE b ADD COLUMN x INT DEFAULT 0");
       assertEquals("1|10|100", answer(statement, "SELECT * FROM natural_join"));
       assertEquals("1|10 1|100", answer(statement, "SELECT * FROM both_tables ORDER BY x"));

@@ -5,6 +5,9 @@ import java.util.stream.Collectors;
 
 /** Queries as PostgreSQL writes them: {@code 'cat' & !'dog'}. Stateless. */
 public final class Lexemes {
+  /** A regular expression for a word in quotes; its one group is what stands between them. */
+  public static final String QUOTED = "'((?:[^'\\\\]++|''|\\\\[\\s\\S])*+)'";
+
   private Lexemes() {}
 
   /** How closely an operator binds; a word needs no parentheses anywhere. */
@@ -69,7 +72,19 @@ public final class Lexemes {
     return enclosed ? "( " + text + " )" : text;
   }
 
-  static String quoted(String word) {
-    return "'" + word.replace("'", "''") + "'";
+  /** A word in quotes. */
+  public static String quoted(String word) {
+    return "'" + word.replace("\\", "\\\\").replace("'", "''") + "'";
+  }
+
+  /** The word that stood in quotes, or without any: a backslash escapes the next character. */
+  public static String unescaped(String written, boolean quoted) {
+    StringBuilder word = new StringBuilder(written.length());
+    for (int at = 0; at < written.length(); at++) {
+      char next = written.charAt(at);
+      boolean escapes = next == '\\' || (quoted && next == '\'');
+      word.append(escapes && at + 1 < written.length() ? written.charAt(++at) : next);
+    }
+    return word.toString();
   }
 }

@@ -101,7 +101,7 @@ public sealed interface TsQuery {
       case Empty _ -> {}
       case Lexeme lexeme -> {
         String suffix = (lexeme.prefix() ? "*" : "") + lexeme.classes();
-        out.append('\'').append(lexeme.word().replace("'", "''")).append('\'');
+        out.append(Lexemes.quoted(lexeme.word()));
         out.append(suffix.isEmpty() ? "" : ":").append(suffix);
       }
       case Not not -> write(not.operand(), precedence, out.append('!'));

@@ -17,7 +17,10 @@ final class TsQueryParser {
   private static final int MAX_NESTING = 100;
   private static final Pattern DISTANCE = Pattern.compile("<(-|\\d{1,9})>");
   private static final Pattern WORD =
-      Pattern.compile("(?:'((?:[^']++|'')++)'|([^\\s&|!()<:'][^\\s&|!()<:]*+))(?::([A-Da-d*]*+))?");
+      Pattern.compile(
+          "(?:(?!''(?!'))"
+              + Lexemes.QUOTED
+              + "|((?!')(?:[^\\s&|!()<:\\\\]++|\\\\[\\s\\S]?)++))(?::([A-Da-d*]*+))?");
 
   private final String text;
   private final QueryLexemes lexemes;
@@ -100,7 +103,10 @@ final class TsQueryParser {
     String suffix = Objects.requireNonNullElse(word.group(3), "").toUpperCase(Locale.ROOT);
     String classes =
         Stream.of("A", "B", "C", "D").filter(suffix::contains).collect(Collectors.joining());
-    String piece = word.group(1) == null ? word.group(2) : word.group(1).replace("''", "'");
+    String piece =
+        word.group(1) == null
+            ? Lexemes.unescaped(word.group(2), false)
+            : Lexemes.unescaped(word.group(1), true);
     return lexemes.phrase(piece, suffix.contains("*"), classes);
   }
 

@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
 public final class WordList {
   private static final Pattern WORD =
       Pattern.compile(
-          "\\s*+(?:'((?:[^']++|'')*+)'|([^\\s:']++))"
+          "\\s*+(?:"
+              + Lexemes.QUOTED
+              + "|((?:[^\\s:'\\\\]++|\\\\[\\s\\S]?)++))"
               + "(?::((?:[0-9]{1,7}+[A-Da-d*]*+,)*+[0-9]{1,7}+[A-Da-d*]*+(?![0-9])))?+\\s*+");
 
   private static final char LEAST_CLASS = 'D';
@@ -102,7 +104,10 @@ public final class WordList {
     Matcher word = WORD.matcher(text);
     int at = 0;
     while (at < text.length() && word.region(at, text.length()).lookingAt()) {
-      String lexeme = word.group(2) == null ? word.group(1).replace("''", "'") : word.group(2);
+      String lexeme =
+          word.group(2) == null
+              ? Lexemes.unescaped(word.group(1), true)
+              : Lexemes.unescaped(word.group(2), false);
       words.computeIfAbsent(lexeme, first -> new TreeMap<>());
       for (String place : word.group(3) == null ? new String[0] : word.group(3).split(",", -1)) {
         int digits = (int) place.chars().takeWhile(Character::isDigit).count();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.function.standard;
 
+import static io.phenixdb.planner.builtin.Parameters.ANY;
 import static io.phenixdb.planner.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.builtin.Parameters.takes;
 import static io.phenixdb.storage.type.DataType.BIGINT;
@@ -14,6 +15,7 @@ import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.text.TextLanguage;
@@ -24,6 +26,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Functions of PostgreSQL that belong to no larger subject. */
 public enum PostgresFunction implements ComputedFunction {
@@ -33,6 +37,8 @@ public enum PostgresFunction implements ComputedFunction {
   INT8SEND(takes(BIGINT).gives(VARBINARY)),
   FLOAT4SEND(takes(REAL).gives(VARBINARY)),
   FLOAT8SEND(takes(DOUBLE).gives(VARBINARY)),
+  /** The bytes of a value before compression. */
+  PG_COLUMN_SIZE(takes(ANY).gives(INTEGER)),
   HASHTEXT(takes(VARCHAR).gives(INTEGER)),
   /** Arguments: text, seed. */
   HASHTEXTEXTENDED(takes(VARCHAR, BIGINT).gives(BIGINT)),
@@ -67,12 +73,29 @@ public enum PostgresFunction implements ComputedFunction {
           case FLOAT8SEND ->
               (args, row) ->
                   bigEndian(Double.doubleToLongBits(args.doubleAt(0, row)), Double.BYTES);
+          case PG_COLUMN_SIZE -> (args, row) -> size(args.type(0), args.boxed(0, row));
           case HASHTEXT -> (args, row) -> (int) hash(args.string(0, row), 0);
           case HASHTEXTEXTENDED -> (args, row) -> hash(args.string(0, row), args.longAt(1, row));
           case INTEGER_OF_BYTES -> (args, row) -> integer(args.value(0, row), args.intAt(1, row));
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();
+  }
+
+  private static int size(DataType type, @Nullable Object value) {
+    return switch (value) {
+      case null -> 0;
+      case byte[] bytes -> bytes.length;
+      case float[] vector -> Float.BYTES * vector.length;
+      case Object[] elements ->
+          Arrays.stream(elements)
+              .mapToInt(element -> size(Objects.requireNonNull(type.component()), element))
+              .sum();
+      default ->
+          PostgresType.of(type) instanceof PostgresType known && known.lengthBytes() > 0
+              ? known.lengthBytes()
+              : Long.BYTES;
+    };
   }
 
   private static long hash(String text, long seed) {

@@ -3,6 +3,7 @@ package io.phenixdb.executor.value.extended;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.text.Lexemes;
 import io.phenixdb.storage.text.TsQueries;
 import io.phenixdb.storage.text.TsQuery;
 import io.phenixdb.storage.text.WordList;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /** TSVECTOR and TSQUERY. The key is the canonical text, which the functions of both read. */
 final class TextSearchCodec implements TypeCodec {
-  private static final Pattern ENTRY = Pattern.compile("'((?:[^']++|'')*+)'(?::([\\dA-D,]+))?");
+  private static final Pattern ENTRY = Pattern.compile(Lexemes.QUOTED + "(?::([\\dA-D,]+))?");
 
   /** The weight classes by their numbers in the binary forms. */
   private static final String CLASSES = "DCBA";
@@ -59,7 +60,7 @@ final class TextSearchCodec implements TypeCodec {
     out.integer(ENTRY.matcher(text).results().count(), 4);
     for (Matcher entry = ENTRY.matcher(text); entry.find(); ) {
       String[] positions = entry.group(2) == null ? new String[0] : entry.group(2).split(",", -1);
-      out.text(entry.group(1).replace("''", "'")).integer(0, 1).integer(positions.length, 2);
+      out.text(Lexemes.unescaped(entry.group(1), true)).integer(0, 1).integer(positions.length, 2);
       for (String position : positions) {
         int weight = CLASSES.indexOf(position.charAt(position.length() - 1));
         int place = Integer.parseInt(position, 0, position.length() - (weight < 0 ? 0 : 1), 10);
@@ -99,7 +100,7 @@ final class TextSearchCodec implements TypeCodec {
     }
     StringJoiner text = new StringJoiner(" ");
     for (; count > 0; count--) {
-      StringBuilder entry = new StringBuilder("'" + word(in).replace("'", "''") + "'");
+      StringBuilder entry = new StringBuilder(Lexemes.quoted(word(in)));
       for (long i = 0, positions = in.integer(2); i < positions; i++) {
         int position = (int) in.integer(2) & 0xffff;
         entry

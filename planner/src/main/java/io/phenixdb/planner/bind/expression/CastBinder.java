@@ -112,6 +112,11 @@ final class CastBinder {
 
   /** A cast of a bound value. */
   RexNode cast(RexNode value, SqlTypeNameSpec name, boolean safe, SqlNode place) {
+    if (Expressions.isFlexible(value)
+        && name.getTypeName().names.equals(List.of("unknown"))
+        && binder.relations().context().findType(List.of("unknown")) == null) {
+      return value; // PostgreSQL's name for the type of an untyped literal.
+    }
     if (name instanceof SearchTypeNameSpec search && !safe) {
       return binder.call(search.isQuery() ? "$AS_TSQUERY" : "$AS_TSVECTOR", place, value);
     }

@@ -9,6 +9,7 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExplicitNames extends SqlBasicVisitor<@Nullable Void> {
   private static final int NATURAL_OPERAND = 1;
+  private static final int TYPE_OPERAND = 2;
   private static final int CONDITION_TYPE_OPERAND = 4;
   private static final int CONDITION_OPERAND = 5;
 
@@ -125,8 +127,13 @@ public final class ExplicitNames extends SqlBasicVisitor<@Nullable Void> {
     if (resolved.item(join.getLeft()) instanceof ResolvedNames.Item left
         && resolved.item(join.getRight()) instanceof ResolvedNames.Item right) {
       List<String> common = left.columns().stream().filter(right.columns()::contains).toList();
-      JoinConditionType type = common.isEmpty() ? JoinConditionType.ON : JoinConditionType.USING;
+      boolean cross = common.isEmpty() && join.getJoinType() == JoinType.INNER;
       join.setOperand(NATURAL_OPERAND, Trees.truth(false));
+      if (cross) {
+        join.setOperand(TYPE_OPERAND, JoinType.CROSS.symbol(SqlParserPos.ZERO));
+        return;
+      }
+      JoinConditionType type = common.isEmpty() ? JoinConditionType.ON : JoinConditionType.USING;
       join.setOperand(CONDITION_TYPE_OPERAND, type.symbol(SqlParserPos.ZERO));
       join.setOperand(
           CONDITION_OPERAND,

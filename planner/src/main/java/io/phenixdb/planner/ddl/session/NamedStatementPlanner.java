@@ -9,6 +9,7 @@ import io.phenixdb.planner.command.NamedStatement;
 import io.phenixdb.planner.resolve.CatalogNames;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.sql.SqlNode;
 
 /** Plans PREPARE and EXECUTE. Stateless. */
 public final class NamedStatementPlanner {
@@ -41,10 +42,19 @@ public final class NamedStatementPlanner {
     return name.matches("\\$[1-9][0-9]{0,3}") ? Integer.parseInt(name.substring(1)) : 0;
   }
 
-  /** Plans EXECUTE. */
-  public static Command execute(ExecuteNamed execute) {
+  /**
+   * Plans EXECUTE.
+   *
+   * @param statement that is the EXECUTE, or has it as its query
+   */
+  public static Command execute(ExecuteNamed execute, SqlNode statement) {
+    String whole = CanonicalText.of(statement);
+    String own = CanonicalText.of(execute);
+    int start = whole.lastIndexOf(own);
     return new Command.ExecuteNamed(
         CatalogNames.last(execute.name()),
-        execute.arguments().stream().map(CanonicalText::of).toList());
+        execute.arguments().stream().map(CanonicalText::of).toList(),
+        whole.substring(0, start),
+        whole.substring(start + own.length()));
   }
 }

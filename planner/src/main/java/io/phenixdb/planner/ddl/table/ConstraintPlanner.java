@@ -168,6 +168,12 @@ public final class ConstraintPlanner {
           SqlState.DATATYPE_MISMATCH,
           "a CHECK condition must be BOOLEAN, this one is " + type);
     }
+    if (constraint.timing().noInherit() && draft.partitioning != null) {
+      throw StatementErrors.at(
+          condition,
+          SqlState.INVALID_TABLE_DEFINITION,
+          "a check of a partitioned table holds for its partitions: it cannot be NO INHERIT");
+    }
     List<String> named =
         column != null ? List.of(column) : columns.size() == 1 ? List.copyOf(columns) : List.of();
     draft.checks.add(
