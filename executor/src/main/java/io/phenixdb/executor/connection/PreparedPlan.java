@@ -140,10 +140,13 @@ record PreparedPlan(
         && !readsFiles()
         && schema.equals(currentSchema)
         && user.equals(currentUser)
-        && (confirmation.recent() || isTransactionBoundary()); }
+        && (confirmation.recent() || isTransactionBoundary());
+  }
 
- /** The plans of BEGIN, COMMIT and ROLLBACK depend on no statistics, so they do not age. */
- private boolean isTransactionBoundary() { return body instanceof CommandBody command && boundsTransaction(command.command()); }
+  /** The plans of BEGIN, COMMIT and ROLLBACK depend on no statistics, so they do not age. */
+  private boolean isTransactionBoundary() {
+    return body instanceof CommandBody command && boundsTransaction(command.command());
+  }
 
   /** Whether it reads files, whose columns are looked at before each run. */
   boolean readsFiles() {

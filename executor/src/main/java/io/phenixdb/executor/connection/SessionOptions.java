@@ -70,6 +70,11 @@ final class SessionOptions {
   }
 
   String get(String name) {
+    // The PostgreSQL port asks for several settings after each statement, by their exact names.
+    SettingDefinition exact = SettingDefinition.all().get(name);
+    if (exact != null) {
+      return get(exact);
+    }
     SystemSetting ofSystem = systemOnly(name);
     if (ofSystem != null) {
       return ofSystem.current().get();
@@ -80,6 +85,10 @@ final class SessionOptions {
           SqlState.UNDEFINED_OBJECT,
           "the setting '" + name + "' has no value; SET " + name + " = '...' gives it one");
     }
+    return get(setting);
+  }
+
+  private String get(SettingDefinition setting) {
     return switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> session.schemas().pathText();
       case SettingDefinition.AUTOCOMMIT -> onOff(session.autoCommit());
