@@ -18,7 +18,9 @@ import java.util.function.Supplier;
  * Thread-safe.
  *
  * <ol>
- *   <li>After the first few defeats a statement waits for a random time, each time for up to twice
+ *   <li>After its first serialization failure a statement runs again at once. It usually holds the
+ *       row's lock by then, so a pause would delay all who wait for that row.
+ *   <li>After the next few defeats a statement waits for a random time, each time for up to twice
  *       as long as before, so that those who met do not meet again.
  *   <li>Whoever is still defeated then queues, first come, first served: of those in the queue one
  *       runs at a time, and only newcomers can still be quicker than him.
@@ -64,8 +66,11 @@ public final class ContentionQueue {
       Runnable releaseLocks,
       Cancellation cancellation) {
     DatabaseException defeat = lost;
-    for (int i = 0; i < BACKOFFS; i++) {
-      LockSupport.parkNanos(jitter.applyAsLong(FIRST_BACKOFF_NANOS << i));
+    int first = lost.state() == SqlState.SERIALIZATION_FAILURE ? 0 : 1;
+    for (int i = first; i <= BACKOFFS; i++) {
+      if (i > 0) {
+        LockSupport.parkNanos(jitter.applyAsLong(FIRST_BACKOFF_NANOS << (i - 1)));
+      }
       cancellation.check();
       try {
         return statement.get();

@@ -54,6 +54,19 @@ class ContentionQueueTest {
   }
 
   @Test
+  void theFirstRunAfterALostRaceDoesNotPause() {
+    assertEquals(
+        "won",
+        queue.again(
+            () -> "won",
+            defeat(),
+            LOST,
+            releases::incrementAndGet,
+            Cancellation.withoutDeadline()));
+    assertEquals(List.of(), bounds);
+  }
+
+  @Test
   void anotherFailureEndsIt() {
     DatabaseException other = new DatabaseException(SqlState.CHECK_VIOLATION, "no");
     assertSame(
