@@ -96,6 +96,12 @@ Statement SetParameterTail(Span s) :
         ( <DEFAULT_> | value = ParameterValue() )
         { return new SetParameter(s.end(this), name, value, local); }
     |
+        LOOKAHEAD({ getToken(1).image.equalsIgnoreCase("NAMES")
+            && getToken(2).kind != EQ && getToken(2).kind != TO && getToken(2).kind != DOT })
+        SimpleIdentifier() { name = new SqlIdentifier("client_encoding", getPos()); }
+        ( <DEFAULT_> | value = ParameterValue() )
+        { return new SetParameter(s.end(this), name, value, local); }
+    |
         name = CompoundIdentifier()
         ( <EQ> | <TO> )
         (

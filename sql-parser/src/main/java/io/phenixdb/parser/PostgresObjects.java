@@ -83,7 +83,8 @@ final class PostgresObjects {
           "btree_gist",
           "citext",
           "hstore",
-          "pg_trgm");
+          "pg_trgm",
+          "unaccent");
 
   private final String sql;
   private final TokenCursor cursor;

@@ -58,7 +58,13 @@ final class InformationSchemaRows {
           null);
     }
     for (SystemTable table : SystemTableDefinitions.all()) {
-      sink.add(reading.database(), table.schema(), table.name(), "SYSTEM TABLE", "NO", null);
+      // Schema tools for PostgreSQL take whatever is no view, outside of its schemas, for their
+      // own.
+      String type =
+          !reading.execution().hasPostgresNames()
+              ? "SYSTEM TABLE"
+              : table.base() ? "BASE TABLE" : "VIEW";
+      sink.add(reading.database(), table.schema(), table.name(), type, "NO", null);
     }
   }
 

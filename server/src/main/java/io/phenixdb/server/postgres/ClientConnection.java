@@ -103,7 +103,7 @@ final class ClientConnection implements Runnable {
                 database.values(),
                 () -> database.engine().catalog(),
                 server.answered()))) {
-      StartUp.configure(engine, opening);
+      StartUp.configure(engine, served, opening);
       session = served;
       engine.onEnd(reason -> {
         stopReason = "terminating connection: " + reason;

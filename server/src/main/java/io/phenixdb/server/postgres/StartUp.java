@@ -3,6 +3,7 @@ package io.phenixdb.server.postgres;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.Opening;
+import io.phenixdb.server.postgres.session.ClientSession;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -45,19 +46,19 @@ final class StartUp {
    * COMMITTED, for programs for PostgreSQL count on updates that wait and do not fail, and schemas
    * and types have the names that they look for.
    */
-  static void configure(Session session, Opening.Session opening) {
+  static void configure(Session session, ClientSession served, Opening.Session opening) {
     session.setIsolation(IsolationLevel.READ_COMMITTED);
-    session.setOption("catalog_names", "postgresql");
+    served.configure("catalog_names", "postgresql");
     session.usePosixOffsets();
     opening
         .parameters()
         .forEach((name, value) -> {
           if (!NO_SETTINGS.contains(name)) {
-            session.setOption(name, value);
+            served.configure(name, value);
           }
         });
     for (List<String> option : options(opening.parameters().getOrDefault("options", ""))) {
-      session.setOption(option.getFirst().replace('-', '_'), option.getLast());
+      served.configure(option.getFirst().replace('-', '_'), option.getLast());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.server.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -142,6 +143,24 @@ class ApplicationHabitsTest {
       assertEquals(List.of("t"), column(connection, ordered.formatted(start)));
       connection.commit();
       assertEquals(List.of("f"), column(connection, ordered.formatted(start)));
+    }
+  }
+
+  @Test
+  void aResetReturnsToTheSettingsOfTheStart() throws SQLException {
+    String shown = "SELECT concat_ws(' ', current_schema, current_setting('lock_timeout'))";
+    try (Connection connection = server.connect("options", "-c lock_timeout=7000");
+        Statement statement = connection.createStatement()) {
+      List<String> atStart = column(connection, shown);
+      for (String reset :
+          List.of(
+              "RESET ALL", "DISCARD ALL", "RESET lock_timeout", "SET lock_timeout TO DEFAULT")) {
+        statement.execute("SET lock_timeout = 1; SET NAMES 'utf8'");
+        assertNotEquals(atStart, column(connection, shown));
+        statement.execute(reset);
+        assertEquals(atStart, column(connection, shown), reset);
+      }
+      statement.execute("CREATE EXTENSION unaccent");
     }
   }
 }

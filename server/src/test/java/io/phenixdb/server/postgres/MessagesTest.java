@@ -268,4 +268,20 @@ class MessagesTest {
       assertEquals("57P01", victim.next().field('C'));
     }
   }
+
+  @Test
+  void aSyntaxErrorAfterACommitStopsTheWholeMessage() throws IOException {
+    try (WireClient client = client()) {
+      assertEquals("EZ", types(client.query("INSERT INTO t VALUES (77); COMMIT; SELEC")));
+      assertEquals("TCZ", types(client.query("SELECT id FROM t WHERE id = 77")));
+    }
+  }
+
+  @Test
+  void discardAllRunsBeforeALateSync() throws IOException {
+    try (WireClient client = client()) {
+      client.parse("", "DISCARD ALL").bind("", "").execute("", 0).send('H', new Body());
+      assertEquals(List.of("DISCARD ALL"), client.sync().get(2).strings());
+    }
+  }
 }

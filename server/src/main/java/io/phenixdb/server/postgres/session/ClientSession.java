@@ -3,6 +3,9 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.server.limit.RequestMemory;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
@@ -29,6 +32,7 @@ public final class ClientSession implements AutoCloseable {
   private final SessionRules rules;
   private final TransactionBlock block;
   private final SettingReports settings;
+  private final InitialSettings initial;
   private final StatementRunner runner;
   private final Portals portals = new Portals();
   private final ProtocolStatements statements = new ProtocolStatements();
@@ -59,11 +63,17 @@ public final class ClientSession implements AutoCloseable {
     session.setCopySource(copyIn);
     session.onNotice(notice -> ErrorReport.notice(out, notice));
 
-    this.runner = new StatementRunner(out, block, settings, rules, copyIn, statements);
+    this.initial = new InitialSettings(session);
+    this.runner = new StatementRunner(out, block, settings, initial, rules, copyIn, statements);
     this.cursors = new Cursors(portals, block, runner, out);
     this.arrivals = new Arrivals(session.inbox(), out, () -> !busy && !block.isOpen());
     this.prepared =
         new PreparedQueries(session, in, out, runner, rules.limits(), statements, portals, cursors);
+  }
+
+  /** Sets a setting at the start of the session; RESET returns to that value. */
+  public void configure(String name, String value) {
+    initial.set(name, value);
   }
 
   /** Tells the client the settings and that it may begin. */
@@ -170,6 +180,13 @@ public final class ClientSession implements AutoCloseable {
       if (texts.isEmpty()) {
         out.begin('I').end();
       }
+      if (texts.size() > 1
+          && texts.stream().limit(texts.size() - 1).anyMatch(ClientSession::commits)) {
+        for (StatementText text : texts) {
+          current = text;
+          requireSyntax(text);
+        }
+      }
       for (StatementText text : texts) {
         current = text;
         run(statements.resolve(text), texts.size() == 1);
@@ -182,6 +199,23 @@ public final class ClientSession implements AutoCloseable {
       failed(e, current);
     }
     ready();
+  }
+
+  private static boolean commits(StatementText text) {
+    return new TokenCursor(text.sql()).takeAny("COMMIT", "END") != null;
+  }
+
+  /** Raises a syntax error before a COMMIT in the same message makes earlier statements last. */
+  private void requireSyntax(StatementText text) {
+    try {
+      if (CursorCommand.of(text.sql()) == null) {
+        var _ = PhenixParser.parseStatement(text.sql());
+      }
+    } catch (ParseError e) {
+      if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {
+        session.prepare(text.sql()).close(); // It raises the error with its position.
+      }
+    }
   }
 
   private void run(StatementText text, boolean alone) {

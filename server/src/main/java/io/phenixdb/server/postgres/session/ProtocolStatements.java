@@ -121,7 +121,8 @@ final class ProtocolStatements {
     }
   }
 
-  private static boolean forgetsAll(PreparedStatement statement) {
+  /** Whether a statement is DEALLOCATE ALL or DISCARD ALL. */
+  static boolean forgetsAll(PreparedStatement statement) {
     String tag = statement.tag();
     return (tag.equals(StatementTag.DEALLOCATE) || tag.equals(StatementTag.DISCARD))
         && target(statement).sees("ALL");

@@ -20,6 +20,7 @@ final class StatementRunner {
   private final ServerOutput out;
   private final TransactionBlock block;
   private final SettingReports settings;
+  private final InitialSettings initial;
   private final SessionRules rules;
   private final CopyIn copyIn;
   private final ProtocolStatements statements;
@@ -28,12 +29,14 @@ final class StatementRunner {
       ServerOutput out,
       TransactionBlock block,
       SettingReports settings,
+      InitialSettings initial,
       SessionRules rules,
       CopyIn copyIn,
       ProtocolStatements statements) {
     this.out = out;
     this.block = block;
     this.settings = settings;
+    this.initial = initial;
     this.rules = rules;
     this.copyIn = copyIn;
     this.statements = statements;
@@ -80,6 +83,7 @@ final class StatementRunner {
     }
     result.warnings().forEach(warning -> ErrorReport.notice(out, warning));
     copyIn.finish();
+    initial.follow(statement);
     if (!result.columns().isEmpty() || statement.returnsRows()) {
       if (!described && !isCopy(statement)) {
         describe(result.columns(), portal.formats());
@@ -108,7 +112,7 @@ final class StatementRunner {
     }
     block.succeeded(tag);
     settings.followEncoding(out);
-    complete(told(tag, Math.max(changed, rows)));
+    complete(told(named(portal, tag), Math.max(changed, rows)));
   }
 
   /** Tells the client the columns of a result. */
@@ -132,6 +136,13 @@ final class StatementRunner {
       describe(columns, formats);
     }
     return new ResultWriter(out, columns, formats, settings.datetimes());
+  }
+
+  /** Connection poolers watch for the tags DISCARD ALL and DEALLOCATE ALL. */
+  private static String named(Portal portal, String tag) {
+    return ProtocolStatements.forgetsAll(Objects.requireNonNull(portal.prepared().statement()))
+        ? tag + " ALL"
+        : tag;
   }
 
   private static String told(String tag, long rows) {

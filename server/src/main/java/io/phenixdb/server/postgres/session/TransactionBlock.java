@@ -7,6 +7,7 @@ import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,18 @@ final class TransactionBlock {
     /** One of its statements has failed. */
     FAILED
   }
+
+  /**
+   * Statements that open no implicit transaction. All but BEGIN cannot run in one, and a client may
+   * send its Sync late.
+   */
+  private static final Set<String> WITHOUT_BLOCK =
+      Set.of(
+          StatementTag.BEGIN,
+          StatementTag.DISCARD,
+          "ALTER SYSTEM",
+          "CREATE DATABASE",
+          "DROP DATABASE");
 
   private final Session session;
   private @Nullable PreparedStatement begin;
@@ -53,7 +66,7 @@ final class TransactionBlock {
           "current transaction is aborted, commands ignored until end of transaction block");
     }
     committing = tag.equals(StatementTag.COMMIT);
-    if (state == State.NONE && !alone && !ends && !tag.equals(StatementTag.BEGIN)) {
+    if (state == State.NONE && !alone && !ends && !WITHOUT_BLOCK.contains(tag)) {
       beginImplicit();
     }
   }
