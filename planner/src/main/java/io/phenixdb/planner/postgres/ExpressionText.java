@@ -280,6 +280,16 @@ final class ExpressionText {
     SqlNode set = call.operand(1);
     boolean negated = call.getKind() == SqlKind.NOT_IN;
     if (set instanceof SqlNodeList values
+        && values.stream().allMatch(SqlCharStringLiteral.class::isInstance)
+        && call.operand(0) instanceof SqlIdentifier column
+        && column.isSimple()
+        && naming.isText(column.getSimple())) {
+      String texts =
+          values.stream().map(value -> of(value) + "::text").collect(Collectors.joining(", "));
+      return group(
+          operand(call, 0) + (negated ? " <> ALL (ARRAY[" : " = ANY (ARRAY[") + texts + "])");
+    }
+    if (set instanceof SqlNodeList values
         && !values.stream().allMatch(SqlNumericLiteral.class::isInstance)) {
       // An array of texts would not turn into labels of an enumeration.
       return group(operand(call, 0) + (negated ? " NOT IN (" : " IN (") + list(values) + ")");

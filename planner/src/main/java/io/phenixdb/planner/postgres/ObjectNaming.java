@@ -20,4 +20,9 @@ public interface ObjectNaming {
 
   /** A relation as {@code regclass} shows it; the text itself where there is none of the name. */
   String relation(String text);
+
+  /** Whether an unqualified name is known to be a column of a string type. */
+  default boolean isText(String column) {
+    return false;
+  }
 }

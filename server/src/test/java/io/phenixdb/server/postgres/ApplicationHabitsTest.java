@@ -163,4 +163,17 @@ class ApplicationHabitsTest {
       statement.execute("CREATE EXTENSION unaccent");
     }
   }
+
+  @Test
+  void aCheckOfTextsIsSpelledWithAnArray() throws SQLException {
+    server.run("CREATE TABLE kinds (k TEXT CHECK (k IN ('a', 'b')))");
+    try (Connection connection = server.connect()) {
+      assertEquals(
+          List.of("CHECK ((k = ANY (ARRAY['a'::text, 'b'::text])))"),
+          column(
+              connection,
+              "SELECT pg_get_constraintdef(oid) FROM pg_constraint"
+                  + " WHERE conrelid = 'kinds'::regclass"));
+    }
+  }
 }

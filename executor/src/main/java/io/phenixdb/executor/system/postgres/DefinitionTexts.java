@@ -44,7 +44,10 @@ final class DefinitionTexts {
               : "CHECK ("
                   + enclosed(
                       PostgresText.expression(
-                          Objects.requireNonNull(constraint.condition()), naming))
+                          Objects.requireNonNull(constraint.condition()),
+                          constraint.table() == null
+                              ? naming
+                              : new TableNaming(naming, constraint.table())))
                   + (constraint.isValid() ? ")" : ") NOT VALID");
       case TableConstraint.FOREIGN_KEY ->
           foreignKey(
