@@ -75,7 +75,9 @@ class PostgresExpressionsTest {
           "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
           // An untyped parameter is a position, and a size is a whole number of bytes.
           "^SUBSTRING.* as UNTYPED_PARAMETER",
-          "^PG_SIZE_PRETTY.*numeric");
+          "^PG_SIZE_PRETTY.*numeric",
+// Values of varying length are stored in another form.
+"^PG_COLUMN_SIZE");
 
   private static Pattern anyOf(String... patterns) {
     return Pattern.compile(String.join("|", patterns));

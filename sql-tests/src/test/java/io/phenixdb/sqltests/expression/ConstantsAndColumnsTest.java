@@ -26,8 +26,11 @@ class ConstantsAndColumnsTest {
               // It is also one number of microseconds, and overflows as a number does.
               "gave 22003 .* INTERVAL DAY TO SECOND, not 22008",
               // Only a column keeps the padding of CHAR.
-              "char\\(.* gave (.*) \\(VARCHAR\\), not \\1 +\\(",
-              "^PG_TYPEOF.* char\\("));
+              "char\\(.* gave (.*) \\((VAR)?CHAR\\), not \\1 +\\(",
+              "^(PG_TYPEOF|PG_COLUMN_SIZE).* char\\(",
+// A constant interval has the narrowest type, which reads a bare number as days.
+"^MAKE_INTERVAL.* gave 0 00:00:00 .* not 0-0 ",
+"^(?=.*AS interval\\)).*CAST\\('\\d+' AS (text|varchar)"));
 
   @Test
   void constantsGiveWhatColumnsGive() throws SQLException {

@@ -83,6 +83,7 @@ public enum PostgresFunction implements ComputedFunction {
   }
 
   private static int size(DataType type, @Nullable Object value) {
+if (value != null && PostgresType.of(type) instanceof PostgresType fixed && fixed.lengthBytes() > 0) { return fixed.lengthBytes(); }
     return switch (value) {
       case null -> 0;
       case byte[] bytes -> bytes.length;
@@ -91,10 +92,7 @@ public enum PostgresFunction implements ComputedFunction {
           Arrays.stream(elements)
               .mapToInt(element -> size(Objects.requireNonNull(type.component()), element))
               .sum();
-      default ->
-          PostgresType.of(type) instanceof PostgresType known && known.lengthBytes() > 0
-              ? known.lengthBytes()
-              : Long.BYTES;
+      default -> Long.BYTES;
     };
   }
 
