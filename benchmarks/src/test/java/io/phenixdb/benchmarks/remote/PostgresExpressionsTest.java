@@ -76,8 +76,8 @@ class PostgresExpressionsTest {
           // An untyped parameter is a position, and a size is a whole number of bytes.
           "^SUBSTRING.* as UNTYPED_PARAMETER",
           "^PG_SIZE_PRETTY.*numeric",
-// Values of varying length are stored in another form.
-"^PG_COLUMN_SIZE");
+          // Values of varying length are stored in another form.
+          "^PG_COLUMN_SIZE");
 
   private static Pattern anyOf(String... patterns) {
     return Pattern.compile(String.join("|", patterns));

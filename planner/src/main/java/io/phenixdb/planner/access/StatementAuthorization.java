@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.access.AccessControl;
@@ -242,11 +241,9 @@ public final class StatementAuthorization {
     if (change instanceof CatalogChange.AlterTable alter
         && catalog.table(alter.table().id()) instanceof TableDefinition before
         && before.query() != null) {
-      TableDraft draft = new TableDraft(before);
-      draft.query = alter.table().query();
-      return draft.query != null
+      return alter.table().query() instanceof String query
           && !before.equals(alter.table())
-          && draft.definition().equals(alter.table());
+          && before.withQuery(query).equals(alter.table());
     }
     return false;
   }

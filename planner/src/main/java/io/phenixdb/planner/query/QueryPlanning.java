@@ -1,7 +1,6 @@
 package io.phenixdb.planner.query;
 
 import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.policy.RowConditions;

@@ -215,13 +215,12 @@ final class CommandPlannerTest {
   }
 
   @Test
-  void viewsStoreTheirTablesWithSchemaAndFreezeTheStar() {
+  void viewsStoreTheirTablesWithSchemaAndExpandTheStar() {
     tour()
         .define("CREATE VIEW v AS SELECT * FROM cites; CREATE VIEW w (x) AS SELECT id FROM paper");
     var view = fixture.catalog().view(new QualifiedName("main", "v"));
     assertNotNull(view);
-    assertTrue(view.sql().startsWith("SELECT id, citing, cited FROM ("), view.sql());
-    assertTrue(view.sql().contains("main.cites"), view.sql());
+    assertEquals("SELECT cites.id, cites.citing, cites.cited FROM main.cites", view.sql());
     assertEquals(List.of("id", "citing", "cited"), view.columnNames());
     fixture.query("SELECT x FROM w");
   }

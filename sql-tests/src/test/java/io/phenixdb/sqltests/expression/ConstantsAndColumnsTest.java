@@ -28,9 +28,9 @@ class ConstantsAndColumnsTest {
               // Only a column keeps the padding of CHAR.
               "char\\(.* gave (.*) \\((VAR)?CHAR\\), not \\1 +\\(",
               "^(PG_TYPEOF|PG_COLUMN_SIZE).* char\\(",
-// A constant interval has the narrowest type, which reads a bare number as days.
-"^MAKE_INTERVAL.* gave 0 00:00:00 .* not 0-0 ",
-"^(?=.*AS interval\\)).*CAST\\('\\d+' AS (text|varchar)"));
+              // A constant interval has the narrowest type, which reads a bare number as days.
+              "^MAKE_INTERVAL.* gave 0 00:00:00 .* not 0-0 ",
+              "^(?=.*AS interval\\)).*CAST\\('\\d+' AS (text|varchar)"));
 
   @Test
   void constantsGiveWhatColumnsGive() throws SQLException {

@@ -96,6 +96,27 @@ public record TableDefinition(
         lineage);
   }
 
+  /** The materialized view with another text of its query. */
+  public TableDefinition withQuery(String other) {
+    return new TableDefinition(
+        id,
+        name,
+        columns,
+        primaryKey,
+        uniqueKeys,
+        foreignKeys,
+        checks,
+        tiering,
+        comment,
+        other,
+        onCommit,
+        versioning,
+        validTime,
+        continuous,
+        partitioning,
+        lineage);
+  }
+
   /** The table with other foreign keys in the place of its own. */
   TableDefinition withForeignKeys(List<ForeignKeyDefinition> others) {
     return new TableDefinition(

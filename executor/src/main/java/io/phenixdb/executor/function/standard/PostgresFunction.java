@@ -83,7 +83,11 @@ public enum PostgresFunction implements ComputedFunction {
   }
 
   private static int size(DataType type, @Nullable Object value) {
-if (value != null && PostgresType.of(type) instanceof PostgresType fixed && fixed.lengthBytes() > 0) { return fixed.lengthBytes(); }
+    if (value != null
+        && PostgresType.of(type) instanceof PostgresType fixed
+        && fixed.lengthBytes() > 0) {
+      return fixed.lengthBytes();
+    }
     return switch (value) {
       case null -> 0;
       case byte[] bytes -> bytes.length;

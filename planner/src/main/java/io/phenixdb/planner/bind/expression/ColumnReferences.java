@@ -2,8 +2,8 @@ package io.phenixdb.planner.bind.expression;
 
 import io.phenixdb.planner.bind.scope.Clause;
 import io.phenixdb.planner.bind.scope.Column;
+import io.phenixdb.planner.bind.scope.NameRecorder;
 import io.phenixdb.planner.bind.scope.Namespace;
-import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.scope.Source;
 import io.phenixdb.planner.bind.value.Call;
@@ -12,6 +12,7 @@ import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.resolve.NameSuggestions;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.system.ObjectIds;
@@ -60,7 +61,7 @@ public final class ColumnReferences {
   private final Rows rows;
 
   private final BiFunction<SqlNode, Scope, RexNode> expressions;
-  private @Nullable ResolvedNames resolved;
+  private @Nullable NameRecorder recorder;
 
   /**
    * Names for a statement.
@@ -76,20 +77,20 @@ public final class ColumnReferences {
 
   /** Begins to record what names mean. */
   public ResolvedNames record() {
-    resolved = new ResolvedNames();
-    return resolved;
+    recorder = new NameRecorder(new ResolvedNames());
+    return recorder.resolved();
   }
 
   /** Notes the names that an item of FROM defines. */
   public void noteItem(SqlNode item, Namespace names) {
-    if (resolved != null) {
-      resolved.add(item, names);
+    if (recorder != null) {
+      recorder.noteItem(item, names);
     }
   }
 
   private void noteColumns(SqlIdentifier name, List<Column> columns, Scope scope) {
-    if (resolved != null) {
-      resolved.add(name, columns, scope);
+    if (recorder != null) {
+      recorder.noteColumns(name, columns, scope);
     }
   }
 

@@ -31,7 +31,6 @@ import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.schema.ViewPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
@@ -288,7 +287,7 @@ public final class AlterTablePlanner {
       return oneByOne(statement);
     }
     return switch (statement.actions().getFirst()) {
-      case SetViewOptions options -> new ViewPlanner(scope).alter(statement, view, options);
+      case SetViewOptions options -> ViewOptions.alter(statement, view, options);
       case RenameColumn rename -> new RenamePlanner(scope).column(statement, view, rename);
       default ->
           throw StatementErrors.at(

@@ -3,7 +3,7 @@ package io.phenixdb.planner.ddl.follow;
 import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
-import io.phenixdb.planner.bind.scope.ResolvedNames;
+import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.phenixdb.planner.ddl.follow;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.graph.GraphTable;
-import io.phenixdb.planner.bind.scope.ResolvedNames;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.error.DatabaseException;

@@ -1,15 +1,12 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.CreateView;
-import io.phenixdb.parser.ddl.alter.AlterTable;
-import io.phenixdb.parser.ddl.alter.SetViewOptions;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.ViewOptions;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
-import io.phenixdb.planner.dml.ChangeableQueries;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.NameQualifier;
-import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -62,8 +59,8 @@ public final class ViewPlanner {
                 false,
                 check(clauses),
                 false),
-            clauses.options());
-    requireChangeable(clauses.name(), view, clauses.query());
+            clauses.options(),
+            clauses.name());
     List<CatalogChange> changes = new ArrayList<>();
     if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(scope.context().temporarySchema()));
@@ -72,30 +69,10 @@ public final class ViewPlanner {
     return DdlScope.changed(statement.title(), changes);
   }
 
-  /** Plans SET and RESET of ALTER VIEW. */
-  public Command alter(AlterTable statement, ViewDefinition view, SetViewOptions action) {
-    ViewDefinition changed =
-        action.reset()
-            ? ViewOptions.reset(view, action.options())
-            : ViewOptions.set(view, action.options());
-    requireChangeable(statement.table(), changed, StoredSql.query(view.sql()));
-    return DdlScope.changed(
-        statement.title(), List.of(new CatalogChange.CreateView(changed, true)));
-  }
-
   private static ViewDefinition.@Nullable CheckOption check(CreateView.Clauses clauses) {
     return clauses.check() == CreateView.CheckOption.NONE
         ? null
         : ViewDefinition.CheckOption.valueOf(clauses.check().name());
-  }
-
-  private static void requireChangeable(SqlNode place, ViewDefinition view, SqlNode query) {
-    if (view.check() != null && ChangeableQueries.obstacle(query) instanceof String obstacle) {
-      throw StatementErrors.unsupported(
-          place,
-          "WITH CHECK OPTION needs a view whose rows can be changed: " + obstacle,
-          "leave the option out");
-    }
   }
 
   private boolean readsTemporary(SqlNode query) {

@@ -1,19 +1,27 @@
-package io.phenixdb.planner.ddl.schema;
+package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.parser.ddl.alter.AlterTable;
+import io.phenixdb.parser.ddl.alter.SetViewOptions;
 import io.phenixdb.parser.tree.OptionEntry;
+import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
+import io.phenixdb.planner.dml.ChangeableQueries;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition.CheckOption;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
 /** Applies the options of CREATE VIEW and ALTER VIEW. Stateless. */
-final class ViewOptions {
+public final class ViewOptions {
   private static final Map<String, Boolean> TRUTHS =
       Map.of("true", true, "on", true, "1", true, "false", false, "off", false, "0", false);
   private static final Map<String, CheckOption> CHECKS =
@@ -21,14 +29,31 @@ final class ViewOptions {
 
   private ViewOptions() {}
 
-  /** A view with some options; 22023 for an unknown option or value. */
-  static ViewDefinition set(ViewDefinition view, SqlNodeList options) {
-    return changed(view, options, false);
+  /**
+   * A view with some options; 22023 for an unknown option or value.
+   *
+   * @param name of the view in the statement
+   */
+  public static ViewDefinition set(ViewDefinition view, SqlNodeList options, SqlNode name) {
+    ViewDefinition changed = changed(view, options, false);
+    if (changed.check() != null
+        && ChangeableQueries.obstacle(StoredSql.query(view.sql())) instanceof String obstacle) {
+      throw StatementErrors.unsupported(
+          name,
+          "WITH CHECK OPTION needs a view whose rows can be changed: " + obstacle,
+          "leave the option out");
+    }
+    return changed;
   }
 
-  /** A view with the defaults of some options. */
-  static ViewDefinition reset(ViewDefinition view, SqlNodeList options) {
-    return changed(view, options, true);
+  /** Plans SET and RESET of ALTER VIEW. */
+  static Command alter(AlterTable statement, ViewDefinition view, SetViewOptions action) {
+    ViewDefinition changed =
+        action.reset()
+            ? changed(view, action.options(), true)
+            : set(view, action.options(), statement.table());
+    return DdlScope.changed(
+        statement.title(), List.of(new CatalogChange.CreateView(changed, true)));
   }
 
   private static ViewDefinition changed(ViewDefinition view, SqlNodeList options, boolean reset) {

@@ -1,10 +1,9 @@
-package io.phenixdb.planner.bind.scope;
+package io.phenixdb.planner.query;
 
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -55,27 +54,14 @@ public final class ResolvedNames {
     }
   }
 
-  /** Records the columns that an unqualified name or a star stands for in a scope. */
-  public void add(SqlIdentifier name, List<Column> columns, Scope scope) {
-    List<@Nullable List<String>> names =
-        columns.stream().<@Nullable List<String>>map(column -> nameOf(column, scope)).toList();
-    references.put(
-        name,
-        names.stream().anyMatch(Objects::isNull)
-            ? null
-            : names.stream().map(Objects::requireNonNull).toList());
+  /** Records the result for {@link #columnsOf}. */
+  public void addColumns(SqlIdentifier name, @Nullable List<List<String>> columns) {
+    references.put(name, columns);
   }
 
-  /** Records the columns of an item of FROM. */
-  public void add(SqlNode item, Namespace names) {
-    items.put(
-        item,
-        new Item(
-            names.columns().stream()
-                .filter(column -> !column.isHidden())
-                .map(Column::name)
-                .toList(),
-            names.sources().size() == 1 && names.sources().getFirst().scalar()));
+  /** Records an item of FROM. */
+  public void addItem(SqlNode written, Item item) {
+    items.put(written, item);
   }
 
   /**
@@ -89,42 +75,5 @@ public final class ResolvedNames {
   /** An item of FROM; null if the binder did not see it as it is written. */
   public @Nullable Item item(SqlNode item) {
     return items.get(item);
-  }
-
-  /** A column's name with the alias of its item, or else alone; null if neither finds it. */
-  private static @Nullable List<String> nameOf(Column column, Scope innermost) {
-    for (Scope scope = innermost; scope != null; scope = scope.parent()) {
-      for (Source source : scope.names().sources()) {
-        if (!source.alias().isEmpty()
-            && isOnlyOfItsName(column, source.columns())
-            && isOnlyOfItsAlias(source, innermost)) {
-          return List.of(source.alias(), column.name());
-        }
-      }
-      if (scope.names().columns().stream().anyMatch(each -> each.name().equals(column.name()))) {
-        return isOnlyOfItsName(column, scope.names().columns()) ? List.of(column.name()) : null;
-      }
-    }
-    return null;
-  }
-
-  private static boolean isOnlyOfItsName(Column column, List<Column> columns) {
-    return columns.stream()
-        .filter(each -> each.name().equals(column.name()))
-        .toList()
-        .equals(List.of(column));
-  }
-
-  private static boolean isOnlyOfItsAlias(Source source, Scope innermost) {
-    for (Scope scope = innermost; scope != null; scope = scope.parent()) {
-      List<Source> named =
-          scope.names().sources().stream()
-              .filter(each -> each.alias().equals(source.alias()))
-              .toList();
-      if (!named.isEmpty()) {
-        return named.equals(List.of(source));
-      }
-    }
-    return false;
   }
 }
