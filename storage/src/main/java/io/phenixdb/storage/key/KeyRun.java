@@ -98,7 +98,12 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
     if (from == entries()) {
       return 0;
     }
-    long to = seekFrom(from, prefix.keyAfter(), prefix.scratch);
+    EncodedKey after = prefix.keyAfter();
+    if (!isLess(from, after, prefix.scratch)) {
+      return 0;
+    }
+    // Most keys have one entry, which one more comparison shows.
+    long to = seekFrom(from + 1, after, prefix.scratch);
     for (long entry = unmarked(to - 1, from - 1, -1);
         entry >= from;
         entry = unmarked(entry - 1, from - 1, -1)) {
