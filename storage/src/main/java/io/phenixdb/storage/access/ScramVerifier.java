@@ -103,10 +103,22 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
     String mapped =
         password
             .replaceAll("\\p{Zs}", " ")
-            .replaceAll("[\\u00ad\\u034f\\u1806\\u180b-\\u180d\\u200b-\\u200d\\u2060\\ufeff]", "");
+            .replaceAll(
+                "[\\u00ad\\u034f\\u1806\\u180b-\\u180d\\u200b-\\u200d\\u2060\\ufe00-\\ufe0f\\ufeff]",
+                "");
     String normal = Normalizer.normalize(mapped, Normalizer.Form.NFKC);
-    boolean forbidden = normal.isEmpty() || normal.codePoints().anyMatch(Character::isISOControl);
+    boolean forbidden =
+        normal.isEmpty()
+            || normal.codePoints().anyMatch(Character::isISOControl)
+            || mapped.codePoints().anyMatch(ScramVerifier::isEmoji);
     return forbidden ? password : normal;
+  }
+
+  /**
+   * Whether it lies in the blocks of emoji, which SASLprep forbids as unassigned in Unicode 3.2.
+   */
+  private static boolean isEmoji(int codePoint) {
+    return codePoint >= 0x1f000 && codePoint <= 0x1ffff;
   }
 
   private static byte[] hmac(byte[] key, String text) {

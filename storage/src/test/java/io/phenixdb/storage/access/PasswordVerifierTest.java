@@ -3,6 +3,7 @@ package io.phenixdb.storage.access;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,5 +64,16 @@ class PasswordVerifierTest {
     assertArrayEquals(
         base64.decode("6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="),
         verifier.signature(messages));
+  }
+
+  @Test
+  void aVariationSelectorIsDroppedUnlessSaslprepForbidsThePassword() {
+    byte[] salt = {1};
+    assertEquals(
+        ScramVerifier.of("a\u2764", salt, 1).text(),
+        ScramVerifier.of("a\u2764\ufe0f", salt, 1).text());
+    assertNotEquals(
+        ScramVerifier.of("a\ud83d\udd77", salt, 1).text(),
+        ScramVerifier.of("a\ud83d\udd77\ufe0f", salt, 1).text());
   }
 }
