@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.SampledMorsels;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
@@ -70,14 +71,44 @@ public record AggregateOperator(
 
   /** Gives all groups to a cursor, unless one thread has to aggregate. */
   private boolean inParallel(AggregateCursor cursor, ExecutionContext context) {
-    if (PartitionedAggregation.suits(this, context)) {
-      Batch groups = new PartitionedAggregation(this, context).run();
-      if (groups != null) {
-        cursor.take(groups);
-      }
-      return groups != null;
+    if (context.parallelism() == 1 || !input.splits(context)) {
+      return false;
     }
-    GroupingSets groups = new ParallelAggregation(this, context).run();
+    boolean candidate = PartitionedAggregation.isCandidate(this);
+    Morsels morsels =
+        candidate || newSets().merges()
+            ? input.split(context, ParallelAggregation.parts(this, context))
+            : null;
+    if (morsels == null) {
+      return false;
+    }
+    if (!candidate) {
+      return merged(morsels, cursor, context);
+    }
+    SampledMorsels sampled = new SampledMorsels(morsels, context);
+    PartitionedAggregation partitioned = new PartitionedAggregation(this, context);
+    boolean suits;
+    try {
+      suits = partitioned.suits(sampled);
+    } catch (RuntimeException | Error failure) {
+      sampled.close();
+      throw failure;
+    }
+    if (!suits) {
+      return merged(sampled, cursor, context);
+    }
+    Batch groups = partitioned.run(sampled);
+    if (groups != null) {
+      cursor.take(groups);
+    }
+    return groups != null;
+  }
+
+  private boolean merged(Morsels morsels, AggregateCursor cursor, ExecutionContext context) {
+    GroupingSets groups;
+    try (morsels) {
+      groups = new ParallelAggregation(this, context).run(morsels);
+    }
     if (groups != null) {
       cursor.take(groups);
     }

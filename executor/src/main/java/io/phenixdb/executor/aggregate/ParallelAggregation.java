@@ -38,30 +38,14 @@ final class ParallelAggregation {
     }
   }
 
-  /**
-   * Aggregates the whole input, or returns null: one thread must do it, from the beginning, because
-   * it is not worth it, an aggregate cannot be merged, or the groups do not fit the memory.
-   */
-  @Nullable GroupingSets run() {
-    if (context.parallelism() == 1
-        || !operator.newSets().merges()
-        || !operator.input().splits(context)) {
-      return null;
-    }
-    int perThread =
-        operator.expectedGroups() > MANY_GROUPS || operator.hasDistinctCall()
-            ? 1
-            : PARTS_PER_THREAD;
-    Morsels morsels = operator.input().split(context, perThread * context.parallelism());
-    if (morsels == null) {
-      return null;
-    }
-    try (morsels) {
-      return run(morsels);
-    }
+  /** Into how many parts an input is best split. */
+  static int parts(AggregateOperator operator, ExecutionContext context) {
+    boolean mergesSlowly = operator.expectedGroups() > MANY_GROUPS || operator.hasDistinctCall();
+    return (mergesSlowly ? 1 : PARTS_PER_THREAD) * context.parallelism();
   }
 
-  private @Nullable GroupingSets run(Morsels morsels) {
+  /** Aggregates the whole input, or returns null because the groups do not fit the memory. */
+  @Nullable GroupingSets run(Morsels morsels) {
     Part[] parts = new Part[morsels.count()];
     for (int i = 0; i < parts.length; i++) {
       parts[i] = new Part(context.fork());

@@ -4,6 +4,8 @@ import io.phenixdb.executor.hash.RowPartitioner;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
+import io.phenixdb.executor.operator.Morsels;
+import io.phenixdb.executor.operator.SampledMorsels;
 import io.phenixdb.executor.sort.RowComparator;
 import io.phenixdb.executor.sort.RowSorter;
 import io.phenixdb.executor.value.Columns;
@@ -38,6 +40,11 @@ final class PartitionedAggregation {
 
   /** With so many groups, merging the hash tables of the threads takes longer than partitioning. */
   private static final double MANY_GROUPS = 500_000;
+
+  private static final int SAMPLE_ROWS = 16_384;
+
+  /** With many groups, at least this share of the sampled rows begins one. */
+  private static final double MOSTLY_NEW = 0.8;
 
   private final AggregateOperator operator;
   private final ExecutionContext context;
@@ -83,24 +90,45 @@ final class PartitionedAggregation {
     }
   }
 
-  /** Whether it is expected to be quicker than {@link ParallelAggregation}. */
-  static boolean suits(AggregateOperator operator, ExecutionContext context) {
-    if (operator.expectedGroups() < SOME_GROUPS
-        || operator.groupingSets().size() != 1
-        || operator.groupingSets().getFirst().isEmpty()
-        || context.parallelism() == 1
-        || !operator.input().splits(context)) {
+  /** Whether it may be quicker than {@link ParallelAggregation}, going by the plan. */
+  static boolean isCandidate(AggregateOperator operator) {
+    if (operator.groupingSets().size() != 1 || operator.groupingSets().getFirst().isEmpty()) {
       return false;
     }
     // A table with one column as its key is merged quickly.
     boolean many = operator.expectedGroups() >= MANY_GROUPS && operator.groupBy().size() > 1;
-    return many || operator.hasDistinctCall() || !operator.newSets().merges();
+    return many || (operator.expectedGroups() >= SOME_GROUPS && mergesBadly(operator));
   }
 
-  /** One row for each group, or null if the groups do not fit the work memory. */
-  @Nullable Batch run() {
-    try (Buffer buffer = new Buffer(context.memory(), context.workMemoryBytes() / 2);
-        BatchCursor rows = Gather.open(operator.input(), context)) {
+  private static boolean mergesBadly(AggregateOperator operator) {
+    return operator.hasDistinctCall() || !operator.newSets().merges();
+  }
+
+  /**
+   * Whether the first rows confirm it: estimates of groups by several columns are often far off.
+   */
+  boolean suits(SampledMorsels input) {
+    if (mergesBadly(operator)) {
+      return true;
+    }
+    GroupingSet groups =
+        new GroupingSet(
+            operator.groupBy(),
+            operator.groupingSets().getFirst(),
+            List.of(),
+            operator.inputTypes());
+    long rows = 0;
+    for (Batch batch : input.sample(SAMPLE_ROWS, context.workMemoryBytes() / 8)) {
+      groups.add(batch);
+      rows += batch.size();
+    }
+    return groups.groupCount() > MOSTLY_NEW * rows;
+  }
+
+  /** One row for each group, or null if the groups do not fit the work memory. Closes the input. */
+  @Nullable Batch run(Morsels input) {
+    try (BatchCursor rows = Gather.of(input, context);
+        Buffer buffer = new Buffer(context.memory(), context.workMemoryBytes() / 2)) {
       long groupBytes = 0;
       long waveBytes = 0;
       int waveRows = 0;

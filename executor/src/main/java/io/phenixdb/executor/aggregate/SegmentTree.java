@@ -49,7 +49,8 @@ public final class SegmentTree {
 
   /**
    * The aggregate of the rows from {@code starts[i]} up to, but without, {@code ends[i]}, for each
-   * {@code i}. Both arrays are overwritten.
+   * {@code i}. Both arrays are overwritten. Threads may call it at the same time if the rows are
+   * dense.
    */
   public ColumnVector aggregate(int[] starts, int[] ends) {
     AggregateRun result = new AggregateRun(call, types);

@@ -51,7 +51,7 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
     int[] rest = new int[count];
     for (int i = 0, next = 0; i < count; i++) {
       rest[i - next] = positions[i];
-      next += removed[next] - positions[i] - 1 >>> 31; // no branch, which could not be foreseen
+      next += (removed[next] - positions[i] - 1) >>> 31; // no branch, which could not be foreseen
     }
     return rest;
   }

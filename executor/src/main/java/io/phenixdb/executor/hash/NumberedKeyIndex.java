@@ -54,7 +54,7 @@ final class NumberedKeyIndex extends KeyIndex {
         lookUpEntries(column, rows, insert);
         int[] codes = column.codes();
         for (int row = 0; row < rows; row++) {
-          out[row] = ofEntries[codes[row]] - BIAS;
+          out[row] = (long) ofEntries[codes[row]] - BIAS;
         }
       }
       return new LongColumn(DataType.BIGINT, out, column.nulls(), rows);

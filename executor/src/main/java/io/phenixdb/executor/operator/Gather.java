@@ -38,6 +38,11 @@ public final class Gather implements BatchCursor {
     return morsels == null ? input.open(context) : new Gather(morsels, context);
   }
 
+  /** All rows of some parts, which the cursor owns. */
+  public static BatchCursor of(Morsels morsels, ExecutionContext context) {
+    return new Gather(morsels, context);
+  }
+
   /** Rows of one part: those that were read ahead, and where to go on. */
   private static final class Part {
     final ExecutionContext context;

@@ -75,18 +75,21 @@ final class FrameAggregate {
   }
 
   private ColumnVector fromTree() {
-    SegmentTree tree = new SegmentTree(call, types, partitions.rows());
+    SegmentTree tree = new SegmentTree(call, types, Columns.dense(partitions.rows()));
     int size = partitions.rows().size();
-    List<ColumnVector> parts = new ArrayList<>();
-    for (int from = 0; from < size; from += Batch.TARGET_ROWS) {
-      context.checkCancelled();
-      int to = Math.min(size, from + Batch.TARGET_ROWS);
-      parts.add(
-          tree.aggregate(
-              IntStream.range(from, to).map(frames::start).toArray(),
-              IntStream.range(from, to).map(frames::end).toArray()));
-    }
-    return Columns.concat(call.type(), parts.toArray(ColumnVector[]::new), size);
+    ColumnVector[] parts = new ColumnVector[Math.ceilDiv(size, Batch.TARGET_ROWS)];
+    context.inParallel(
+        parts.length,
+        part -> {
+          context.checkCancelled();
+          int from = part * Batch.TARGET_ROWS;
+          int[] starts = new int[Math.min(size - from, Batch.TARGET_ROWS)];
+          int[] ends = new int[starts.length];
+          Arrays.setAll(starts, i -> frames.start(from + i));
+          Arrays.setAll(ends, i -> frames.end(from + i));
+          parts[part] = tree.aggregate(starts, ends);
+        });
+    return Columns.concat(call.type(), parts, size);
   }
 
   private ColumnVector wholePartitions() {

@@ -10,6 +10,7 @@ import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -144,6 +145,7 @@ class AnalyticShortcutsTest {
       strings = {
         "sale JOIN c ON day_id%s = c.id",
         "sale LEFT JOIN c ON day_id%s = c.id",
+        "sale JOIN (SELECT CAST(id AS BIGINT) - MOD(id, 2) * 9000000000 AS id FROM c) AS d ON day_id%s = d.id",
         "sale RIGHT JOIN c ON day_id%s = c.id",
         "sale FULL JOIN c ON day_id%s = c.id",
         "sale JOIN c ON buyer%s IS NOT DISTINCT FROM NULLIF(c.id - 5200, 9)",
@@ -302,5 +304,30 @@ class AnalyticShortcutsTest {
           Sessions.value(
               session, "SELECT CAST(CAST(? AS DECIMAL(20, 2)) AS DECIMAL(38, 18))", value));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(s.id + b.id) / 2, town", "(s.id + b.id) % 5, town || shop"})
+  void manyGroupsAreThoseOfOneThreadWhetherOrNotTheEstimateHolds(String keys) {
+    String sql =
+        "SELECT "
+            + keys
+            + ", COUNT(*), AVG(price) FROM sale s JOIN buyer b ON b.id % 100 = s.buyer % 100 GROUP BY 1, 2";
+    String digest = "SELECT COUNT(*), SUM(c * c), SUM(a) FROM (" + sql + ") AS g (x, y, c, a)";
+    List<List<Object>> parallel = rows(session, digest);
+    List<List<Object>> first = rows(session, sql + " LIMIT 5000");
+    run(session, "SET max_parallel_workers = 1");
+    assertEquals(rows(session, digest), parallel);
+    assertEquals(rows(session, sql + " LIMIT 5000"), first);
+  }
+
+  @Test
+  void aCastToAShortDecimalChecksItsPrecision() {
+    assertEquals(
+        new BigDecimal("1800030000.000"),
+        Sessions.value(session, "SELECT SUM(CAST(id AS DECIMAL(8, 3))) FROM sale"));
+    Sessions.assertState(
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        () -> rows(session, "SELECT SUM(CAST(id AS DECIMAL(7, 3))) FROM sale WHERE id <= 10000"));
   }
 }

@@ -1,10 +1,13 @@
 package io.phenixdb.executor.function.cast;
 
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +29,36 @@ final class NumericCasts {
           && Integers.max(column.type()) <= Integers.max(type)) {
         return new LongColumn(type, longs.values(), longs.nulls(), longs.size());
       }
+      boolean exact = isInteger(from) || from == TypeKind.DECIMAL;
+      if (exact && to == TypeKind.DECIMAL && type.layout() == Layout.LONG) {
+        return scaled(longs, type);
+      }
     }
     if (column instanceof DoubleColumn doubles && to == TypeKind.DOUBLE) {
       return new DoubleColumn(type, doubles.values(), doubles.nulls(), doubles.size());
     }
     return null;
+  }
+
+  /** The values at a scale that is no smaller; null unless all are sure to fit the precision. */
+  private static @Nullable ColumnVector scaled(LongColumn column, DataType type) {
+    int shift = type.scale() - Decimals.scale(column.type());
+    if (shift < 0
+        || shift > type.precision()
+        || column.magnitudeBits() >= Long.SIZE - 1
+        || 1L << column.magnitudeBits() >= Decimals.power(type.precision() - shift)) {
+      return null;
+    }
+    if (shift == 0) {
+      return Columns.retype(column, type);
+    }
+    long factor = Decimals.power(shift);
+    long[] values = column.values();
+    long[] out = new long[column.size()];
+    for (int i = 0; i < out.length; i++) {
+      out[i] = values[i] * factor;
+    }
+    return new LongColumn(type, out, column.nulls(), out.length);
   }
 
   private static ColumnVector toDouble(LongColumn column, DataType type) {
