@@ -55,7 +55,7 @@ class PostgresExpressionsTest {
           "^(CEIL|FLOOR|ROUND|TRUNC).*'3.4e38' AS real",
           // PostgreSQL 15 overflows or rounds here, and its zones have other local mean times.
           "^RIGHT.*-2147483648",
-          "^WIDTH_BUCKET.*(1e308.* not -2147483648|'1e-20' AS numeric)",
+          "^WIDTH_BUCKET.*(1e308.* not -2147483648|'(1e-20|\\d{40}[\\d.]*)' AS numeric)",
           "^(?=.*Europe/Oslo).*BC' AS date\\)",
           // A bare number in the place of an interval counts days.
           "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",

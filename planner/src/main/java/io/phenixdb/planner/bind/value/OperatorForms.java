@@ -216,10 +216,14 @@ final class OperatorForms {
             .compare(SqlKind.IS_NOT_DISTINCT_FROM, call.get(0), call.get(1), call.place());
   }
 
-  /** {@code @@} of words and a query, which may stand on either side. */
+  /** {@code @@} of words and a query on either side; an untyped string after a query is words. */
   private static @Nullable RexNode matches(Functions functions, Call call) {
     if (isWords(call.get(1)) || isQuery(call.get(0))) {
-      return functions.call(call.to("$TS_MATCHES", call.get(1), call.get(0)));
+      RexNode words =
+          Untyped.of(call.get(1)) == null
+              ? call.get(1)
+              : functions.coercion().convert(call.get(1), DataType.TSVECTOR);
+      return functions.call(call.to("$TS_MATCHES", words, call.get(0)));
     }
     return isWords(call.get(0)) || isQuery(call.get(1))
         ? functions.call(call.renamed("$TS_MATCHES"))
