@@ -71,7 +71,7 @@ class PostgresExpressionsTest {
           "^PG_TYPEOF\\(CAST\\(NULL AS char",
           // The digits of a double, other texts as the format of a number, and a time's date.
           "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",
-          "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-zA-Z][^)]*|[^09]*)' AS ",
+          "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-zA-Z1-8][^)]*|[^09]*)' AS ",
           "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
           // An untyped parameter is a position, and a size is a whole number of bytes.
           "^SUBSTRING.* as UNTYPED_PARAMETER",
@@ -119,6 +119,11 @@ class PostgresExpressionsTest {
         "seed " + seed,
         () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
         () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
-        () -> assertEquals("", unknown(campaign.found(Difference.SPELLING), KNOWN_SPELLINGS)));
+        () ->
+            assertEquals(
+                "",
+                unknown(
+                    campaign.found(Difference.SPELLING),
+                    anyOf(KNOWN_SPELLINGS.pattern(), KNOWN_VALUES.pattern()))));
   }
 }

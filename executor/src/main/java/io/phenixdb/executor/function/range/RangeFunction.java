@@ -170,8 +170,9 @@ public enum RangeFunction implements ComputedFunction {
     return left.compareTo(right) > 0 ? left : right;
   }
 
+  /** Of two equal bounds it keeps the left one, as PostgreSQL does; their scales may differ. */
   private static ValueRange intersection(ValueRange left, ValueRange right) {
-    return ValueRange.between(max(left.lower(), right.lower()), min(left.upper(), right.upper()));
+    return ValueRange.between(max(right.lower(), left.lower()), min(right.upper(), left.upper()));
   }
 
   private static ValueRange merged(ValueRange left, ValueRange right) {

@@ -290,7 +290,11 @@ public final class OverloadResolver {
       return coercion.convert(argument, make.arrayOf(Objects.requireNonNull(element)));
     }
     if (parameter.equals(Parameters.ELEMENT)) {
-      return converted(argument, Objects.requireNonNull(element));
+      RelDataType wanted = Objects.requireNonNull(element);
+      // An element is stored as it is, so the padding of a CHAR must go first.
+      return given.kind() == TypeKind.CHAR
+          ? coercion.convert(argument, wanted)
+          : converted(argument, wanted);
     }
     if (given.kind() != TypeKind.NULL && belongs(given, parameter)) {
       return argument;

@@ -237,7 +237,11 @@ final class ValueForms {
     Comparisons.Pair pair =
         new Comparisons(functions.coercion())
             .comparable(SqlKind.EQUALS, call.get(0), call.get(1), call.place());
-    RexNode first = call.get(0);
+    boolean unpadded =
+        call.type(0).kind() == TypeKind.CHAR
+            && !Expressions.isFlexible(call.get(1))
+            && call.type(1).kind() == TypeKind.VARCHAR;
+    RexNode first = unpadded ? pair.left() : call.get(0);
     if (!Expressions.isFlexible(first)
         && !pair.left().getType().equals(first.getType())
         && RexUtil.isDeterministic(first)
@@ -251,9 +255,9 @@ final class ValueForms {
             LogicOperator.NULLIF,
             make.type(pair.left().getType(), true),
             List.of(pair.left(), pair.right()));
-    return Expressions.isFlexible(call.get(0))
+    return Expressions.isFlexible(first)
         ? result
-        : functions.coercion().convert(result, call.get(0).getType());
+        : functions.coercion().convert(result, first.getType());
   }
 
   /** Arguments: BOTH, LEADING or TRAILING; the characters; the text. */
