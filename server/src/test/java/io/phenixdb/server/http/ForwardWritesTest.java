@@ -377,7 +377,8 @@ class ForwardWritesTest {
       run(connection, "BEGIN", "INSERT INTO t (v) VALUES ('a'), ('b')");
       try (ResultSet rows = statement.executeQuery("SELECT FROM t")) {
         assertEquals(0, rows.getMetaData().getColumnCount());
-        assertTrue(rows.next() && rows.next());
+        assertTrue(rows.next());
+        assertTrue(rows.next());
         assertFalse(rows.next());
       }
       run(connection, "COMMIT");
