@@ -25,6 +25,8 @@ class ConstantsAndColumnsTest {
               "^(EXTRACT|DATE_TRUNC|JUSTIFY|TO_CHAR|ROW).*'25 hours'",
               // It is also one number of microseconds, and overflows as a number does.
               "gave 22003 .* INTERVAL DAY TO SECOND, not 22008",
+              // A date plus a constant interval without a time of day is a date.
+              "AS interval\\).* gave (\\S+)( BC)? \\(DATE\\), not \\1 00:00:00( BC)? \\(",
               // Only a column keeps the padding of CHAR.
               "char\\(.* gave (.*) \\((VAR)?CHAR\\), not \\1 +\\(",
               "^(PG_TYPEOF|PG_COLUMN_SIZE).* char\\(",
