@@ -26,9 +26,9 @@ class ConstantsAndColumnsTest {
               // It is also one number of microseconds, and overflows as a number does.
               "gave 22003 .* INTERVAL DAY TO SECOND, not 22008",
               // A date plus a constant interval without a time of day is a date.
-              "AS interval\\).* gave (\\S+)( BC)? \\(DATE\\), not \\1 00:00:00( BC)? \\(",
+              "AS interval\\).* gave (?<day>\\S+)( BC)? \\(DATE\\), not \\k<day> 00:00:00( BC)? \\(",
               // Only a column keeps the padding of CHAR.
-              "char\\(.* gave (.*) \\((VAR)?CHAR\\), not \\1 +\\(",
+              "char\\(.* gave (?<text>.*) \\((VAR)?CHAR\\), not \\k<text> +\\(",
               "^(PG_TYPEOF|PG_COLUMN_SIZE).* char\\(",
               // A constant interval has the narrowest type, which reads a bare number as days.
               "^MAKE_INTERVAL.* gave 0 00:00:00 .* not 0-0 ",
