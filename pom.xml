@@ -78,6 +78,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <sqlite.version>3.50.3.0</sqlite.version>
     <sqlline.version>1.12.0</sqlline.version>
     <tpcds.version>1.7</tpcds.version>
@@ -181,6 +182,7 @@
       <dependency>
         <groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version>
       </dependency>
+      <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sqlline</groupId><artifactId>sqlline</artifactId><version>${sqlline.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
@@ -192,6 +194,8 @@
       <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
+      <!-- Under the LGPL: for tests alone, never packaged. -->
+      <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>

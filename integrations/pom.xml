@@ -52,7 +52,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-documents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.version}</version></dependency>
       <dependency><groupId>org.springframework.data</groupId><artifactId>spring-data-jdbc</artifactId><version>${spring-data-jdbc.version}</version></dependency>

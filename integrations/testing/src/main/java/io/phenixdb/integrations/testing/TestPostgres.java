@@ -1,0 +1,139 @@
+package io.phenixdb.integrations.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A private PostgreSQL server on the loopback interface. Closing it deletes its files. The
+ * superuser {@code postgres} needs no password.
+ *
+ * <p>The programs come from the directory {@code PHENIX_POSTGRES_BIN}, from the {@code PATH}, or
+ * from Debian's newest package. PostgreSQL refuses to run as root, so root starts it as the user
+ * {@code postgres}. The caller supplies the JDBC driver.
+ */
+public final class TestPostgres implements AutoCloseable {
+  private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
+
+  private final Path directory;
+  private final int port;
+
+  private TestPostgres(int port) {
+    this.directory = Programs.TEMPORARY.resolve("phenix-postgres-" + port);
+    this.port = port;
+  }
+
+  /** Whether a server can be started. Tests skip themselves otherwise. */
+  public static boolean isInstalled() {
+    return program("initdb").isPresent();
+  }
+
+  /** One of the programs beside the server, such as {@code pg_dump}. */
+  public static Optional<Path> program(String name) {
+    return Stream.of(
+            Programs.directories("PHENIX_POSTGRES_BIN"), Programs.directories("PATH"), debian())
+        .flatMap(directories -> directories)
+        .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+        .findFirst()
+        .map(bin -> bin.resolve(name));
+  }
+
+  private static Stream<Path> debian() {
+    if (!Files.isDirectory(DEBIAN)) {
+      return Stream.empty();
+    }
+    try (Stream<Path> versions = Files.list(DEBIAN)) {
+      return versions
+          .sorted(Comparator.reverseOrder())
+          .map(v -> v.resolve("bin"))
+          .toList()
+          .stream();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts a server for tests, with logical decoding and without {@code fsync}. */
+  public static TestPostgres start() throws IOException, InterruptedException {
+    return start(List.of("--encoding=UTF8", "--locale=C"), "-c wal_level=logical -c fsync=off");
+  }
+
+  private static TestPostgres start(List<String> initialization, String settings)
+      throws IOException, InterruptedException {
+    TestPostgres server = new TestPostgres(Programs.freePort());
+    try {
+      List<String> arguments = new ArrayList<>(initialization);
+      arguments.addAll(List.of("--auth=trust", "--username=postgres", "--no-sync"));
+      server.run("initdb", arguments);
+      String options =
+          "-c listen_addresses=127.0.0.1 -c unix_socket_directories='' -p %d %s"
+              .formatted(server.port, settings);
+      String log = server.directory.resolve("log").toString();
+      server.run("pg_ctl", List.of("-w", "-l", log, "-o", options, "start"));
+      return server;
+    } catch (IOException e) {
+      Programs.delete(server.directory);
+      throw e;
+    }
+  }
+
+  /** Starts a server with PostgreSQL's default settings, for benchmarks. */
+  public static TestPostgres startWithDefaults() throws IOException, InterruptedException {
+    return start(List.of(), "");
+  }
+
+  public int port() {
+    return port;
+  }
+
+  /** The JDBC URL of a database, with the user. */
+  public String url(String database) {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres";
+  }
+
+  /** Creates an empty database and returns its URL. */
+  public String createDatabase(String name) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url("postgres"));
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE DATABASE " + name);
+    }
+    return url(name);
+  }
+
+  /** Whether an extension, such as {@code vector}, can be created. */
+  public boolean hasExtension(String name) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url("postgres"));
+        Statement statement = connection.createStatement()) {
+      return statement
+          .executeQuery("SELECT 1 FROM pg_available_extensions WHERE name = '" + name + "'")
+          .next();
+    }
+  }
+
+  private void run(String name, List<String> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    if (Programs.runAsRoot()) {
+      command.addAll(List.of("runuser", "-u", "postgres", "--"));
+    }
+    Path program = program(name).orElseThrow(() -> new IOException("PostgreSQL is not installed"));
+    command.addAll(List.of(program.toString(), "-D", directory.toString()));
+    command.addAll(arguments);
+    Programs.run(command);
+  }
+
+  @Override
+  public void close() throws IOException, InterruptedException {
+    run("pg_ctl", List.of("-w", "-m", "immediate", "stop"));
+    Programs.delete(directory);
+  }
+}
