@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TimedQueryTest {
   private static final int ROWS = 1000;
 
-  /** Would take days: 10^12 pairs of pairs. */
+  /** Would take days: 10^12 combinations, and no minimum or maximum decides the condition. */
   private static final String ENDLESS =
-      "SELECT COUNT(*) FROM n a, n b, n c, n d WHERE a.v + b.v * c.v + d.v = -1";
+      "SELECT COUNT(*) FROM n a, n b, n c, n d WHERE a.v * b.v + c.v * d.v <> a.v * d.v + b.v";
 
   @TempDir Path folder;
 
