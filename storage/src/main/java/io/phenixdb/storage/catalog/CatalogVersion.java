@@ -26,6 +26,10 @@ public final class CatalogVersion implements Catalog {
   final SortedSet<String> schemas;
   final SortedMap<QualifiedName, TableDefinition> tables;
   final SortedMap<Long, TableDefinition> tablesById;
+
+  /** A direct-mapped cache of {@link #tablesById}. Races are harmless: tables are immutable. */
+  private final @Nullable TableDefinition[] recentTables = new TableDefinition[64];
+
   final SortedMap<QualifiedName, ViewDefinition> views;
   final SortedMap<QualifiedName, SequenceDefinition> sequences;
   final SortedMap<QualifiedName, TypeDefinition> types;
@@ -244,7 +248,13 @@ public final class CatalogVersion implements Catalog {
 
   @Override
   public @Nullable TableDefinition table(long id) {
-    return tablesById.get(id);
+    int slot = (int) id & (recentTables.length - 1);
+    TableDefinition table = recentTables[slot];
+    if (table == null || table.id() != id) {
+      table = tablesById.get(id);
+      recentTables[slot] = table;
+    }
+    return table;
   }
 
   @Override

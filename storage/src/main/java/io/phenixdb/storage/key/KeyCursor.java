@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * are not seen. Confined to one thread.
  */
 public final class KeyCursor {
+  private static final int BATCH_ENTRIES = 128;
+
   private final @Nullable OrderedIndex committed;
   private final List<KeyRun> runs = new ArrayList<>();
   private final int committedRuns;
@@ -18,6 +20,11 @@ public final class KeyCursor {
   private final boolean descending;
   private final LongPredicate visible;
   private final EncodedKey scratch = new EncodedKey();
+
+  /** Where the rows of the last batch are in the runs. */
+  private int[] runNumbers = {};
+
+  private long[] entries = {};
 
   /** The number of ranges that were begun. */
   private int begun;
@@ -59,24 +66,59 @@ public final class KeyCursor {
   public int next(long[] rowIds, int most) {
     int count = 0;
     while (count < most) {
+      int wanted = Math.min(most - count, BATCH_ENTRIES);
+      int read = read(rowIds, count, wanted);
+      count = keepVisible(rowIds, count, read);
+      if (read < wanted) {
+        break;
+      }
+    }
+    return count;
+  }
+
+  /** Stores the ids of the next entries, visible or not, and returns their number. */
+  private int read(long[] rowIds, int from, int wanted) {
+    if (entries.length < wanted) {
+      entries = new long[wanted];
+      runNumbers = new int[wanted];
+    }
+    int read = 0;
+    while (read < wanted) {
       RunMerge current = merge;
       if (current == null) {
         if (begun == ranges.size()) {
           break;
         }
         merge = open(ranges.get(begun++));
-      } else if (!current.next()) {
-        merge = null;
+      } else if (current.next()) {
+        runNumbers[read] = current.runNumber();
+        entries[read] = current.entry();
+        rowIds[from + read] = runNumbers[read] < committedRuns ? current.rowId() : -current.rowId();
+        read++;
       } else {
-        long rowId = current.runNumber() < committedRuns ? current.rowId() : -current.rowId();
-        if (visible.test(rowId)) {
-          rowIds[count++] = rowId;
-        } else if (rowId > 0 && committed != null && committed.isDead(rowId)) {
-          current.markDead();
-        }
+        merge = null;
       }
     }
-    return count;
+    return read;
+  }
+
+  /**
+   * Removes the invisible rows from those that were just read. This is a loop of its own so that
+   * the cache misses of several rows overlap.
+   *
+   * @return the position after the last row that stays
+   */
+  private int keepVisible(long[] rowIds, int from, int read) {
+    int end = from;
+    for (int i = 0; i < read; i++) {
+      long rowId = rowIds[from + i];
+      if (visible.test(rowId)) {
+        rowIds[end++] = rowId;
+      } else if (rowId > 0 && committed != null && committed.isDead(rowId)) {
+        runs.get(runNumbers[i]).markDead(entries[i]);
+      }
+    }
+    return end;
   }
 
   private RunMerge open(KeyRange range) {

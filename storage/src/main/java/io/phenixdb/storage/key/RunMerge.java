@@ -123,8 +123,8 @@ final class RunMerge {
     return heap[0].number;
   }
 
-  /** Marks the current entry as that of a row which no snapshot can see. */
-  void markDead() {
-    heap[0].run.markDead(heap[0].entry);
+  /** The position of the current entry in its run. */
+  long entry() {
+    return heap[0].entry;
   }
 }

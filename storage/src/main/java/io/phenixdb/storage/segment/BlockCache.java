@@ -149,15 +149,29 @@ public final class BlockCache {
 
     /** A block that is here already, or null. */
     @Nullable ColumnVector peek(int slot) {
-      Entry entry = entries.get(slot);
-      ColumnVector column = entry == null ? null : entry.column;
-      if (entry != null && column != null) {
+      ColumnVector column = peekUncounted(slot);
+      if (column != null) {
         use.hits.increment();
-        if (entry.reads < MAX_READS) {
-          entry.reads++;
-        }
       }
       return column;
+    }
+
+    /** The same, for a caller that reports many hits at once with {@link #countHits}. */
+    @Nullable ColumnVector peekUncounted(int slot) {
+      Entry entry = entries.get(slot);
+      if (entry == null) {
+        return null;
+      }
+      ColumnVector column = entry.column;
+      if (column != null && entry.reads < MAX_READS) {
+        entry.reads++;
+      }
+      return column;
+    }
+
+    /** Counts hits in any segments of the table. */
+    void countHits(int hits) {
+      use.hits.add(hits);
     }
 
     /** Whether a block is here; asking does not count. */

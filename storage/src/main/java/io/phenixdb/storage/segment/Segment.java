@@ -389,6 +389,17 @@ public final class Segment {
     return column == null || column.type().equals(type) ? column : as(column, type);
   }
 
+  /** As {@link #residentColumn} for a column that the segment has, without counting a cache hit. */
+  public @Nullable ColumnVector uncountedColumn(int block, int columnId, DataType type) {
+    ColumnVector column = cached.peekUncounted(slot(block, position(columnId)));
+    return column == null || column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** Counts cache hits in any segments of the table. */
+  public void countHits(int hits) {
+    cached.countHits(hits);
+  }
+
   /** Whether columns of a block are in memory, as far as the segment has them. */
   public boolean isResident(int block, int[] wantedIds) {
     for (int columnId : wantedIds) {

@@ -215,6 +215,9 @@ public final class DatabaseState {
   /** What was built for a commit. If it was for another one, the log has refused that. */
   private PreparedIndexes takePrepared(CommitEffects effects) {
     PreparedIndexes taken = prepared;
+    if (taken.timestamp() == PreparedIndexes.NONE.timestamp()) {
+      return taken;
+    }
     prepared = PreparedIndexes.NONE;
     if (taken.timestamp() == effects.commitTimestamp()) {
       return taken;

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The live snapshots. They hold back the collection of row versions, and the release of whatever a
@@ -37,6 +38,17 @@ public final class SnapshotRegistry {
     /** Moves on to a newer snapshot. */
     public void moveTo(long newer) {
       snapshot = newer;
+    }
+
+    /** The identity hash of a new object would cost a call into the JVM. */
+    @Override
+    public int hashCode() {
+      return (int) sequence;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return this == other;
     }
   }
 

@@ -9,8 +9,11 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.table.SegmentPlace.SegmentBlock;
 import io.phenixdb.storage.type.DataType;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -87,6 +90,29 @@ public record ColumnSelection(
         : InitialValue.repeated(value, block.rows());
   }
 
+  /**
+   * The same for several blocks. Cache hits are counted once at the end, because an atomic counter
+   * is a memory barrier and would keep the processor from loading several blocks at a time.
+   */
+  @Nullable ColumnVector[] resident(int column, RowBlock[] blocks) {
+    @Nullable ColumnVector[] columns = new ColumnVector[blocks.length];
+    Segment counter = null;
+    int hits = 0;
+    for (int i = 0; i < blocks.length; i++) {
+      if (blocks[i] instanceof SegmentBlock block && block.has(ids[column])) {
+        counter = block.segment();
+        columns[i] = counter.uncountedColumn(block.number(), ids[column], types[column]);
+        hits += columns[i] == null ? 0 : 1;
+      } else {
+        columns[i] = resident(column, blocks[i]);
+      }
+    }
+    if (counter != null) {
+      counter.countHits(hits);
+    }
+    return columns;
+  }
+
   /** Every column of a table in order of ordinals. */
   public static ColumnSelection all(TableDefinition table) {
     int[] columns = new int[table.columns().size()];
@@ -146,7 +172,7 @@ public record ColumnSelection(
       columns[i] =
           switch (ids[i]) {
             case ScanRequest.ROW_ID ->
-                new LongColumn(types[i], java.util.Arrays.copyOf(rowIds, count), null, count);
+                new LongColumn(types[i], Arrays.copyOf(rowIds, count), null, count);
             case ScanRequest.TIER -> {
               ColumnBuilder tiers = new ColumnBuilder(DataType.VARCHAR);
               for (int row = 0; row < count; row++) {

@@ -2,26 +2,31 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rows that lie in several blocks, grouped by block, so that each block is asked once for all that
- * is wanted of it. Immutable but for its arguments.
+ * is wanted of it. Confined to one thread.
  */
 final class ScatteredRows {
   private final int[] offsets;
   private final int count;
 
-  /** By row: its block's number, and its position among the rows of that block. */
+  /** By row: the number of its block. */
   private final int[] groups;
 
-  private final int[] ranks;
   private final RowBlock[] blocks;
 
-  /** By block: the positions of its rows. */
-  private final int[][] positions;
+  /** Made for the first block that is not in memory. */
+  private @Nullable Positions positions;
+
+  /**
+   * Where the rows are in their blocks.
+   *
+   * @param inBlock by block: the positions of its rows
+   * @param ranks by row: its position among those
+   */
+  private record Positions(int[][] inBlock, int[] ranks) {}
 
   /**
    * Groups rows.
@@ -33,43 +38,64 @@ final class ScatteredRows {
     this.offsets = offsets;
     this.count = count;
     this.groups = new int[count];
-    this.ranks = new int[count];
-    Map<RowBlock, Integer> numbers = new IdentityHashMap<>();
-    int[] sizes = new int[count];
+    RowBlock[] distinct = new RowBlock[count];
+    int found = 0;
+    // An open-addressing table of block numbers plus one, at most half full.
+    int[] table = new int[4 * Integer.highestOneBit(count + 1)];
+    int mask = table.length - 1;
     for (int row = 0; row < count; row++) {
-      groups[row] =
-          row > 0 && blocks[row] == blocks[row - 1]
-              ? groups[row - 1]
-              : numbers.computeIfAbsent(blocks[row], block -> numbers.size());
-      ranks[row] = sizes[groups[row]]++;
+      int at = System.identityHashCode(blocks[row]) & mask;
+      while (table[at] != 0 && distinct[table[at] - 1] != blocks[row]) {
+        at = (at + 1) & mask;
+      }
+      if (table[at] == 0) {
+        distinct[found++] = blocks[row];
+        table[at] = found;
+      }
+      groups[row] = table[at] - 1;
     }
-    this.blocks = new RowBlock[numbers.size()];
-    numbers.forEach((block, number) -> this.blocks[number] = block);
-    this.positions = new int[numbers.size()][];
-    Arrays.setAll(positions, group -> new int[sizes[group]]);
-    for (int row = 0; row < count; row++) {
-      positions[groups[row]][ranks[row]] = offsets[row];
-    }
+    this.blocks = Arrays.copyOf(distinct, found);
   }
 
   /** A column of the rows, in their order. */
   ColumnVector column(ColumnSelection selection, int column) {
-    @Nullable ColumnVector[] whole = new @Nullable ColumnVector[blocks.length];
+    @Nullable ColumnVector[] whole = selection.resident(column, blocks);
     ColumnVector[] sources = new ColumnVector[blocks.length];
+    boolean resident = true;
     for (int group = 0; group < blocks.length; group++) {
-      whole[group] = selection.resident(column, blocks[group]);
-      sources[group] =
-          whole[group] == null
-              ? selection.values(column, blocks[group], positions[group], positions[group].length)
-              : whole[group];
+      ColumnVector source = whole[group];
+      if (source == null) {
+        int[] wanted = positions().inBlock()[group];
+        source = selection.values(column, blocks[group], wanted, wanted.length);
+        resident = false;
+      }
+      sources[group] = source;
     }
     int[] rows = offsets;
-    if (Arrays.asList(whole).contains(null)) {
+    if (!resident) {
+      int[] ranks = positions().ranks();
       rows = new int[count];
       for (int row = 0; row < count; row++) {
         rows[row] = whole[groups[row]] == null ? ranks[row] : offsets[row];
       }
     }
     return new ColumnGather(sources, groups, rows, count).column(selection.types()[column]);
+  }
+
+  private Positions positions() {
+    if (positions == null) {
+      int[] sizes = new int[blocks.length];
+      int[] ranks = new int[count];
+      for (int row = 0; row < count; row++) {
+        ranks[row] = sizes[groups[row]]++;
+      }
+      int[][] inBlock = new int[blocks.length][];
+      Arrays.setAll(inBlock, group -> new int[sizes[group]]);
+      for (int row = 0; row < count; row++) {
+        inBlock[groups[row]][ranks[row]] = offsets[row];
+      }
+      positions = new Positions(inBlock, ranks);
+    }
+    return positions;
   }
 }

@@ -44,6 +44,7 @@ public final class TableKeys {
   private final KeySpill spill;
   private final KeyEncoder encoder = new KeyEncoder();
   private volatile StoredIndex[] indexes = {};
+  private volatile @Nullable KeyColumns keyColumns;
 
   // Of the thread that calls maintain.
   private long liveRowsSeen;
@@ -71,6 +72,21 @@ public final class TableKeys {
     }
     return found;
   }
+
+  /** The columns of a unique key. They are cached, because most transactions ask for the same. */
+  public IndexColumns columnsOfKey(TableDefinition table, int key) {
+    KeyColumns known = keyColumns;
+    if (known == null || known.table() != table) {
+      known =
+          new KeyColumns(
+              table,
+              table.keys().stream().map(each -> new IndexColumns(table, each.columns())).toList());
+      keyColumns = known;
+    }
+    return known.byKey().get(key);
+  }
+
+  private record KeyColumns(TableDefinition table, List<IndexColumns> byKey) {}
 
   /** An index for one transaction, whose catalog has one that the table has not. */
   public StoredIndex temporary(IndexColumns columns) {

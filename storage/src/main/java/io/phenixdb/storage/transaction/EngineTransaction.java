@@ -58,7 +58,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private final SnapshotRegistry.Pin pin;
   private final WriteSet writes;
   private final TransactionSequences sequences;
-  private final Map<Long, TransactionReader> readers = HashMap.newHashMap(1);
+  private final TransactionReaders readers;
   private final Map<Long, TableReads> reads = new HashMap<>();
   private final TransactionLocks locks;
   private final RowChanges changes;
@@ -91,6 +91,7 @@ final class EngineTransaction implements Transaction, RowSource {
     this.firstSnapshot = pin.snapshot();
     this.locks = new TransactionLocks(system.locks());
     this.changes = new RowChanges(this, system, writes, locks);
+    this.readers = new TransactionReaders(this, state);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
     this.traces = new ReadTraces(id, recorded, system, writes);
@@ -319,12 +320,7 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   TransactionReader reader(TableDefinition table) {
-    TransactionReader reader = readers.get(table.id());
-    if (reader == null || reader.table() != table) {
-      reader = new TransactionReader(this, table, state.table(table.id()));
-      readers.put(table.id(), reader);
-    }
-    return reader;
+    return readers.of(table);
   }
 
   @Override

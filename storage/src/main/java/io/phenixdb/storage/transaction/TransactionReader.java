@@ -53,7 +53,11 @@ final class TransactionReader implements TableReader, LongPredicate {
     @Nullable StoredIndex temporary;
 
     KeyProbe(TableDefinition table, List<Integer> ordinals) {
-      columns = new IndexColumns(table, ordinals);
+      this(new IndexColumns(table, ordinals));
+    }
+
+    KeyProbe(IndexColumns columns) {
+      this.columns = columns;
     }
   }
 
@@ -76,7 +80,10 @@ final class TransactionReader implements TableReader, LongPredicate {
     }
     KeyProbe probe = keys[key];
     if (probe == null) {
-      probe = new KeyProbe(table, table.key(key).columns());
+      probe =
+          store == null
+              ? new KeyProbe(table, table.key(key).columns())
+              : new KeyProbe(store.keys().columnsOfKey(table, key));
       keys[key] = probe;
     }
     return probe;

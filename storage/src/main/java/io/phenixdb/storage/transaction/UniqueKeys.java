@@ -66,8 +66,9 @@ final class UniqueKeys {
     if (changed == null) {
       return true;
     }
-    for (int ordinal : key.columns()) {
-      if (changed.get(ordinal)) {
+    List<Integer> ordinals = key.columns();
+    for (int i = 0; i < ordinals.size(); i++) {
+      if (changed.get(ordinals.get(i))) {
         return true;
       }
     }
