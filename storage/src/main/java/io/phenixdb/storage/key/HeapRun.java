@@ -21,13 +21,9 @@ final class HeapRun extends KeyRun {
 
   private final byte[] rests;
 
-  /**
-   * An open-addressing table of the first entry of each key, or null. A slot holds the entry plus
-   * one in its low bits, and bits of the key's hash in the others.
-   */
-  private volatile int @Nullable [] slots;
+  private volatile @Nullable RunDirectory directory;
 
-  /** Lookups without {@link #slots}. A lost increment does not matter. */
+  /** Lookups without {@link #directory}. A lost increment does not matter. */
   private int lookups;
 
   private HeapRun(long[] heads, long[] rowIds, int[] ends, byte[] rests) {
@@ -90,50 +86,27 @@ final class HeapRun extends KeyRun {
   }
 
   @Override
-  long seekEqual(EncodedKey target, EncodedKey scratch) {
-    int[] table = slots;
-    if (table == null) {
-      lookups++;
-      return seek(target, scratch);
+  long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
+    RunDirectory hashed = directory;
+    if (hashed == null || !wholeKey) {
+      lookups += wholeKey ? 1 : 0;
+      return super.find(prefix, wholeKey, accepts);
     }
-    long hash = target.hash();
-    int mask = table.length - 1;
-    for (int at = (int) (hash >>> 32) & mask; table[at] != 0; at = (at + 1) & mask) {
-      if (((table[at] ^ (int) hash) & ~mask) == 0) {
-        int entry = (table[at] & mask) - 1;
-        load(entry, scratch);
-        // No row id is 0. Loading it here lets its cache miss overlap with those of the key.
-        if (rowIds[entry] != 0 && scratch.compare(target) == 0) {
-          return entry;
-        }
-      }
+    long found = hashed.find(prefix.key(), prefix.scratch);
+    if (found < 0) {
+      return findFrom(~found, prefix, accepts);
     }
-    return heads.length;
+    return found != RunDirectory.ABSENT && accepts.test(found) ? found : 0;
   }
 
   @Override
   boolean wantsHashing() {
-    return slots == null && lookups > heads.length / ENTRIES_A_LOOKUP;
+    return directory == null && lookups > heads.length / ENTRIES_A_LOOKUP;
   }
 
   @Override
   void hashKeys() {
-    int[] table = new int[2 * Integer.highestOneBit(heads.length + heads.length / 3 + 1)];
-    int mask = table.length - 1;
-    EncodedKey key = new EncodedKey();
-    EncodedKey scratch = new EncodedKey();
-    for (int entry = 0; entry < heads.length; entry++) {
-      load(entry, key);
-      if (entry == 0 || isLess(entry - 1, key, scratch)) {
-        long hash = key.hash();
-        int at = (int) (hash >>> 32) & mask;
-        while (table[at] != 0) {
-          at = (at + 1) & mask;
-        }
-        table[at] = ((int) hash & ~mask) | (entry + 1);
-      }
-    }
-    slots = table;
+    directory = new RunDirectory(this);
   }
 
   @Override
@@ -143,10 +116,11 @@ final class HeapRun extends KeyRun {
 
   @Override
   long memoryBytes() {
-    int[] table = slots;
+    RunDirectory hashed = directory;
     return 16L * heads.length
-        + 4L * (ends.length + (table == null ? 0 : table.length))
-        + rests.length;
+        + 4L * ends.length
+        + rests.length
+        + (hashed == null ? 0 : hashed.memoryBytes());
   }
 
   /** Collects entries in arrays that grow as needed. Confined to one thread. */

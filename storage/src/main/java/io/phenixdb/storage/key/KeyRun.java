@@ -39,17 +39,12 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
   /** The first entry whose key is not less than the target, or {@link #entries}. */
   abstract long seek(EncodedKey target, EncodedKey scratch);
 
-  /** The same, but it may return {@link #entries} when no key equals the target. */
-  long seekEqual(EncodedKey target, EncodedKey scratch) {
-    return seek(target, scratch);
-  }
-
   /** Whether {@link #hashKeys} would pay, because whole keys are looked up often. */
   boolean wantsHashing() {
     return false;
   }
 
-  /** Speeds up {@link #seekEqual} at the cost of memory, if this kind of run can. */
+  /** Speeds up {@link #find} for whole keys at the cost of memory, if this kind of run can. */
   void hashKeys() {}
 
   /** Like {@link #seek}, when the result is known to be at or soon after {@code start}. */
@@ -92,12 +87,13 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
    *
    * @param wholeKey whether the content has all columns
    */
-  final long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
-    long from =
-        wholeKey ? seekEqual(prefix.key(), prefix.scratch) : seek(prefix.key(), prefix.scratch);
-    if (from == entries()) {
-      return 0;
-    }
+  long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
+    long from = seek(prefix.key(), prefix.scratch);
+    return from == entries() ? 0 : findFrom(from, prefix, accepts);
+  }
+
+  /** Like {@link #find}, given the first entry that is not less than the prefix. */
+  final long findFrom(long from, KeyEncoder prefix, LongPredicate accepts) {
     EncodedKey after = prefix.keyAfter();
     if (!isLess(from, after, prefix.scratch)) {
       return 0;

@@ -177,7 +177,7 @@ public final class OrderedIndex {
   /** Gives a hash table to each run in the heap whose keys are looked up often. */
   public void hashBusyRuns() {
     for (KeyRun run : state.heap) {
-      if (run.wantsHashing() && rows.fitInMemory(run.entries() / 4)) {
+      if (run.wantsHashing() && rows.fitInMemory(run.entries())) {
         run.hashKeys();
         replace(List.of(run), run); // Counts its memory.
       }
