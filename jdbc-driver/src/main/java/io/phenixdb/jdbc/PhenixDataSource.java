@@ -93,7 +93,12 @@ public class PhenixDataSource implements DataSource, ConnectionPoolDataSource {
   @Override
   public PooledConnection getPooledConnection(
       @Nullable String asUser, @Nullable String withPassword) throws SQLException {
-    return new PhenixPooledConnection((PhenixConnection) getConnection(asUser, withPassword));
+    Connection connection = getConnection(asUser, withPassword);
+    if (connection instanceof PhenixConnection physical) {
+      return new PhenixPooledConnection(physical);
+    }
+    connection.close();
+    throw SqlErrors.unsupported("a PooledConnection for a rollout URL");
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.remote.RemoteMeta;
+import io.phenixdb.jdbc.rollout.Rollout;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.EmbeddedMetaFactory;
 import io.phenixdb.jdbc.url.ConnectionProperty;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The JDBC driver of PhenixDB, found by {@code ServiceLoader}. Thread-safe.
  *
  * <p>URLs: {@code jdbc:phenix:mem:NAME}, {@code jdbc:phenix:PATH}, {@code
- * jdbc:phenix://host:port/schema}. For any other URL {@link #connect} returns null, as JDBC wants.
+ * jdbc:phenix://host:port/schema}, and {@code jdbc:phenix-rollout:NAME;old=...;new=...}. For any
+ * other URL {@link #connect} returns null, as JDBC wants.
  */
 public final class PhenixDriver extends UnregisteredDriver {
   private final @Nullable DatabaseMeta bound;
@@ -55,6 +57,9 @@ public final class PhenixDriver extends UnregisteredDriver {
   public @Nullable Connection connect(String url, @Nullable Properties info) throws SQLException {
     if (url == null) {
       throw SqlErrors.of("08001", "the URL is null");
+    }
+    if (Rollout.accepts(url)) {
+      return Rollout.connect(url, info);
     }
     Optional<ConnectionUrl> target = ConnectionUrl.parse(url);
     if (target.isEmpty()) {
@@ -157,7 +162,8 @@ public final class PhenixDriver extends UnregisteredDriver {
     if (url == null) {
       throw SqlErrors.of("08001", "the URL is null");
     }
-    return url.regionMatches(true, 0, ConnectionUrl.PREFIX, 0, ConnectionUrl.PREFIX.length());
+    return url.regionMatches(true, 0, ConnectionUrl.PREFIX, 0, ConnectionUrl.PREFIX.length())
+        || Rollout.accepts(url);
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.phenixdb.benchmarks.remote.ClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ManyConnectionsBenchmark;
 import io.phenixdb.benchmarks.remote.PgbenchBenchmark;
 import io.phenixdb.benchmarks.remote.PostgresPortBenchmark;
+import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -92,9 +93,12 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "jdbc",
             "a server: lookups, connecting and fetching of one client, beside the servers of H2 and"
-                + " HSQLDB; a thousand connections; its start and memory",
+                + " HSQLDB; a thousand connections; its start and memory; the rollout URL",
             List.of(
-                new ServerBenchmark(), new ManyConnectionsBenchmark(), new ServerStartBenchmark())),
+                new ServerBenchmark(),
+                new ManyConnectionsBenchmark(),
+                new ServerStartBenchmark(),
+                new RolloutBenchmark())),
         new BenchmarkSuite(
             "oltp",
             "TPC-C, sysbench's loads and unseen statements, beside PostgreSQL, H2 and SQLite; key"

@@ -15,7 +15,10 @@ final class PublicApi {
           Map.ofEntries(
               Map.entry(
                   "jdbc-driver",
-                  List.of("io.phenixdb.jdbc", "io.phenixdb.jdbc.error.ErrorPosition")),
+                  List.of(
+                      "io.phenixdb.jdbc",
+                      "io.phenixdb.jdbc.error.ErrorPosition",
+                      "io.phenixdb.jdbc.rollout.RolloutMXBean")),
               Map.entry(
                   "storage",
                   List.of(

@@ -1,0 +1,80 @@
+package io.phenixdb.sqltests.rollout;
+
+import static io.phenixdb.sqltests.rollout.TwoDatabases.awaitShadows;
+import static io.phenixdb.sqltests.rollout.TwoDatabases.column;
+import static io.phenixdb.sqltests.rollout.TwoDatabases.counter;
+import static io.phenixdb.sqltests.rollout.TwoDatabases.rollout;
+import static io.phenixdb.sqltests.rollout.TwoDatabases.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.phenixdb.integrations.testing.TestPostgres;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+class PostgresRolloutTest {
+  @Test
+  void anApplicationOfPostgresRunsOnBoth() throws Exception {
+    assumeTrue(TestPostgres.isInstalled());
+    try (TestPostgres server = TestPostgres.start();
+        TwoDatabases databases = new TwoDatabases(server.createDatabase("rollout"));
+        Connection connection = databases.connect("writes=both;shadowPercent=100")) {
+      writesAndSequencesStayInStep(databases, connection);
+      shadowsSeeTheSessionAndEqualValues(connection);
+      anAbortedTransactionCommitsNowhere(databases, connection);
+      assertEquals(List.of(), rollout(connection).getDifferences());
+    }
+  }
+
+  private static void writesAndSequencesStayInStep(TwoDatabases databases, Connection connection)
+      throws SQLException {
+    run(connection, "CREATE SEQUENCE s");
+    assertEquals("1", column(connection, "SELECT nextval('s')"));
+    databases.assertBoth("2", "SELECT nextval('s')");
+    String insert = "INSERT INTO item (name) VALUES ('a'), ('b') RETURNING id";
+    assertEquals("1,2", column(connection, "WITH i AS (" + insert + ") SELECT id FROM i"));
+    try (PreparedStatement delete =
+        connection.prepareStatement("DELETE FROM item WHERE id = ANY (?)")) {
+      delete.setArray(1, connection.createArrayOf("int4", new Integer[] {2, 3}));
+      assertEquals(1, delete.executeUpdate());
+    }
+    databases.assertBoth("a", "SELECT name FROM item");
+  }
+
+  private static void shadowsSeeTheSessionAndEqualValues(Connection connection)
+      throws SQLException {
+    run(connection, "SET app.tenant = 'a'");
+    String tenant = "SELECT current_setting('app.tenant')";
+    column(connection, tenant);
+    column(
+        connection,
+        "SELECT avg(id) / 3, count(*) > 0, ARRAY[1, 2], DATE '2024-02-29', TIME '01:02:03',"
+            + " TIMESTAMPTZ '2024-01-01 00:00:00+02', '{\"a\": 1}'::jsonb,"
+            + " 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'::uuid FROM item");
+    awaitShadows(rollout(connection), 2);
+    assertEquals(List.of(), rollout(connection).getDifferences());
+    rollout(connection).setReadPercent(100);
+    run(connection, "SELECT set_config('app.tenant', 'b', false)");
+    assertEquals("b", column(connection, tenant));
+    assertEquals(1, counter(rollout(connection), "newReads"));
+  }
+
+  private static void anAbortedTransactionCommitsNowhere(
+      TwoDatabases databases, Connection connection) throws SQLException {
+    run(connection, "BEGIN");
+    run(connection, "INSERT INTO item (name) VALUES ('c')");
+    assertThrows(SQLException.class, () -> run(connection, "SELECT 1 / 0"));
+    run(connection, "COMMIT");
+    connection.setAutoCommit(false);
+    run(connection, "INSERT INTO item (name) VALUES ('d')");
+    assertThrows(SQLException.class, () -> run(connection, "SELECT 1 / 0"));
+    connection.commit();
+    databases.assertBoth("a", "SELECT name FROM item");
+  }
+}
