@@ -42,12 +42,13 @@ public final class RolloutBenchmark implements Benchmark {
       String kind, String url, @Nullable Goal goal, Workbench bench) throws SQLException {
     int rows = bench.scale().rows();
     int rounds = bench.scale().isQuick() ? 5 : 200;
-    String wrapping = "jdbc:phenix-rollout:%s;old={%s};new={%s};readPercent=50";
+    String wrapping =
+        "jdbc:phenix-rollout:%s;old={%s};new={%s};readPercent=50".formatted(kind, url, url);
     double[] plain = new double[rounds];
     double[] wrapped = new double[rounds];
     double[] ratios = new double[rounds];
     try (Connection direct = DriverManager.getConnection(url);
-        Connection rollout = DriverManager.getConnection(wrapping.formatted(kind, url, url))) {
+        Connection rollout = DriverManager.getConnection(wrapping)) {
       ItemTable.create(direct);
       ItemTable.insert(direct, 0, rows);
       try (PreparedStatement directSelect = ItemTable.prepareSelect(direct);

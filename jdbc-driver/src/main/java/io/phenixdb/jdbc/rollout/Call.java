@@ -88,6 +88,7 @@ final class Call {
             && wanted.isInstance(proxy));
   }
 
+  @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
   Object onProxy(Object proxy) {
     return switch (name()) {
       case "equals" -> proxy == arguments[0];

@@ -42,6 +42,7 @@ final class Parameter {
   }
 
   /** Records a call of a setter whose second argument is the value. */
+  @SuppressWarnings("JavaUtilDate") // The dates and times of JDBC extend it.
   static Parameter of(Call setter) throws SQLException {
     Object value = setter.argument(1);
     if (value instanceof Integer || value instanceof Long || value == null) {

@@ -38,26 +38,24 @@ final class RolloutConnection implements InvocationHandler {
     if (call.concerns(self)) {
       return call.onProxy(self);
     }
-    switch (call.name()) {
+    return switch (call.name()) {
       case "close", "abort" -> {
         close(call);
-        return null;
+        yield null;
       }
       case "isClosed" -> {
         Connection primary = router.primary().current();
-        return isClosed() || (primary != null && primary.isClosed());
+        yield isClosed() || (primary != null && primary.isClosed());
       }
-      case "isValid" -> {
-        return !isClosed() && isValid(call);
-      }
+      case "isValid" -> !isClosed() && isValid(call);
       default -> {
         if (isClosed()) {
           throw SqlErrors.closed("connection");
         }
         router.refresh();
-        return whileOpen(call);
+        yield whileOpen(call);
       }
-    }
+    };
   }
 
   private @Nullable Object whileOpen(Call call) throws SQLException {

@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class Router {
   /** The state of a transaction, or of one statement in auto-commit mode. */
   private static final class Transaction {
     final Settings settings;
-    final Map<Savepoint, Savepoint> secondSavepoints = new IdentityHashMap<>(2);
+    final Map<Savepoint, Savepoint> secondSavepoints = new HashMap<>();
     boolean readsNew;
     boolean hasReadNew;
     boolean hasWritten;
