@@ -22,6 +22,7 @@
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
     <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-planner</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-storage</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-jdbc-classes</artifactId></dependency>

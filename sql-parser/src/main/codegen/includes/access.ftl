@@ -120,6 +120,8 @@ GrantTarget GrantedKind() :
 |
     LOOKAHEAD(2) <SEQUENCE> { return GrantTarget.SEQUENCE; }
 |
+    LOOKAHEAD(2) <FOREIGN> <SERVER> { return GrantTarget.SERVER; }
+|
     LOOKAHEAD(2) <PROPERTY> <GRAPH> { return GrantTarget.GRAPH; }
 |
     LOOKAHEAD(2) <ALL> <TABLES> <IN> <SCHEMA> { return GrantTarget.ALL_TABLES; }

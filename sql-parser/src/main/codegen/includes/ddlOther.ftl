@@ -520,6 +520,7 @@ SchemaObject DroppedObject() :
 |   <COLLATION> { return SchemaObject.COLLATION; }
 |   <PROPERTY> <GRAPH> { return SchemaObject.PROPERTY_GRAPH; }
 |   <MATERIALIZED> <VIEW> { return SchemaObject.MATERIALIZED_VIEW; }
+|   <FOREIGN> <TABLE> { return SchemaObject.FOREIGN_TABLE; }
 |   ( <FUNCTION> | <PROCEDURE> | <TRIGGER> )
     {
         throw ParseError.unsupported(getPos(), "DROP " + getToken(0).image.toUpperCase(Locale.ROOT)

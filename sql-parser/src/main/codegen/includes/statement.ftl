@@ -19,6 +19,9 @@ SqlNode SqlStmt() :
     |
         statement = ModificationStatement()
     |
+        LOOKAHEAD({ foreignStatementAhead() })
+        statement = ForeignStatement()
+    |
         statement = CreateStatement()
     |
         LOOKAHEAD(2)

@@ -18,6 +18,7 @@ import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
 import io.phenixdb.executor.embedding.EmbeddingBacklog;
+import io.phenixdb.executor.foreign.ForeignServers;
 import io.phenixdb.executor.forwarding.ForwardedSession;
 import io.phenixdb.executor.metrics.EngineMeters;
 import io.phenixdb.executor.metrics.StatementMetrics;
@@ -87,6 +88,7 @@ public final class EmbeddedDatabase implements Database {
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
   private final TierMirrors mirrors;
+  private final ForeignServers foreignServers;
   private final Scheduler aggregates;
   private final EmbeddingBacklog embeddings;
   private final SessionServices services;
@@ -139,7 +141,8 @@ public final class EmbeddedDatabase implements Database {
       StatementPlanner planner,
       @Nullable String ownName,
       @Nullable Shared ofMain) {
-    PlanRunner runner = new PlanCompiler();
+    this.foreignServers = new ForeignServers(engine::catalog);
+    PlanRunner runner = new PlanCompiler(foreignServers);
     this.engine = engine;
     this.name = ownName == null ? Database.super.name() : ownName;
     this.meters = new CompositeMeterRegistry();
@@ -153,7 +156,7 @@ public final class EmbeddedDatabase implements Database {
                 : SessionRegistry.ofNode(countFailure);
     registry.publish(name);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());
-    SampledStatistics statistics = new SampledStatistics(engine);
+    SampledStatistics statistics = new SampledStatistics(engine, foreignServers);
     this.temporaryFolder =
         new TemporaryFolder(
             options.storage().readOnly() ? null : engine.directory(), engine.encryption() != null);
@@ -365,6 +368,7 @@ public final class EmbeddedDatabase implements Database {
     aggregates.close();
     services.writerTurns().close();
     mirrors.close();
+    foreignServers.close();
     if (group != null) {
       workers.close();
     }

@@ -23,6 +23,7 @@ import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.planner.parameter.ParameterUses;
 import io.phenixdb.planner.physical.FileReads;
+import io.phenixdb.planner.physical.ForeignReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.physical.TableReads;
@@ -146,7 +147,10 @@ public final class CalcitePlanner implements StatementPlanner {
     }
     PlannedStatement planned = planAnew(sql, context, casts, new SampleValues(List.of()));
     PhysicalPlan plan = physicalPlan(planned);
-    if (cacheable && plan != null && !FileReads.in(plan)) {
+    if (cacheable
+        && plan != null
+        && !FileReads.in(plan)
+        && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
       cache.put(key, new Cached(planned, magnitudes(planned, context)));
     }
     return planned;

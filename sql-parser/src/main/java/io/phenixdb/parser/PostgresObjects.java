@@ -200,6 +200,8 @@ final class PostgresObjects {
       case "COLLATION" -> verb.equals("CREATE") || verb.equals("DROP");
       case "CONSTRAINT" -> verb.equals("COMMENT ON") && !isOfDomain();
       case "TRIGGER" -> verb.equals("COMMENT ON");
+      case "SERVER" -> !verb.equals("COMMENT ON");
+      case "FOREIGN TABLE" -> true;
       default -> false;
     };
   }

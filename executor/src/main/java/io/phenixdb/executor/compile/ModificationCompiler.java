@@ -2,6 +2,7 @@ package io.phenixdb.executor.compile;
 
 import io.phenixdb.executor.modify.ConflictRule;
 import io.phenixdb.executor.modify.DeleteModification;
+import io.phenixdb.executor.modify.ForeignModification;
 import io.phenixdb.executor.modify.InsertModification;
 import io.phenixdb.executor.modify.InsteadOfModification;
 import io.phenixdb.executor.modify.LockModification;
@@ -38,6 +39,8 @@ final class ModificationCompiler {
 
   CompiledModification compile(ModifyPlan plan) {
     return switch (plan) {
+      case ModifyPlan.OfTable one when one.table().isForeign() ->
+          new ForeignModification(one, compile(one), plans.foreignServers());
       case ModifyPlan.OfTable one -> compile(one);
       case ModifyPlan.WithModifications all -> compile(all);
     };

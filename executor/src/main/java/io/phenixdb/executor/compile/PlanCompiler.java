@@ -9,6 +9,8 @@ import io.phenixdb.executor.changes.ChangesOperator;
 import io.phenixdb.executor.copy.FileScanOperator;
 import io.phenixdb.executor.copy.RecordsOperator;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.foreign.ForeignScanOperator;
+import io.phenixdb.executor.foreign.ForeignServers;
 import io.phenixdb.executor.function.number.DecimalArithmetic;
 import io.phenixdb.executor.graph.ExpandOperator;
 import io.phenixdb.executor.graph.GraphAlgorithmOperator;
@@ -74,20 +76,31 @@ public final class PlanCompiler implements PlanRunner {
   private final @Nullable RepeatedParts repeated;
 
   private final RecentFilters recentFilters;
+  private final ForeignServers foreignServers;
 
   /** A compiler for any number of statements, of one database. Thread-safe. */
-  public PlanCompiler() {
-    this(null, new RecentFilters());
+  public PlanCompiler(ForeignServers foreignServers) {
+    this(null, new RecentFilters(), foreignServers);
   }
 
-  private PlanCompiler(@Nullable RepeatedParts repeated, RecentFilters recentFilters) {
+  private PlanCompiler(
+      @Nullable RepeatedParts repeated,
+      RecentFilters recentFilters,
+      ForeignServers foreignServers) {
     this.repeated = repeated;
+    this.foreignServers = foreignServers;
     this.recentFilters = recentFilters;
   }
 
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
-    return repeated == null ? new PlanCompiler(RepeatedParts.of(statement), recentFilters) : this;
+    return repeated == null
+        ? new PlanCompiler(RepeatedParts.of(statement), recentFilters, foreignServers)
+        : this;
+  }
+
+  ForeignServers foreignServers() {
+    return foreignServers;
   }
 
   @Override
@@ -170,6 +183,12 @@ public final class PlanCompiler implements PlanRunner {
               changes, changes.arguments().stream().map(expressions::compile).toList());
       case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan);
       case PhysicalPlan.FileScan scan -> new FileScanOperator(scan);
+      case PhysicalPlan.ForeignScan scan ->
+          new ForeignScanOperator(
+              scan,
+              expressions.compileAll(scan.parameters()),
+              expressions.compileAll(scan.limits()),
+              foreignServers);
       case PhysicalPlan.Records records ->
           records.format().equals(PhysicalPlan.Records.BINARY)
               ? operator(records.input())

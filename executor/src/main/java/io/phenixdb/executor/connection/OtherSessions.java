@@ -103,4 +103,9 @@ final class OtherSessions implements SessionControl {
   public Instant currentTime() {
     return services.clock().instant();
   }
+
+  @Override
+  public boolean mayRollBackBetween(int after, int upTo) {
+    return transactions.mayRollBackBetween(after, upTo);
+  }
 }

@@ -129,6 +129,7 @@ final class SessionRoutineHost implements RoutineHost {
   public Runnable savepoint() {
     Transaction transaction = transaction();
     int position = transaction.position();
+    transactions.markInStatement(position);
     int effects = transactions.effects();
     return () -> {
       transaction.rollbackTo(position);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ final class TransactionScope {
 
   /** The transaction of a single statement that is about to run again, with its locks. */
   private @Nullable Transaction kept;
+
+  /** The positions at which the running statement and its blocks that handle errors began. */
+  private final List<Integer> statementMarks = new ArrayList<>();
 
   /** Statements that the open transaction has run. */
   private int steps;
@@ -145,6 +149,7 @@ final class TransactionScope {
    */
   StatementUnit begin(boolean writes) {
     requireNotLost();
+    statementMarks.clear();
     Transaction transaction = open;
     if (transaction == null && autoCommit) {
       if (writes && readOnly) {
@@ -159,6 +164,7 @@ final class TransactionScope {
       throw readOnlyViolation();
     }
     startStatement(transaction);
+    markInStatement(transaction.position());
     return StatementUnit.within(transaction, this, writes);
   }
 
@@ -509,6 +515,20 @@ final class TransactionScope {
     List<TransactionBound> ending = List.copyOf(bound);
     bound.clear();
     ending.forEach(TransactionBound::transactionEnded);
+  }
+
+  /** Notes a position that the running statement may roll back to. */
+  void markInStatement(int position) {
+    if (statementMarks.isEmpty() || statementMarks.getLast() != position) {
+      statementMarks.add(position);
+    }
+  }
+
+  /** Whether a savepoint or the running statement has a position above one and up to another. */
+  boolean mayRollBackBetween(int after, int upTo) {
+    return Stream.concat(
+            statementMarks.reversed().stream(), savepoints.stream().map(Mark::position))
+        .anyMatch(position -> position > after && position <= upTo);
   }
 
   /** Marks a savepoint, opening a transaction if need be. */

@@ -243,7 +243,8 @@ public final class WriterTurns implements AutoCloseable {
 
   /** Whether a modification reads a few rows by their keys, or none. */
   static boolean brief(ModifyPlan plan) {
-    return plan.inputs().stream().allMatch(WriterTurns::readsByKey);
+    return !(plan instanceof ModifyPlan.OfTable one && one.table().isForeign())
+        && plan.inputs().stream().allMatch(WriterTurns::readsByKey);
   }
 
   private static boolean readsByKey(PhysicalPlan plan) {

@@ -110,6 +110,19 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       case PhysicalPlan.SystemScan scan -> of("SystemScan", scan.schema() + "." + scan.table());
       case PhysicalPlan.Records records -> of("Records", records.format());
       case PhysicalPlan.FileScan scan -> of("FileScan", scan.file().description());
+      case PhysicalPlan.ForeignScan scan ->
+          of(
+                  "ForeignScan",
+                  scan.query().tables().stream()
+                      .map(OperatorText::table)
+                      .collect(Collectors.joining(", ")))
+              .with("server", scan.query().login().server().name())
+              .with("remote SQL", scan.query().sql())
+              .with(
+                  "parameters",
+                  scan.parameters().isEmpty()
+                      ? null
+                      : ExpressionText.list(scan.parameters(), List.of()));
       case PhysicalPlan.Values values ->
           of("Values", values.rows().size() + (values.rows().size() == 1 ? " row" : " rows"));
       case PhysicalPlan.TableFunction function ->

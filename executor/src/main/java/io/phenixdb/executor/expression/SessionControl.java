@@ -48,6 +48,14 @@ public interface SessionControl {
     return null;
   }
 
+  /**
+   * Whether the session may still roll its transaction back to a position above {@code after} and
+   * up to {@code upTo}: that of a savepoint, of the statement, or of a block that handles errors.
+   */
+  default boolean mayRollBackBetween(int after, int upTo) {
+    return true;
+  }
+
   /** The time by the database's clock. */
   default Instant currentTime() {
     return Instant.now();

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, with or without ON CONFLICT. */
@@ -45,6 +46,11 @@ public final class InsertModification extends Modification {
 
   @Override
   public void runAll(ExecutionContext context, Batch parameters) {
+    runAll(context, parameters, rows -> context.transaction().insert(evaluators.table(), rows));
+  }
+
+  /** The same with another place for the rows. */
+  void runAll(ExecutionContext context, Batch parameters, Consumer<Batch> insert) {
     ParameterRows source = Objects.requireNonNull(parameterRows, "one execution at a time");
     Transaction transaction = context.transaction();
     int position = transaction.position();
@@ -53,7 +59,7 @@ public final class InsertModification extends Modification {
       Batch rows = source.rows(parameters, context);
       advanceSequences(rows, context);
       evaluators.check(rows, Rule.INSERT_POLICY, context);
-      transaction.insert(evaluators.table(), rows);
+      insert.accept(rows);
       transaction.completeStatement(position);
       done = true;
     } finally {

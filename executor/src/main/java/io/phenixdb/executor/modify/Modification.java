@@ -19,6 +19,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,11 @@ public abstract sealed class Modification implements CompiledModification
 
   @Override
   public final ModifyResult run(ExecutionContext context) {
+    return runWith(context, triggers -> new DirectWriter(context.transaction(), triggers));
+  }
+
+  /** Runs as a statement of its own whose changes go to a writer. */
+  final ModifyResult runWith(ExecutionContext context, Function<Triggers, RowWriter> writer) {
     Transaction transaction = context.transaction();
     int position = transaction.position();
     OperatorProfile profile = context.profile(plan);
@@ -91,7 +97,7 @@ public abstract sealed class Modification implements CompiledModification
       Triggers triggers = scope.triggers();
       boolean triggered = begin(triggers);
       RowEvaluators.Output output = evaluators.output(context);
-      Run run = start(context, output, new DirectWriter(transaction, triggers));
+      Run run = start(context, output, writer.apply(triggers));
       feed(run, context, streams && !triggered);
       scope.complete(transaction, position);
       done = true;

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.statistics;
 
+import io.phenixdb.planner.foreign.ForeignSources;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.batch.Batch;
@@ -34,6 +35,7 @@ public final class SampledStatistics implements TableStatistics {
   private static final double GROWTH = 2;
 
   private final StorageEngine engine;
+  private final ForeignSources foreignSources;
   private final Map<ColumnKey, Sampled> columns = new ConcurrentHashMap<>();
   private final AtomicLong version = new AtomicLong();
   private final AtomicLong newestCatalog = new AtomicLong();
@@ -45,13 +47,19 @@ public final class SampledStatistics implements TableStatistics {
       @Nullable ColumnStatistics statistics, double rows, @Nullable TableDefinition table) {}
 
   /** Statistics of an engine's tables; the engine stays the caller's. */
-  public SampledStatistics(StorageEngine engine) {
+  public SampledStatistics(StorageEngine engine, ForeignSources foreignSources) {
+    this.foreignSources = foreignSources;
     this.engine = engine;
   }
 
   @Override
   public double rows(long tableId) {
     return engine.rowCount(tableId);
+  }
+
+  @Override
+  public ForeignSources foreignSources() {
+    return foreignSources;
   }
 
   @Override

@@ -44,7 +44,7 @@ final class InformationSchemaRows {
           reading.database(),
           reading.schema(table.name().schema()),
           table.name().name(),
-          kind(table, "BASE TABLE"),
+          table.isForeign() ? "FOREIGN" : kind(table, "BASE TABLE"),
           table.query() == null ? "YES" : "NO",
           table.comment());
     }
@@ -72,6 +72,8 @@ final class InformationSchemaRows {
   static String kind(TableDefinition table, String ordinary) {
     if (table.query() != null) {
       return "MATERIALIZED VIEW";
+    } else if (table.isForeign()) {
+      return "FOREIGN TABLE";
     }
     return table.name().schema().startsWith(PlanningContext.TEMPORARY_SCHEMA_PREFIX)
         ? "LOCAL TEMPORARY"

@@ -69,6 +69,14 @@ final class RoleRows {
   private static QualifiedName name(SecuredObject object, Catalog catalog) {
     return switch (object.kind()) {
       case SCHEMA -> new QualifiedName(object.schema(), "");
+      case SERVER ->
+          new QualifiedName(
+              "",
+              catalog.servers().stream()
+                  .filter(server -> server.id() == object.id())
+                  .findAny()
+                  .orElseThrow()
+                  .name());
       case TABLE -> Objects.requireNonNull(catalog.table(object.id())).name();
       case SEQUENCE -> Objects.requireNonNull(catalog.sequence(object.id())).name();
       case VIEW ->

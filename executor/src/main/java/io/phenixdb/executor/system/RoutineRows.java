@@ -100,7 +100,7 @@ final class RoutineRows {
               .map(ViewDefinition::name)
               .findAny()
               .orElse(null);
-      case SCHEMA, SEQUENCE, GRAPH, FUNCTION -> null;
+      case SCHEMA, SEQUENCE, GRAPH, FUNCTION, SERVER -> null;
     };
   }
 

@@ -77,6 +77,11 @@ public final class SystemTableProvider implements SystemTables {
     standard("triggers", RoutineRows::triggers);
     standard("table_privileges", RoutineRows::tablePrivileges);
     standard("role_table_grants", RoutineRows::tablePrivileges);
+    standard("foreign_servers", ForeignObjectRows::servers);
+    standard("foreign_server_options", ForeignObjectRows::serverOptions);
+    standard("user_mappings", ForeignObjectRows::mappings);
+    standard("foreign_tables", ForeignObjectRows::tables);
+    standard("foreign_table_options", ForeignObjectRows::tableOptions);
     standard("enabled_roles", RoutineRows::enabledRoles);
     standard("applicable_roles", RoutineRows::applicableRoles);
     standard("domains", InformationSchemaRows::domains);

@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.planner.foreign.ForeignSources;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
@@ -31,7 +32,7 @@ class SampledStatisticsTest {
   void open() {
     database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
     session = database.connect("tester");
-    statistics = new SampledStatistics(database.engine());
+    statistics = new SampledStatistics(database.engine(), ForeignSources.NONE);
     run("CREATE TABLE t (id INT PRIMARY KEY, few INT, half INT, name VARCHAR, v VECTOR(2))");
     run(
         "INSERT INTO t SELECT n, MOD(n, 10), CASE WHEN MOD(n, 2) = 0 THEN n END,"

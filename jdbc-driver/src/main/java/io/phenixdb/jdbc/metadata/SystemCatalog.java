@@ -93,7 +93,13 @@ public final class SystemCatalog {
   public MetadataTable tableTypes() {
     List<@Nullable Object[]> rows = new ArrayList<>();
     for (String type :
-        List.of("LOCAL TEMPORARY", "MATERIALIZED VIEW", "SYSTEM TABLE", "TABLE", "VIEW")) {
+        List.of(
+            "FOREIGN TABLE",
+            "LOCAL TEMPORARY",
+            "MATERIALIZED VIEW",
+            "SYSTEM TABLE",
+            "TABLE",
+            "VIEW")) {
       rows.add(new @Nullable Object[] {type});
     }
     return new MetadataTable(MetadataTable.columns("TABLE_TYPE"), rows);

@@ -6,6 +6,7 @@ import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -119,6 +120,15 @@ public final class AccessCheck {
     } else if (function.traits().definer()) {
       requireUsage(function.name().schema());
     }
+  }
+
+  /** Refuses who may not define foreign tables on a server. */
+  public void requireServer(ForeignServer server) {
+    require(
+        Privilege.USAGE,
+        SecuredObject.of(Kind.SERVER, server.id()),
+        Catalog.DEFAULT_SCHEMA,
+        server.name());
   }
 
   /** Refuses who may not draw from a sequence. */

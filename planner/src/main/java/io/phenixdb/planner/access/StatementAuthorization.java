@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.foreign.ForeignOption;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.access.AccessControl;
@@ -268,6 +269,12 @@ public final class StatementAuthorization {
         if (before != null) {
           owner(before);
           references(alter.table(), before);
+          // Another name reaches another table of the source.
+          if (before.isForeign()
+              && !(ForeignOption.sourceName(before)
+                  .equals(ForeignOption.sourceName(alter.table())))) {
+            check.requireServer(catalog.serverOf(before));
+          }
           if (!before.name().schema().equals(alter.table().name().schema())) {
             check.requireCreate(alter.table().name().schema());
           }
@@ -353,6 +360,8 @@ public final class StatementAuthorization {
       case CatalogChange.CreateTier ignored -> check.requireExternalAccess("create a tier");
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");
+      case CatalogChange.PutServer ignored -> check.requireExternalAccess("change a server");
+      case CatalogChange.DropServer ignored -> check.requireSuperuser("drop a server");
     }
   }
 

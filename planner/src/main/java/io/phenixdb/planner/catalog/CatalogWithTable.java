@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -206,5 +207,10 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   @Override
   public boolean hasVectorExpressions() {
     return base.hasVectorExpressions();
+  }
+
+  @Override
+  public List<ForeignServer> servers() {
+    return base.servers();
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.convert;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.adapter.jdbc.ForeignRelation;
 import io.phenixdb.planner.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Origin;
@@ -210,7 +211,9 @@ final class CatalogRelations implements Relations {
         Scans.of(
             cluster,
             List.of(name.schema(), name.name()),
-            new BaseTable(table, context().statistics()),
+            table.isForeign()
+                ? new ForeignRelation(table, context())
+                : new BaseTable(table, context().statistics()),
             hints);
     return from(name, guard.visible(table, scan));
   }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.convert;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.adapter.jdbc.Pushdown;
 import io.phenixdb.planner.adapter.rpi.KeptVectors;
 import io.phenixdb.planner.bind.expression.TypeResolver;
 import io.phenixdb.planner.bind.query.QueryBinder;
@@ -326,8 +327,16 @@ public final class StatementScope implements QueryPlanning {
     SubqueryParameters subqueries = new SubqueryParameters();
     RelNode optimized =
         new QueryOptimizer(context, graphs.rules(context))
-            .optimize(withKeptVectors(subqueries.extract(rel), subqueries));
+            .optimize(
+                withKeptVectors(subqueries.extract(rel), subqueries),
+                plan -> pushedDown(plan, subqueries));
     return lowering(subqueries).lower(optimized);
+  }
+
+  private RelNode pushedDown(RelNode rel, SubqueryParameters subqueries) {
+    return context.catalog().servers().isEmpty()
+        ? rel
+        : new Pushdown(lowering(subqueries)).apply(rel);
   }
 
   private RelNode withKeptVectors(RelNode rel, SubqueryParameters subqueries) {

@@ -32,6 +32,11 @@ import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.TruncateTable;
 import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.dml.CopyStatement;
+import io.phenixdb.parser.foreign.AlterServer;
+import io.phenixdb.parser.foreign.CreateForeignTable;
+import io.phenixdb.parser.foreign.CreateServer;
+import io.phenixdb.parser.foreign.ImportForeignSchema;
+import io.phenixdb.parser.foreign.UserMappingStatement;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
 import io.phenixdb.parser.routine.CallProcedure;
@@ -91,6 +96,8 @@ import io.phenixdb.planner.ddl.access.RolePlanner;
 import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.ddl.alter.IndexRenewal;
 import io.phenixdb.planner.ddl.alter.TierPolicyPlanner;
+import io.phenixdb.planner.ddl.foreign.ForeignTablePlanner;
+import io.phenixdb.planner.ddl.foreign.ServerPlanner;
 import io.phenixdb.planner.ddl.graph.AlterGraphPlanner;
 import io.phenixdb.planner.ddl.graph.GraphPlanner;
 import io.phenixdb.planner.ddl.routine.AggregatePlanner;
@@ -193,6 +200,13 @@ public final class CommandPlanner {
       case CreateCollation create -> new CollationPlanner(scope).create(create);
       case DropStatement drop when drop.object() == SchemaObject.COLLATION ->
           new CollationPlanner(scope).drop(drop);
+      case CreateServer create -> new ServerPlanner(scope).create(create);
+      case AlterServer alter -> new ServerPlanner(scope).alter(alter);
+      case DropStatement drop when drop.object() == SchemaObject.SERVER ->
+          new ServerPlanner(scope).drop(drop);
+      case UserMappingStatement mapping -> new ServerPlanner(scope).mapping(mapping);
+      case CreateForeignTable create -> new ForeignTablePlanner(scope).create(create);
+      case ImportForeignSchema foreign -> new ForeignTablePlanner(scope).importSchema(foreign);
       case DropStatement drop -> new DropPlanner(scope).plan(drop);
       case RoleStatement role -> new RolePlanner(scope).plan(role);
       case DropRole drop -> new RolePlanner(scope).drop(drop);
@@ -296,6 +310,12 @@ public final class CommandPlanner {
         partitions.add(partition);
       } else {
         TableDefinition table = scope.names().filledByUsers((SqlIdentifier) node);
+        if (table.isForeign()) {
+          throw StatementErrors.unsupported(
+              node,
+              "TRUNCATE is not supported for the foreign table " + table.name(),
+              "write DELETE");
+        }
         (node instanceof OnlyName ? List.of(table) : new Inheritance(scope.catalog()).family(table))
             .forEach(each -> tables.put(each.id(), each));
       }

@@ -77,6 +77,7 @@ final class ChangePlanner {
       if (!isDefault) {
         target.requireWritable(ordinal, name);
       } else if (!column.isGenerated()) {
+        ForeignChanges.requireLocalDefault(target, ordinal, scope, "in an UPDATE");
         defaults.put(ordinal, target.defaultValue(ordinal, scope));
       }
       values.put(ordinal, value);

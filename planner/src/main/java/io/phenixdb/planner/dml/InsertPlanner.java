@@ -41,6 +41,12 @@ final class InsertPlanner {
   private final TargetTable target;
   private final List<Integer> columns;
 
+  /** The ordinals of the columns that a row has a value other than DEFAULT for. */
+  private final Set<Integer> given = new HashSet<>();
+
+  /** The ordinals of the columns that a row has DEFAULT for. */
+  private final Set<Integer> defaulted = new HashSet<>();
+
   InsertPlanner(InsertStatement statement, StatementScope scope) {
     this(
         statement,
@@ -93,7 +99,8 @@ final class InsertPlanner {
             checks,
             returning.expressions(),
             returning.planColumns(),
-            input.notes());
+            input.notes(),
+            ForeignChanges.insert(target, given, defaulted, scope));
     return returning.modification(plan, target, scope);
   }
 
@@ -150,9 +157,11 @@ final class InsertPlanner {
         ColumnDefinition column = target.definition().columns().get(columns.get(i));
         if (i >= items.size() || items.get(i).getKind() == SqlKind.DEFAULT) {
           rowSlots.add(scalars.add(target.defaultValue(columns.get(i), scope)));
+          defaulted.add(columns.get(i));
         } else {
           target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
           rowSlots.add(scalars.add(items.get(i), column.type()));
+          given.add(columns.get(i));
         }
       }
       slots.add(rowSlots);
@@ -229,6 +238,7 @@ final class InsertPlanner {
   }
 
   private PhysicalPlan query(SqlNode source) {
+    given.addAll(columns);
     PhysicalPlan plan =
         scope
             .query(

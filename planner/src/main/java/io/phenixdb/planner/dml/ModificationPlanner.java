@@ -24,6 +24,15 @@ public final class ModificationPlanner {
    * of them; null for any other statement.
    */
   public static PlannedStatement.@Nullable Modification plan(SqlNode node, StatementScope scope) {
+    PlannedStatement.Modification planned = planByKind(node, scope);
+    if (planned != null) {
+      ForeignChanges.requireSupported(planned.plan(), node);
+    }
+    return planned;
+  }
+
+  private static PlannedStatement.@Nullable Modification planByKind(
+      SqlNode node, StatementScope scope) {
     return switch (node) {
       case InsertStatement insert -> new InsertPlanner(insert, scope).plan();
       case UpdateStatement update when update.portion() != null ->

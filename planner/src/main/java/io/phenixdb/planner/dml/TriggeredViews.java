@@ -75,7 +75,10 @@ final class TriggeredViews {
         new TableDefinition(
             view.id(), view.name(), stored, null, List.of(), List.of(), List.of(), null, null);
     return new TargetTable(
-        definition, alias, new ViewRows(definition, ordinals, rows, shown, shown, List.of()), view);
+        definition,
+        alias,
+        new ViewRows(definition, ordinals, rows, shown, shown, List.of(), scope.context().user()),
+        view);
   }
 
   /** The columns of the view, all nullable, found without the privilege to read it. */

@@ -95,7 +95,8 @@ final class ViewReader {
         scope.readingAs(view, rows.rows(), true, view.barrier()),
         scope.readingAs(view, rows.shown(), true, false),
         scope.readingAs(view, rows.checked(), false, false),
-        rows.checks());
+        rows.checks(),
+        rows.user());
   }
 
   /** A table or view that a view reads. */
@@ -130,7 +131,7 @@ final class ViewReader {
         columns.put(column.name(), i);
       }
     }
-    return new ViewRows(table, columns, name, name, name, List.of());
+    return new ViewRows(table, columns, name, name, name, List.of(), user.user());
   }
 
   private void requireNoPolicies(TableDefinition table, PlanningContext user) {
@@ -193,7 +194,8 @@ final class ViewReader {
         query(rows, lower.rows(), alias, condition),
         query(items, lower.shown(), alias, null),
         query(tests, lower.checked(), alias, null),
-        checks);
+        checks,
+        lower.user());
   }
 
   /** The select list without stars; notes what each column is. */

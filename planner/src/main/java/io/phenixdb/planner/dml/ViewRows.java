@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlNode;
  * @param shown for FROM: what the view's columns are of any row of the table
  * @param checked for FROM: the same with the conditions that new rows must satisfy
  * @param checks names of these conditions in {@code checked}
+ * @param user in whose name the table is changed
  */
 record ViewRows(
     TableDefinition table,
@@ -23,7 +24,8 @@ record ViewRows(
     SqlNode rows,
     SqlNode shown,
     SqlNode checked,
-    List<String> checks) {
+    List<String> checks,
+    String user) {
   /** The ordinal of a column that is none of the table's. */
   static final int EXPRESSION = -1;
 

@@ -41,6 +41,12 @@ final class AccessText {
         .forEach(table -> add(SecuredObject.Kind.TABLE, table.id(), table.name()));
     catalog.views().values().forEach(view -> add(SecuredObject.Kind.VIEW, view.id(), view.name()));
     catalog
+        .servers()
+        .forEach(server ->
+            names.put(
+                SecuredObject.of(SecuredObject.Kind.SERVER, server.id()),
+                Identifiers.text(server.name())));
+    catalog
         .sequences()
         .values()
         .forEach(each -> add(SecuredObject.Kind.SEQUENCE, each.id(), each.name()));

@@ -134,6 +134,7 @@ public final class DumpScript {
     catalog.tiers().stream()
         .sorted(Comparator.comparing(TierDefinition::name))
         .forEach(tier -> add(DdlText.of(tier)));
+    catalog.servers().forEach(server -> add(new ServerText(server).creation()));
     permanent(catalog.collations()).forEach(collation -> add(DdlText.of(collation)));
     Set<Long> identities =
         tables.stream()
@@ -331,6 +332,7 @@ public final class DumpScript {
   private void access() {
     AccessText access = new AccessText(catalog);
     access.roles().forEach(this::add);
+    catalog.servers().forEach(server -> steps.addAll(new ServerText(server).mappings()));
     tables.forEach(
         table -> access.rowSecurity(table).forEach(statement -> add(table.name(), statement)));
     access.owners().forEach(this::add);

@@ -18,7 +18,9 @@ final class RowSteps {
 
   /** All versions of a table with history, the final buckets of an aggregate, or else its rows. */
   static List<DumpStep> of(TableDefinition table, DumpState state) {
-    if (table.versioning() != null) {
+    if (table.isForeign()) {
+      return List.of();
+    } else if (table.versioning() != null) {
       return versions(table);
     }
     String name = ObjectText.name(table.name());

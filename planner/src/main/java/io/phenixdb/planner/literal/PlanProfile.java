@@ -44,6 +44,9 @@ record PlanProfile(List<ResultColumn> columns, int tableReads, int scans, int lo
         case PhysicalPlan.VectorSearch search when search.index() == null -> scans++;
         case PhysicalPlan.NestedLoopJoin join -> loops++;
         case PhysicalPlan.Apply apply -> loops++;
+        case PhysicalPlan.ForeignScan scan -> {
+          return null;
+        }
         default -> {}
       }
     }

@@ -14,6 +14,7 @@ import io.phenixdb.planner.adapter.text.TextMatchRule;
 import io.phenixdb.planner.adapter.text.TextTopKRule;
 import io.phenixdb.planner.joinorder.JoinReordering;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptUtil;
@@ -39,6 +40,7 @@ import org.apache.calcite.tools.RelBuilderFactory;
  *   <li>filters go down, projections merge, unused columns go away
  *   <li>searches of vectors and texts, and graph expansions, are recognised
  *   <li>inner joins get the order that is estimated to be cheapest
+ *   <li>foreign servers get the parts that they compute
  *   <li>aggregates go below joins where that is estimated to be cheaper
  *   <li>tables get their access paths
  * </ol>
@@ -83,12 +85,17 @@ public final class QueryOptimizer {
     this.graphRules = List.copyOf(graphRules);
   }
 
-  /** The rewritten plan; its leaves are access paths. */
-  public RelNode optimize(RelNode query) {
+  /**
+   * The rewritten plan; its leaves are access paths.
+   *
+   * @param pushdown hands the parts that foreign servers compute over to them
+   */
+  public RelNode optimize(RelNode query, UnaryOperator<RelNode> pushdown) {
     RelNode plan = KeptOrder.of(query);
     RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
     if (!context.rewrites()) {
-      return SegmentScans.gather(Rules.apply(decorrelated(plan, builder), graphRules));
+      return SegmentScans.gather(
+          pushdown.apply(Rules.apply(decorrelated(plan, builder), graphRules)));
     }
     RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
@@ -106,7 +113,7 @@ public final class QueryOptimizer {
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel = new GraphTrimmer(builder).trimGraphs(rel);
     rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
-    return SegmentScans.gather(rel.accept(new EagerAggregation()));
+    return SegmentScans.gather(pushdown.apply(rel).accept(new EagerAggregation()));
   }
 
   /** Subqueries as joins: what every query needs. */

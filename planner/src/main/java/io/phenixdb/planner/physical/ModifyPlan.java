@@ -1,6 +1,7 @@
 package io.phenixdb.planner.physical;
 
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.foreign.ForeignLogin;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.LockStrength;
@@ -119,6 +120,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param onConflict or null
    * @param identityColumns ordinals of identity columns whose explicit values advance their
    *     sequence
+   * @param foreign null for a local table
    */
   record Insert(
       TableDefinition table,
@@ -129,8 +131,40 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       List<Check> checks,
       List<Expression> returning,
       List<PlanColumn> columns,
-      PlanNotes notes)
-      implements OfTable {}
+      PlanNotes notes,
+      @Nullable ForeignInsert foreign)
+      implements OfTable {
+    /** An INSERT into a local table. */
+    public Insert(
+        TableDefinition table,
+        long partitionId,
+        PhysicalPlan input,
+        @Nullable OnConflict onConflict,
+        List<Integer> identityColumns,
+        List<Check> checks,
+        List<Expression> returning,
+        List<PlanColumn> columns,
+        PlanNotes notes) {
+      this(
+          table,
+          partitionId,
+          input,
+          onConflict,
+          identityColumns,
+          checks,
+          returning,
+          columns,
+          notes,
+          null);
+    }
+  }
+
+  /**
+   * How rows get into a foreign table.
+   *
+   * @param omitted ordinals of the columns that get no value here, so that the source fills them
+   */
+  record ForeignInsert(ForeignLogin login, Set<Integer> omitted) {}
 
   /**
    * ON CONFLICT.

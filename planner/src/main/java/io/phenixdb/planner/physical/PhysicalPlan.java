@@ -5,6 +5,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.file.FileOptions;
 import io.phenixdb.planner.file.FileTable;
+import io.phenixdb.planner.foreign.ForeignQuery;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -434,6 +435,21 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param fields positions of the file's columns that are read
    */
   record FileScan(FileTable file, List<Integer> fields, List<PlanColumn> columns, PlanNotes notes)
+      implements Leaf {}
+
+  /**
+   * The rows of a query that a foreign server runs.
+   *
+   * @param parameters the values of the query's parameters, in order
+   * @param limits if not empty, the query has one more parameter, its limit: the sum of these
+   *     values
+   */
+  record ForeignScan(
+      ForeignQuery query,
+      List<Expression> parameters,
+      List<Expression> limits,
+      List<PlanColumn> columns,
+      PlanNotes notes)
       implements Leaf {}
 
   /**

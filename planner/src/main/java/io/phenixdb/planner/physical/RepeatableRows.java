@@ -18,6 +18,7 @@ public final class RepeatableRows {
           default -> List.of();
         };
     return !(plan instanceof PhysicalPlan.TextSearch)
+        && !(plan instanceof PhysicalPlan.ForeignScan)
         && read.stream().allMatch(column -> column >= 0)
         && SubqueryPlans.expressions(plan)
             .allMatch(expression -> expression == null || Immutability.isImmutable(expression))

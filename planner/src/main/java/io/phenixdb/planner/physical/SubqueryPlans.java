@@ -73,6 +73,8 @@ public final class SubqueryPlans {
       case PhysicalPlan.PatternMatch match -> Stream.empty();
       case PhysicalPlan.SystemScan scan -> Stream.empty();
       case PhysicalPlan.FileScan scan -> Stream.empty();
+      case PhysicalPlan.ForeignScan scan ->
+          Stream.concat(scan.parameters().stream(), scan.limits().stream());
       case PhysicalPlan.Records records -> Stream.empty();
       case PhysicalPlan.Aggregate aggregate -> Stream.empty();
       case PhysicalPlan.Window window -> Stream.empty();

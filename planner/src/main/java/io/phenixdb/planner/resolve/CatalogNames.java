@@ -140,6 +140,16 @@ public final class CatalogNames {
     return table;
   }
 
+  /** The foreign table of a name; 42809 for another table. */
+  public TableDefinition foreignTable(SqlIdentifier name) {
+    TableDefinition table = table(name);
+    if (!table.isForeign()) {
+      throw StatementErrors.at(
+          name, SqlState.WRONG_OBJECT_TYPE, "\"" + text(name) + "\" is not a foreign table");
+    }
+    return table;
+  }
+
   /** The error that no table has a name (42P01). */
   public static RuntimeException undefinedTable(SqlIdentifier name) {
     return StatementErrors.at(

@@ -1,11 +1,17 @@
 package io.phenixdb.planner.statistics;
 
+import io.phenixdb.planner.foreign.ForeignSources;
 import org.jspecify.annotations.Nullable;
 
 /** Statistics that costing asks for. Thread-safe; answers in bounded time. */
 public interface TableStatistics {
   /** Approximate number of rows of a table. */
   double rows(long tableId);
+
+  /** Who describes the sources of foreign tables. Its answers take as long as the sources do. */
+  default ForeignSources foreignSources() {
+    return ForeignSources.NONE;
+  }
 
   /** Grows when statistics were gathered on demand, so that plans made before are made anew. */
   default long version() {

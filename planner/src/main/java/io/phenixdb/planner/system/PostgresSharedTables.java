@@ -49,6 +49,8 @@ final class PostgresSharedTables {
       pg_foreign_data_wrapper 2328 r: oid oid, fdwname name, fdwowner oid, fdwhandler oid,
         fdwvalidator oid, fdwacl _aclitem, fdwoptions _text
       pg_user_mapping 1418 r: oid oid, umuser oid, umserver oid, umoptions _text
+      pg_user_mappings 12338 v: umid oid, srvid oid, srvname name, umuser oid, usename name,
+        umoptions _text
       pg_event_trigger 3466 r: oid oid, evtname name, evtevent name, evtowner oid,
         evtfoid oid, evtenabled char, evttags _text
       pg_default_acl 826 r: oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char,

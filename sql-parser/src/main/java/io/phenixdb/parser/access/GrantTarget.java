@@ -17,7 +17,9 @@ public enum GrantTarget {
   /** Functions and procedures. */
   FUNCTION,
   /** All functions and procedures of schemas. */
-  ALL_FUNCTIONS;
+  ALL_FUNCTIONS,
+  /** Foreign servers. */
+  SERVER;
 
   /** The words that announce it. */
   String words() {
@@ -29,6 +31,7 @@ public enum GrantTarget {
       case ALL_TABLES -> "ALL TABLES IN SCHEMA";
       case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
       case FUNCTION -> "FUNCTION";
+      case SERVER -> "FOREIGN SERVER";
       case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }

@@ -22,6 +22,10 @@ public enum SchemaObject {
   DOMAIN,
   /** A storage tier. */
   TIER,
+  /** A foreign server. */
+  SERVER,
+  /** A table whose rows are in another database. */
+  FOREIGN_TABLE,
   /** A collation. */
   COLLATION,
   /** A constraint of a table. */

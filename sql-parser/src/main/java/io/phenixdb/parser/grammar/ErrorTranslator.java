@@ -1,6 +1,7 @@
 package io.phenixdb.parser.grammar;
 
 import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
 import java.util.Set;
@@ -36,7 +37,7 @@ final class ErrorTranslator {
     Token blamed = noStatement ? last.next : found;
     return ParseError.unexpected(
         place(blamed),
-        isEnd(blamed) ? "" : blamed.image,
+        isEnd(blamed) ? "" : SecretMasking.of(blamed.image),
         noStatement ? ExpectedTokens.ofStatements() : ExpectedTokens.describe(kinds),
         hint(blamed, previous(last, blamed), kinds, noStatement));
   }

@@ -293,6 +293,21 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return getToken(1).kind != QUOTED_IDENTIFIER && getToken(1).image.equalsIgnoreCase(word);
   }
 
+  /**
+   * Returns whether a statement about a foreign server, user mapping or foreign table comes next.
+   */
+  boolean foreignStatementAhead() {
+    if (kind(1) != CREATE && kind(1) != ALTER && kind(1) != DROP) {
+      return kind(1) == IMPORT;
+    }
+    // A role may be called mapping.
+    return kind(2) == SERVER
+        || kind(2) == FOREIGN
+        || (kind(2) == USER
+            && getToken(3).image.equalsIgnoreCase("MAPPING")
+            && (kind(4) == FOR || kind(4) == IF));
+  }
+
   /** Returns whether a word comes next that is no name itself, since another name follows it. */
   boolean wordBeforeName(String word) {
     int next = kind(2);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * secrets. It works on tokens, so it also masks a text that cannot be parsed. O(length).
  *
  * <ul>
- *   <li>In a statement about a user or role, every string is a secret, and so is everything behind
- *       PASSWORD but the names of options.
+ *   <li>In a statement about a user, a role or a foreign server, every string is a secret, and so
+ *       is everything behind PASSWORD but the names of options.
  *   <li>In SET, everything behind a name such as {@code app.api_key} is a secret.
  *   <li>Elsewhere, the strings directly behind such a name are.
  *   <li>A string or comment that holds such a name with a value is one as a whole.
@@ -28,7 +28,7 @@ public final class SecretMasking {
           "(?i)(?:" + NAMES + ")\\w{0,20}+\\s*+(?:[=:'\"$\\\\]|/\\*|--|(?:e|n|u&|to\\s*+)')");
   private static final Pattern URL_PASSWORD =
       Pattern.compile("(://[^/@:\\s]{0,200}+:)[^@\\s]{1,200}+@");
-  private static final Set<String> ROLE_WORDS = Set.of("user", "role", "group");
+  private static final Set<String> ROLE_WORDS = Set.of("user", "role", "group", "server");
   private static final Set<String> ROLE_OPTIONS =
       Set.of("login", "nologin", "superuser", "nosuperuser", "createrole", "nocreaterole");
 

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * An object that has an owner and privileges.
  *
- * @param id of a table, view, sequence, graph or function; 0 for a schema
+ * @param id of a table, view, sequence, graph, function or server; 0 for a schema
  * @param schema name of a schema; empty for everything else
  */
 public record SecuredObject(Kind kind, long id, String schema) {
@@ -24,7 +24,9 @@ public record SecuredObject(Kind kind, long id, String schema) {
     /** A property graph. */
     GRAPH,
     /** A function or a procedure. */
-    FUNCTION;
+    FUNCTION,
+    /** A foreign server. */
+    SERVER;
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -34,7 +36,7 @@ public record SecuredObject(Kind kind, long id, String schema) {
         case VIEW ->
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
-        case SEQUENCE -> EnumSet.of(Privilege.USAGE);
+        case SEQUENCE, SERVER -> EnumSet.of(Privilege.USAGE);
         case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
       };
     }
@@ -48,6 +50,7 @@ public record SecuredObject(Kind kind, long id, String schema) {
         case SEQUENCE -> "sequence";
         case GRAPH -> "property graph";
         case FUNCTION -> "function";
+        case SERVER -> "foreign server";
       };
     }
   }

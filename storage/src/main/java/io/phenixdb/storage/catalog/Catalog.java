@@ -173,6 +173,20 @@ public interface Catalog {
   /** The comments that definitions do not hold themselves. */
   List<Comment> comments();
 
+  /** The foreign servers, in the order of their names. */
+  List<ForeignServer> servers();
+
+  /** The foreign server of a name, or null. */
+  default @Nullable ForeignServer server(String name) {
+    return servers().stream().filter(server -> server.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** The server of a foreign table. */
+  default ForeignServer serverOf(TableDefinition table) {
+    long id = Objects.requireNonNull(table.foreign()).serverId();
+    return servers().stream().filter(server -> server.id() == id).findAny().orElseThrow();
+  }
+
   /** The collations that users have defined. */
   SortedMap<QualifiedName, Collation> collations();
 

@@ -110,4 +110,10 @@ public sealed interface CatalogChange {
 
   /** Refused with 2BP01 while a policy moves rows there. */
   record DropTier(String name) implements CatalogChange {}
+
+  /** Makes a foreign server with its user mappings, or replaces the one with its id. */
+  record PutServer(ForeignServer server) implements CatalogChange {}
+
+  /** Refused with 2BP01 while the server has foreign tables. */
+  record DropServer(long serverId) implements CatalogChange {}
 }

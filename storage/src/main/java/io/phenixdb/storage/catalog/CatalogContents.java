@@ -33,7 +33,8 @@ public record CatalogContents(
     List<TierPolicy> tierPolicies,
     List<TierDefinition> tiers,
     List<Comment> comments,
-    List<Collation> collations) {
+    List<Collation> collations,
+    List<ForeignServer> servers) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -55,5 +56,6 @@ public record CatalogContents(
     tiers = List.copyOf(tiers);
     comments = List.copyOf(comments);
     collations = List.copyOf(collations);
+    servers = List.copyOf(servers);
   }
 }

@@ -35,6 +35,7 @@ final class CatalogEditor {
   final List<TierDefinition> tiers = new ArrayList<>();
 
   final List<Comment> comments = new ArrayList<>();
+  final List<ForeignServer> servers = new ArrayList<>();
   final SortedMap<QualifiedName, Collation> collations = new TreeMap<>();
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
@@ -56,6 +57,7 @@ final class CatalogEditor {
     tierPolicies.addAll(base.tierPolicies);
     tiers.addAll(base.tiers);
     comments.addAll(base.comments);
+    servers.addAll(base.servers);
     collations.putAll(base.collations);
     access = base.access;
     rowPolicies = base.rowPolicies;
@@ -64,6 +66,7 @@ final class CatalogEditor {
   void apply(CatalogChange change) {
     make(change);
     Inheritance.requireSupported(this);
+    ForeignObjects.requireConsistent(this);
   }
 
   private void make(CatalogChange change) {
@@ -219,6 +222,8 @@ final class CatalogEditor {
         }
       }
       case CatalogChange.DropCollation drop -> dropCollation(drop.name());
+      case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
+      case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
     }
   }
 
@@ -464,38 +469,9 @@ final class CatalogEditor {
       }
     }
     for (PropertyGraphDefinition graph : graphs.values()) {
-      addGraphOrdinals(graph, tableId, ordinals);
+      ColumnPositions.addGraphOrdinals(graph, tableId, ordinals);
     }
     return ordinals;
-  }
-
-  private static void addGraphOrdinals(
-      PropertyGraphDefinition graph, long tableId, Set<Integer> ordinals) {
-    for (PropertyGraphDefinition.VertexTable vertex : graph.vertexTables()) {
-      if (vertex.tableId() == tableId) {
-        ordinals.addAll(vertex.keyColumns());
-        addPropertyOrdinals(vertex.labels(), ordinals);
-      }
-    }
-    for (PropertyGraphDefinition.EdgeTable edge : graph.edgeTables()) {
-      if (edge.tableId() == tableId) {
-        ordinals.addAll(edge.keyColumns());
-        ordinals.addAll(edge.sourceColumns());
-        ordinals.addAll(edge.destinationColumns());
-        addPropertyOrdinals(edge.labels(), ordinals);
-      }
-    }
-  }
-
-  private static void addPropertyOrdinals(
-      List<PropertyGraphDefinition.Label> labels, Set<Integer> ordinals) {
-    for (PropertyGraphDefinition.Label label : labels) {
-      for (PropertyGraphDefinition.Property property : label.properties()) {
-        if (property.column() >= 0) {
-          ordinals.add(property.column());
-        }
-      }
-    }
   }
 
   private void dropTable(long id) {

@@ -44,6 +44,7 @@ public final class CatalogVersion implements Catalog {
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
   final List<Comment> comments;
+  final List<ForeignServer> servers;
   final SortedMap<QualifiedName, Collation> collations;
   final AccessControl access;
   final RowPolicies rowPolicies;
@@ -88,6 +89,7 @@ public final class CatalogVersion implements Catalog {
     this.triggers = Collections.unmodifiableSortedMap(from.triggers);
     this.tierPolicies = List.copyOf(from.tierPolicies);
     this.tiers = List.copyOf(from.tiers);
+    this.servers = List.copyOf(from.servers);
     this.access = from.access;
     this.rowPolicies = from.rowPolicies;
     SortedMap<Long, TableDefinition> byId = new TreeMap<>();
@@ -172,6 +174,7 @@ public final class CatalogVersion implements Catalog {
     contents.triggers().forEach(trigger -> editor.triggers.put(trigger.id(), trigger));
     editor.tierPolicies.addAll(contents.tierPolicies());
     editor.tiers.addAll(contents.tiers());
+    editor.servers.addAll(contents.servers());
     editor.comments.addAll(contents.comments());
     contents.collations().forEach(collation -> editor.collations.put(collation.name(), collation));
     editor.access = new AccessControl(contents.roles(), contents.grants(), contents.owners());
@@ -212,7 +215,8 @@ public final class CatalogVersion implements Catalog {
         tierPolicies,
         tiers,
         comments,
-        List.copyOf(collations.values()));
+        List.copyOf(collations.values()),
+        servers);
   }
 
   /**
@@ -469,5 +473,10 @@ public final class CatalogVersion implements Catalog {
   @Override
   public boolean hasVectorExpressions() {
     return hasVectorExpressions;
+  }
+
+  @Override
+  public List<ForeignServer> servers() {
+    return servers;
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Where the columns of a table stand after it was altered: definitions of other objects that hold
@@ -90,5 +91,34 @@ public record ColumnPositions(TableDefinition before, TableDefinition after) {
     return property.column() < 0
         ? property
         : new Property(property.name(), moved(property.column()), property.expressionSql());
+  }
+
+  /** Adds the ordinals of the columns of a table that a graph uses. */
+  static void addGraphOrdinals(PropertyGraphDefinition graph, long tableId, Set<Integer> ordinals) {
+    for (PropertyGraphDefinition.VertexTable vertex : graph.vertexTables()) {
+      if (vertex.tableId() == tableId) {
+        ordinals.addAll(vertex.keyColumns());
+        addPropertyOrdinals(vertex.labels(), ordinals);
+      }
+    }
+    for (PropertyGraphDefinition.EdgeTable edge : graph.edgeTables()) {
+      if (edge.tableId() == tableId) {
+        ordinals.addAll(edge.keyColumns());
+        ordinals.addAll(edge.sourceColumns());
+        ordinals.addAll(edge.destinationColumns());
+        addPropertyOrdinals(edge.labels(), ordinals);
+      }
+    }
+  }
+
+  private static void addPropertyOrdinals(
+      List<PropertyGraphDefinition.Label> labels, Set<Integer> ordinals) {
+    for (PropertyGraphDefinition.Label label : labels) {
+      for (PropertyGraphDefinition.Property property : label.properties()) {
+        if (property.column() >= 0) {
+          ordinals.add(property.column());
+        }
+      }
+    }
   }
 }

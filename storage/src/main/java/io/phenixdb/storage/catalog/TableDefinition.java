@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param continuous for a materialized view that follows its sources, how; else null
  * @param partitioning for a table with partitions, which they are; else null
  * @param lineage for a table that inherits others or is of a type, which they are; else null
+ * @param foreign for a foreign table, where its rows are; else null
  */
 public record TableDefinition(
     long id,
@@ -36,8 +37,10 @@ public record TableDefinition(
     @Nullable ValidTime validTime,
     @Nullable ContinuousAggregate continuous,
     @Nullable Partitioning partitioning,
-    @Nullable Lineage lineage) {
+    @Nullable Lineage lineage,
+    @Nullable ForeignTable foreign) {
   public TableDefinition {
+    foreign = foreign == null ? null : foreign.retaining(columns);
     lineage = Lineage.NONE.equals(lineage) ? null : lineage;
     columns = List.copyOf(columns);
     uniqueKeys = List.copyOf(uniqueKeys);
@@ -72,6 +75,7 @@ public record TableDefinition(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -93,7 +97,8 @@ public record TableDefinition(
         validTime,
         continuous,
         partitioning,
-        lineage);
+        lineage,
+        foreign);
   }
 
   /** The materialized view with another text of its query. */
@@ -114,7 +119,8 @@ public record TableDefinition(
         validTime,
         continuous,
         partitioning,
-        lineage);
+        lineage,
+        foreign);
   }
 
   /** The table with other foreign keys in the place of its own. */
@@ -135,7 +141,8 @@ public record TableDefinition(
         validTime,
         continuous,
         partitioning,
-        lineage);
+        lineage,
+        foreign);
   }
 
   /** The ordinal of a column, or -1. Linear in the number of columns. */
@@ -225,5 +232,10 @@ public record TableDefinition(
       }
     }
     return false;
+  }
+
+  /** Whether its rows are in another database. */
+  public boolean isForeign() {
+    return foreign != null;
   }
 }

@@ -293,9 +293,12 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
 
   private static String text(CatalogChange change) {
     CatalogChange shown =
-        change instanceof CatalogChange.PutRole put
-            ? new CatalogChange.PutRole(put.role().withoutPassword())
-            : change;
+        switch (change) {
+          case CatalogChange.PutRole put -> new CatalogChange.PutRole(put.role().withoutPassword());
+          case CatalogChange.PutServer put ->
+              new CatalogChange.PutServer(put.server().withoutSecrets());
+          default -> change;
+        };
     Map<String, Object> json = new LinkedHashMap<>();
     json.put(shown.getClass().getSimpleName(), RecordJson.toJson((Record) shown));
     return JsonText.write(json).replaceAll("\\s*\\n\\s*", " ").strip();

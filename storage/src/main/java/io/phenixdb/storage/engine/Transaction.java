@@ -15,6 +15,7 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
 import java.util.BitSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,6 +248,12 @@ public interface Transaction extends AutoCloseable {
    * statement.
    */
   int position();
+
+  /** The participant of this transaction, which the first call makes. Thread-safe. */
+  Participant participant(Supplier<Participant> first);
+
+  /** Notes that the participant writes, so that the {@link #position} advances. */
+  void participantWrites();
 
   /** Forgets every write and catalog change made after the position. */
   void rollbackTo(int position);

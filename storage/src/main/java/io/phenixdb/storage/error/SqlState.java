@@ -130,6 +130,10 @@ public enum SqlState {
   IDLE_SESSION_TIMEOUT("57P05"),
   IO_ERROR("58030"),
   UNDEFINED_FILE("58P01"),
+  /** A foreign server has failed, or has committed without the local transaction. */
+  FOREIGN_SERVER_ERROR("HV000"),
+  /** A foreign server cannot be reached, or refuses the login. */
+  FOREIGN_CONNECTION_FAILURE("HV00N"),
   RAISE_EXCEPTION("P0001"),
   /** INTO STRICT has found no row. */
   NO_DATA_FOUND("P0002"),

@@ -41,7 +41,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 12;
+  private static final long FORMAT_VERSION = 13;
+
+  /** The version of a catalog without foreign servers, which came with version 13. */
+  private static final long TWELFTH_VERSION = 12;
 
   /** What a catalog is written as that has no extended type, which came with version 12. */
   private static final long ELEVENTH_VERSION = 11;
@@ -112,6 +115,9 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
+    if (!catalog.servers().isEmpty()) {
+      return FORMAT_VERSION;
+    }
     if (hasExtendedType(catalog)
         || hasInterpretedRoutine(catalog)
         || hasConstraintMode(catalog)
@@ -122,7 +128,7 @@ public final class ManifestFile {
             .anyMatch(table -> table.partitioning() != null && !table.partitioning().isPlain())
         || hasIndexOverArray(catalog)
         || hasAnnotation(catalog)) {
-      return FORMAT_VERSION;
+      return TWELFTH_VERSION;
     }
     if (hasAction(catalog, ReferentialAction.SET_DEFAULT)) {
       return ELEVENTH_VERSION;

@@ -34,7 +34,11 @@ final class ObjectIds {
                 catalog.types().stream().mapToLong(type -> type.id()),
                 catalog.functions().stream().mapToLong(function -> function.id()),
                 catalog.triggers().stream().mapToLong(trigger -> trigger.id()),
-                catalog.tiers().stream().mapToLong(tier -> tier.id()))
+                catalog.tiers().stream().mapToLong(tier -> tier.id()),
+                catalog.servers().stream().mapToLong(server -> server.id()),
+                catalog.servers().stream()
+                    .flatMap(server -> server.mappings().stream())
+                    .mapToLong(mapping -> mapping.id()))
             .flatMapToLong(each -> each);
     return ids.reduce(0, Math::max) + 1;
   }

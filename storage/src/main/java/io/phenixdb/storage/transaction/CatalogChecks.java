@@ -94,6 +94,8 @@ final class CatalogChecks {
       case CatalogChange.PutComment ignored -> {}
       case CatalogChange.CreateCollation ignored -> {}
       case CatalogChange.DropCollation ignored -> {}
+      case CatalogChange.PutServer ignored -> {}
+      case CatalogChange.DropServer ignored -> {}
     }
   }
 

@@ -17,6 +17,7 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.Transaction;
@@ -40,7 +41,9 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +73,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private ConstraintModes constraintModes = ConstraintModes.DECLARED;
   private boolean modesChanged;
   private RowRules rowRules = RowRules.NONE;
+  private volatile @Nullable Participant participant;
   private boolean ended;
 
   EngineTransaction(
@@ -245,6 +249,7 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void startAgain() {
+    endParticipant();
     rollbackTo(0);
     reads.clear();
     locks.unwritten().clear();
@@ -518,6 +523,32 @@ final class EngineTransaction implements Transaction, RowSource {
     writes.rollbackTo(position);
     readers.clear();
     privateIndexes.close();
+    if (participant instanceof Participant other) {
+      other.rollbackTo(position);
+    }
+  }
+
+  @Override
+  public synchronized Participant participant(Supplier<Participant> first) {
+    checkActive();
+    Participant known = participant;
+    if (known == null) {
+      known = first.get();
+      participant = known;
+    }
+    return known;
+  }
+
+  @Override
+  public void participantWrites() {
+    writes.writtenElsewhere();
+  }
+
+  private void endParticipant() {
+    if (participant instanceof Participant other) {
+      participant = null;
+      other.end();
+    }
   }
 
   @Override
@@ -533,6 +564,40 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public long commit(CommitWait wait) {
     checkActive();
+    return participant instanceof Participant other ? commitAfter(other, wait) : commitOwn(wait);
+  }
+
+  /**
+   * A failure behind the participant's commit becomes HV000, so that nobody runs the work again.
+   */
+  private long commitAfter(Participant other, CommitWait wait) {
+    List<String> committed = List.of();
+    try {
+      checkDeferred();
+      committed = other.commit();
+      return commitOwn(wait);
+    } catch (DatabaseException failure) {
+      rollback();
+      throw committed.isEmpty()
+          ? failure
+          : new DatabaseException(
+              SqlState.FOREIGN_SERVER_ERROR,
+              "the changes on foreign server "
+                  + String.join(", ", committed)
+                  + " are committed, but the local commit failed: "
+                  + failure.getMessage(),
+              failure);
+    }
+  }
+
+  private void checkDeferred() {
+    if (foreignKeys) {
+      new ForeignKeys(this).completeTransaction();
+    }
+    Exclusions.completeTransaction(this);
+  }
+
+  private long commitOwn(CommitWait wait) {
     if (writes.isEmpty()) {
       long snapshot = snapshotTimestamp();
       state.namedCommits().add(id, snapshot);
@@ -543,10 +608,7 @@ final class EngineTransaction implements Transaction, RowSource {
       return snapshot;
     }
     try {
-      if (foreignKeys) {
-        new ForeignKeys(this).completeTransaction();
-      }
-      Exclusions.completeTransaction(this);
+      checkDeferred();
       return system.sequencer().commit(this, wait);
     } finally {
       end();
@@ -569,6 +631,7 @@ final class EngineTransaction implements Transaction, RowSource {
     privateIndexes.close();
     state.snapshots().unpin(pin);
     system.ids().end(id);
+    endParticipant();
   }
 
   @Override

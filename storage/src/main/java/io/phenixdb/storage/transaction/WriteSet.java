@@ -58,6 +58,9 @@ final class WriteSet {
     /** The catalog was changed. */
     record CatalogChanged(CatalogVersion before, CatalogChange change) implements Operation {}
 
+    /** The participant has written; it undoes that itself. */
+    record WrittenElsewhere() implements Operation {}
+
     /** A sequence goes on elsewhere; {@code before} is its private state until then, or null. */
     record SequenceRestarted(long sequenceId, @Nullable SequenceState before)
         implements Operation {}
@@ -121,6 +124,10 @@ final class WriteSet {
     operations.add(new Operation.CatalogChanged(catalog, change));
     catalog = after;
     catalogChanges++;
+  }
+
+  void writtenElsewhere() {
+    operations.add(new Operation.WrittenElsewhere());
   }
 
   Map<Long, SequenceState> sequences() {
@@ -218,6 +225,7 @@ final class WriteSet {
     }
     while (operations.size() > position) {
       switch (operations.removeLast()) {
+        case Operation.WrittenElsewhere ignored -> {}
         case Operation.Inserted inserted -> {
           for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
             inserted.table().endOwn(ordinal);

@@ -167,6 +167,7 @@ class ManifestFormatTest {
         validTime,
         continuous,
         partitioning,
+        null,
         null);
   }
 

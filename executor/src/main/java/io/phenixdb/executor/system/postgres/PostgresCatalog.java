@@ -38,9 +38,6 @@ public final class PostgresCatalog {
           "pg_db_role_setting",
           "pg_default_acl",
           "pg_event_trigger",
-          "pg_foreign_data_wrapper",
-          "pg_foreign_server",
-          "pg_foreign_table",
           "pg_init_privs",
           "pg_largeobject",
           "pg_largeobject_metadata",
@@ -63,8 +60,7 @@ public final class PostgresCatalog {
           "pg_ts_config_map",
           "pg_ts_dict",
           "pg_ts_parser",
-          "pg_ts_template",
-          "pg_user_mapping");
+          "pg_ts_template");
 
   /** The OID of the extension that the vector types belong to. */
   static final long PGVECTOR_OID = 16_000;
@@ -184,6 +180,10 @@ public final class PostgresCatalog {
       case "pg_statio_user_tables", "pg_statio_all_tables" -> rows::tableInput;
       case "pg_stat_user_indexes" -> rows::indexStatistics;
       case "pg_timezone_names" -> rows::timeZones;
+      case "pg_user_mapping", "pg_user_mappings" ->
+          mappings ->
+              new ForeignRows(objects)
+                  .mappings(mappings, context.user(), table.equals("pg_user_mappings"));
       default -> null;
     };
   }
@@ -231,6 +231,9 @@ public final class PostgresCatalog {
       case "pg_indexes" -> listed::indexes;
       case "pg_sequences" -> listed::sequences;
       case "pg_policies" -> listed::policies;
+      case "pg_foreign_data_wrapper" -> new ForeignRows(objects)::wrappers;
+      case "pg_foreign_server" -> new ForeignRows(objects)::servers;
+      case "pg_foreign_table" -> new ForeignRows(objects)::tables;
       case "pg_tablespace" -> PostgresCatalog::tablespaces;
       case "pg_extension" -> PostgresCatalog::extensions;
       case "pg_available_extensions" -> PostgresCatalog::availableExtensions;

@@ -33,6 +33,7 @@ record Relation(
   static final char SEQUENCE = 'S';
   static final char GRAPH = 'g';
   static final char COMPOSITE = 'c';
+  static final char FOREIGN_TABLE = 'f';
 
   Relation {
     columns = List.copyOf(columns);
@@ -55,6 +56,6 @@ record Relation(
 
   /** Whether it has rows of columns, so that there is a type of them. */
   boolean hasRows() {
-    return kind == TABLE || kind == VIEW || kind == MATERIALIZED_VIEW;
+    return kind == TABLE || kind == VIEW || kind == MATERIALIZED_VIEW || kind == FOREIGN_TABLE;
   }
 }

@@ -83,7 +83,9 @@ final class RelationReader {
         new Relation(
             ObjectIds.of(table.id()),
             table.name(),
-            table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
+            table.isForeign()
+                ? Relation.FOREIGN_TABLE
+                : table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
             SecuredObject.of(Kind.TABLE, table.id()),
             Attribute.of(table.columns(), catalog),
             table,

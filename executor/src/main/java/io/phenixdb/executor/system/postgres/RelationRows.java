@@ -6,6 +6,7 @@ import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -61,7 +62,7 @@ final class RelationRows {
       long id = table == null ? 0 : table.id();
       RowSecurity security = objects.catalog().rowPolicies().security(id);
       TableIndex index = objects.index(relation.oid());
-      boolean stored = table != null || relation.kind() == Relation.TABLE;
+      boolean stored = (table != null && !table.isForeign()) || relation.kind() == Relation.TABLE;
       rows.add(
           "oid",
           relation.oid(),
@@ -194,6 +195,8 @@ final class RelationRows {
             table == null
                 ? 0
                 : new Inheritance(objects.catalog()).givingColumn(table, column.name()).size(),
+            "attfdwoptions",
+            foreignOptions(table, column),
             "attcollation",
             column.collation() != null
                 ? BuiltInCollations.oid(column.collation())
@@ -297,5 +300,13 @@ final class RelationRows {
           "tgqual",
           trigger.condition());
     }
+  }
+
+  private static @Nullable List<String> foreignOptions(
+      @Nullable TableDefinition table, Attribute column) {
+    return table != null && table.foreign() instanceof ForeignTable foreign
+        ? ForeignRows.listed(
+            foreign.optionsOf(table.columns().get(table.columnOrdinal(column.name()))))
+        : null;
   }
 }

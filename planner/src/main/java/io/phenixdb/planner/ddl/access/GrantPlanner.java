@@ -9,6 +9,7 @@ import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.routine.RoutineNames;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.ForeignOptions;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.access.AccessControl;
@@ -180,6 +181,10 @@ public final class GrantPlanner {
         PropertyGraphDefinition graph = scope.names().graph(name);
         yield Map.of(SecuredObject.of(Kind.GRAPH, graph.id()), CatalogNames.text(name));
       }
+      case SERVER ->
+          Map.of(
+              SecuredObject.of(Kind.SERVER, ForeignOptions.server(scope, name).id()),
+              CatalogNames.text(name));
       case ALL_TABLES -> allTables(schema(name));
       case ALL_SEQUENCES ->
           allOf(

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.ddl.alter.AddColumn;
@@ -24,6 +25,7 @@ import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
 import io.phenixdb.parser.ddl.alter.SetTiering;
 import io.phenixdb.parser.ddl.alter.SetViewOptions;
+import io.phenixdb.parser.foreign.SetForeignOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Identifiers;
@@ -92,6 +94,10 @@ public final class AlterTablePlanner {
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
     TableDefinition table = scope.names().findTable(statement.table());
+    if (statement.object() == SchemaObject.FOREIGN_TABLE
+        && (table != null || !statement.ifExists())) {
+      var unused = scope.names().foreignTable(statement.table());
+    }
     ViewDefinition view =
         table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
     if (view != null) {
@@ -334,6 +340,9 @@ public final class AlterTablePlanner {
       case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
+      case SetForeignOptions set -> ForeignAlterations.setOptions(alteration, set);
+      case SetColumnType set when alteration.table.isForeign() ->
+          ForeignAlterations.setType(scope, alteration, set);
       case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
       case SetLineage set -> new LineagePlanner(scope, alteration.draft).alter(set);
       case SetTiering set -> setTiering(alteration.draft, set);

@@ -189,7 +189,8 @@ public final class Alteration {
     }
     changes.addAll(after);
     changes.addAll(comments());
-    if (assignments == null) {
+    // The rows of a foreign table are neither filled nor verified.
+    if (assignments == null || table.isForeign()) {
       changes.addAll(last);
       return new Command.ChangeCatalog(
           tag, changes, notices.isEmpty() ? null : String.join("; ", notices), restarts);

@@ -51,7 +51,8 @@ public final class DropPlanner {
         case SEQUENCE -> sequence(drops, statement, name);
         case SCHEMA -> schema(drops, statement, name);
         case PROPERTY_GRAPH -> graph(drops, statement, name);
-        case TYPE, DOMAIN, COLLATION, CONSTRAINT, TRIGGER, POLICY ->
+        case FOREIGN_TABLE -> foreignTable(drops, statement, name);
+        case SERVER, TYPE, DOMAIN, COLLATION, CONSTRAINT, TRIGGER, POLICY ->
             throw new IllegalStateException("another planner drops " + statement.object());
         case TIER -> tier(statement, name);
         case COLUMN ->
@@ -78,7 +79,14 @@ public final class DropPlanner {
   }
 
   private void table(DropSet drops, DropStatement statement, SqlIdentifier name) {
-    if (scope.names().findTable(name) != null) {
+    if (scope.names().findTable(name) instanceof TableDefinition table) {
+      if (table.isForeign()) {
+        throw StatementErrors.at(
+            name,
+            SqlState.WRONG_OBJECT_TYPE,
+            "\"" + CatalogNames.text(name) + "\" is not a table",
+            "write DROP FOREIGN TABLE");
+      }
       drops.add(scope.names().filledByUsers(name));
     } else if (PartitionedRelation.partition(name, scope)
         instanceof PartitionedRelation partition) {
@@ -86,6 +94,14 @@ public final class DropPlanner {
       drops.addIndexes(partition);
     } else {
       absent(statement, name, SqlState.UNDEFINED_TABLE);
+    }
+  }
+
+  private void foreignTable(DropSet drops, DropStatement statement, SqlIdentifier name) {
+    if (scope.names().findTable(name) == null) {
+      absent(statement, name, SqlState.UNDEFINED_TABLE);
+    } else {
+      drops.add(scope.names().foreignTable(name));
     }
   }
 

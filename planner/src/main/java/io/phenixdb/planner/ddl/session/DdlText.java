@@ -2,6 +2,7 @@ package io.phenixdb.planner.ddl.session;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.graph.GraphText;
+import io.phenixdb.planner.ddl.scope.ForeignOptions;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.system.BuiltInCollations;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexConstraint;
@@ -76,6 +78,15 @@ public final class DdlText {
       if (!column.isHidden()) {
         elements.add(column(table, column));
       }
+    }
+    if (table.foreign() instanceof ForeignTable foreign) {
+      table.checks().forEach(check -> elements.add(check(check.withNotValid(false))));
+      return "CREATE FOREIGN TABLE %s (\n  %s\n) SERVER %s%s"
+          .formatted(
+              ObjectText.name(table.name()),
+              String.join(",\n  ", elements),
+              Identifiers.text(catalog.serverOf(table).name()),
+              ForeignOptions.text(foreign.options()));
     }
     SystemVersioning versioning = table.versioning();
     if (versioning != null) {
@@ -153,6 +164,9 @@ public final class DdlText {
   private String column(TableDefinition table, ColumnDefinition column) {
     StringBuilder text = new StringBuilder(Identifiers.text(column.name()));
     text.append(' ').append(type(column.type(), column.domainId()));
+    if (table.foreign() instanceof ForeignTable foreign) {
+      text.append(ForeignOptions.text(foreign.optionsOf(column)));
+    }
 
     if (column.collation() != null) {
       text.append(" COLLATE ").append(name(column.collation()));

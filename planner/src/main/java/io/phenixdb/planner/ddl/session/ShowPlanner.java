@@ -200,7 +200,7 @@ public final class ShowPlanner {
     DdlText text = new DdlText(catalog);
     String ddl =
         switch (statement.object()) {
-          case TABLE ->
+          case TABLE, FOREIGN_TABLE ->
               Partitions.tableOf(name, scope) == null
                   ? table(text, scope.names().table(name))
                   : text.of(Objects.requireNonNull(scope.names().find(name, catalog::view)));
@@ -225,7 +225,7 @@ public final class ShowPlanner {
             }
             yield text.of(view);
           }
-          case SCHEMA, TIER, COLLATION, CONSTRAINT, TRIGGER, POLICY, COLUMN ->
+          case SCHEMA, TIER, COLLATION, CONSTRAINT, SERVER, TRIGGER, POLICY, COLUMN ->
               throw StatementErrors.unsupported(
                   statement,
                   "SHOW CREATE " + statement.object().words() + " is not supported",

@@ -55,7 +55,7 @@ public final class CommentPlanner {
                       && catalog.partitioned(view.id()) != null
                   ? put(Comment.Kind.VIEW, view.id(), "")
                   : ofTable();
-          case MATERIALIZED_VIEW -> ofTable();
+          case MATERIALIZED_VIEW, FOREIGN_TABLE -> ofTable();
           case COLUMN -> ofColumn();
           case VIEW ->
               put(Comment.Kind.VIEW, find(catalog::view, SqlState.UNDEFINED_TABLE).id(), "");
@@ -75,7 +75,7 @@ public final class CommentPlanner {
           case SCHEMA -> ofSchema();
           case TRIGGER -> ofTrigger(requireNonNull(statement.table()));
           case CONSTRAINT, POLICY -> ofPart(scope.names().table(requireNonNull(statement.table())));
-          case PROPERTY_GRAPH, TIER, COLLATION -> null;
+          case PROPERTY_GRAPH, SERVER, TIER, COLLATION -> null;
         };
     return change == null
         ? DdlScope.skipped(statement.title(), "comments are not kept for this kind of object")

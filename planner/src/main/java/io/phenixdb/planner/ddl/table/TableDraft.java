@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -73,6 +74,9 @@ public final class TableDraft {
   /** What the table inherits, or the type that it is of. */
   public Lineage lineage = Lineage.NONE;
 
+  /** Where the rows of a foreign table are, or null. */
+  public @Nullable ForeignTable foreign;
+
   @Nullable String comment;
   @Nullable OnCommit onCommit;
 
@@ -104,6 +108,7 @@ public final class TableDraft {
     this.continuous = table.continuous();
     this.partitioning = table.partitioning();
     this.lineage = Lineage.of(table);
+    this.foreign = table.foreign();
   }
 
   /** The definition as it stands. */
@@ -124,7 +129,8 @@ public final class TableDraft {
         validTime,
         continuous,
         partitioning,
-        lineage);
+        lineage,
+        foreign);
   }
 
   /** Appends columns that hold a query's results; an untyped NULL becomes text. */

@@ -46,6 +46,11 @@ public final class AlterTable extends Statement {
     this.actions = actions;
   }
 
+  /** Returns the kind of relation that the statement names. */
+  public SchemaObject object() {
+    return object;
+  }
+
   /** Returns the table. */
   public SqlIdentifier table() {
     return table;

@@ -1,0 +1,75 @@
+package io.phenixdb.executor.system;
+
+import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.planner.access.AccessCheck;
+import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.ForeignServer;
+import io.phenixdb.storage.catalog.ForeignTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+
+/** Rows of information_schema about foreign servers and tables. None of them has a password. */
+final class ForeignObjectRows {
+  private ForeignObjectRows() {}
+
+  static void servers(Reading reading, RowSink sink) {
+    for (ForeignServer server : reading.catalog().servers()) {
+      sink.add(
+          reading.database(),
+          server.name(),
+          reading.database(),
+          ForeignServer.WRAPPER,
+          null,
+          null,
+          AccessCheck.FOUNDER);
+    }
+  }
+
+  static void serverOptions(Reading reading, RowSink sink) {
+    for (ForeignServer server : reading.catalog().servers()) {
+      server
+          .withoutSecrets()
+          .options()
+          .forEach((name, value) -> sink.add(reading.database(), server.name(), name, value));
+    }
+  }
+
+  static void mappings(Reading reading, RowSink sink) {
+    for (ForeignServer server : reading.catalog().servers()) {
+      for (ForeignServer.UserMapping mapping : server.mappings()) {
+        sink.add(
+            mapping.role().equals(AccessControl.PUBLIC) ? "PUBLIC" : mapping.role(),
+            reading.database(),
+            server.name());
+      }
+    }
+  }
+
+  static void tables(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.catalog().tables().values()) {
+      if (table.isForeign()) {
+        sink.add(
+            reading.database(),
+            reading.schema(table.name().schema()),
+            table.name().name(),
+            reading.database(),
+            reading.catalog().serverOf(table).name());
+      }
+    }
+  }
+
+  static void tableOptions(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.catalog().tables().values()) {
+      if (table.foreign() instanceof ForeignTable foreign) {
+        foreign
+            .options()
+            .forEach((name, value) ->
+                sink.add(
+                    reading.database(),
+                    reading.schema(table.name().schema()),
+                    table.name().name(),
+                    name,
+                    value));
+      }
+    }
+  }
+}

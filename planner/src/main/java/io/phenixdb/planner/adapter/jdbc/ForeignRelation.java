@@ -1,0 +1,83 @@
+package io.phenixdb.planner.adapter.jdbc;
+
+import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.catalog.BaseTable;
+import io.phenixdb.planner.foreign.ForeignLogin;
+import io.phenixdb.planner.foreign.SourceTable;
+import io.phenixdb.storage.catalog.ForeignServer;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.schema.Statistic;
+import org.apache.calcite.schema.impl.AbstractTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A foreign table as one user reads it. It has the row type of a base table. The source is asked
+ * only when a plan needs it, so that definitions work while it is away. Confined to one planning.
+ */
+public final class ForeignRelation extends AbstractTable {
+  private final TableDefinition table;
+  private final PlanningContext context;
+  private @Nullable SourceTable source;
+
+  /** The table for the user of a context. */
+  public ForeignRelation(TableDefinition table, PlanningContext context) {
+    this.table = table;
+    this.context = context;
+  }
+
+  /**
+   * How the user of a context reaches a server: 42501 without external access, 42704 without a
+   * mapping.
+   */
+  public static ForeignLogin login(ForeignServer server, PlanningContext context) {
+    if (!context.externalAccess()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: with enable_external_access = off this session may not use foreign servers");
+    }
+    return ForeignLogin.of(server, context.user(), context.catalog().access());
+  }
+
+  TableDefinition table() {
+    return table;
+  }
+
+  ForeignLogin login() {
+    return login(context.catalog().serverOf(table), context);
+  }
+
+  SourceTable source() {
+    if (source == null) {
+      source = context.statistics().foreignSources().describe(login(), table);
+    }
+    return source;
+  }
+
+  @Override
+  public RelDataType getRowType(RelDataTypeFactory factory) {
+    RelDataTypeFactory.Builder row = factory.builder();
+    for (RelDataTypeField field : new BaseTable(table, _ -> 0).getRowType(factory).getFieldList()) {
+      boolean absent =
+          field.getIndex() > table.columns().size(); // The tier and the times of a row.
+      row.add(
+          field.getName(),
+          absent ? factory.createTypeWithNullability(field.getType(), true) : field.getType());
+    }
+    return row.build();
+  }
+
+  @Override
+  public Statistic getStatistic() {
+    return new Statistic() {
+      @Override
+      public Double getRowCount() {
+        return Math.max(1, source().rows());
+      }
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package io.phenixdb.parser.foreign;
+
+import io.phenixdb.parser.ddl.ColumnDefinition;
+import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code CREATE FOREIGN TABLE name (column type [OPTIONS (...)], ...) SERVER server [OPTIONS
+ * (...)]}.
+ */
+public final class CreateForeignTable extends Statement {
+  private final CreateTable table;
+  private final Map<String, List<OptionChange>> columnOptions;
+  private final SqlIdentifier server;
+  private final List<OptionChange> options;
+
+  /** Creates the node. */
+  public CreateForeignTable(
+      SqlParserPos position,
+      CreateTable table,
+      Map<String, List<OptionChange>> columnOptions,
+      SqlIdentifier server,
+      List<OptionChange> options) {
+    super(position);
+    this.table = table;
+    this.columnOptions = columnOptions;
+    this.server = server;
+    this.options = List.copyOf(options);
+  }
+
+  /** Returns the name, the columns and the constraints. */
+  public CreateTable table() {
+    return table;
+  }
+
+  /** Returns the options of columns, by their names. */
+  public Map<String, List<OptionChange>> columnOptions() {
+    return columnOptions;
+  }
+
+  /** Returns the name of the server. */
+  public SqlIdentifier server() {
+    return server;
+  }
+
+  /** Returns the entries of OPTIONS. */
+  public List<OptionChange> options() {
+    return options;
+  }
+
+  @Override
+  public String title() {
+    return "CREATE FOREIGN TABLE";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(table, server);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new CreateForeignTable(
+        position, children.get(0, CreateTable.class), columnOptions, children.name(1), options);
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(columnOptions, options);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.wordsIf(table.ifNotExists(), writer, "IF NOT EXISTS");
+    Texts.write(writer, table.name());
+    SqlWriter.Frame frame = writer.startList("(", ")");
+    for (SqlNode element : table.clauses().elements()) {
+      writer.sep(",");
+      Texts.write(writer, element);
+      if (element instanceof ColumnDefinition column) {
+        OptionChange.write(
+            writer, columnOptions.getOrDefault(column.name().getSimple(), List.of()));
+      }
+    }
+    writer.endList(frame);
+    Texts.clause(writer, "SERVER", server);
+    OptionChange.write(writer, options);
+  }
+}
