@@ -19,6 +19,9 @@ final class WarmingLongKernels implements LongKernels {
           () -> KernelExercise.compiled(KernelChoice.longs()),
           work -> Thread.ofPlatform().daemon().name("phenix kernels").start(work));
 
+  /** Short batches gain too little to justify the seconds that the compiler needs. */
+  private static final int MIN_COUNTED_ROWS = 512;
+
   private final AtomicLong rowsLeft;
   private final Supplier<LongKernels> warm;
   private final Executor background;
@@ -40,6 +43,9 @@ final class WarmingLongKernels implements LongKernels {
     LongKernels kernels = ready;
     if (kernels != null) {
       return kernels;
+    }
+    if (rows < MIN_COUNTED_ROWS) {
+      return ScalarLongKernels.INSTANCE;
     }
     long before = rowsLeft.getAndAdd(-rows);
     if (before > 0 && before <= rows) {

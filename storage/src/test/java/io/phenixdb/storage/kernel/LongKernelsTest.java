@@ -119,10 +119,14 @@ class LongKernelsTest {
                   return method.invoke(best, arguments);
                 });
     List<Runnable> asked = new ArrayList<>();
-    LongKernels kernels = new WarmingLongKernels(5, () -> watched, asked::add);
-    long[] values = {1, 2, 3};
-    for (int call = 0; call < 4; call++) {
+    LongKernels kernels = new WarmingLongKernels(1000, () -> watched, asked::add);
+    long[] values = Arrays.copyOf(new long[] {1, 2, 3}, 600);
+    for (int call = 0; call < 1000; call++) {
       assertEquals(2, kernels.between(values, 3, 2, 9, new long[] {7}));
+    }
+    assertEquals(List.of(), asked, "short batches do not count");
+    for (int call = 0; call < 4; call++) {
+      assertEquals(2, kernels.between(values, 600, 2, 9, Arrays.copyOf(new long[] {7}, 10)));
       assertEquals(Math.min(call, 1), asked.size());
     }
     assertEquals(List.of(), used);
