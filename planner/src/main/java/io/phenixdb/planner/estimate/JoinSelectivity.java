@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An equality of two columns keeps {@code 1 / max(distinct values)} of the pairs: the values of
  * the side with fewer are taken to be among those of the other. Several equalities that cover a
- * unique key of a table keep one pair for each of its rows, however they multiply.
+ * unique key of a table keep one pair for each of its rows, however they multiply. Without a key,
+ * the columns still have no more combinations than the larger table has rows.
  */
 public final class JoinSelectivity {
   /** The share of a side's rows that a computed key is taken to have distinct. */
@@ -81,6 +82,10 @@ public final class JoinSelectivity {
       if (any != null && coversKey(any.table(), entry.getValue())) {
         share = Math.max(share, 1 / any.rows());
       }
+    }
+    if (conditions.size() - rest.size() > 1 && !tables.isEmpty() && tables.size() <= 2) {
+      double mostRows = tables.values().stream().mapToDouble(KnownColumn::rows).max().orElse(1);
+      share = Math.max(share, 1 / mostRows);
     }
     return rest.isEmpty() ? share : share * new ConditionShare(builder, columns).of(rest);
   }

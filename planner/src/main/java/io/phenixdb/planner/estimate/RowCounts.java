@@ -4,7 +4,6 @@ import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.adapter.segment.AccessPath;
 import io.phenixdb.planner.adapter.segment.SegmentScan;
 import io.phenixdb.planner.selectivity.ConditionShare;
-import io.phenixdb.planner.selectivity.KnownColumn;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -160,25 +159,9 @@ public final class RowCounts extends RelMetadataQuery {
   }
 
   private double groups(Aggregate aggregate) {
-    double input = getRowCount(aggregate.getInput());
     double groups = 0;
     for (ImmutableBitSet set : aggregate.getGroupSets()) {
-      groups += groups(aggregate.getInput(), set, input);
-    }
-    return groups;
-  }
-
-  private static double groups(RelNode input, ImmutableBitSet columns, double rows) {
-    double groups = 1;
-    for (int field : columns) {
-      KnownColumn column = ColumnOrigins.of(input, field);
-      groups *=
-          column == null
-              ? Math.max(1, rows * UNKNOWN_GROUP_SHARE)
-              : Math.min(rows, column.distinct());
-      if (groups >= rows) {
-        return rows;
-      }
+      groups += new DistinctRows(this).of(aggregate.getInput(), set);
     }
     return groups;
   }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Chooses how a join runs: by looking keys up, by hashing, or by comparing all pairs. */
 final class JoinLowering {
   private static final String ATTRIBUTES = "pg_attribute";
+  private static final double MIN_SWAPPED_ROWS = 50_000;
 
   private final RelLowering lowering;
   private final Join join;
@@ -53,7 +54,10 @@ final class JoinLowering {
           lowering.columns(join.getRowType()),
           lowering.notes(join));
     }
-    boolean swap = join.getJoinType() == JoinRelType.INNER && buildsLeft();
+    boolean swap =
+        join.getJoinType() == JoinRelType.INNER
+            ? buildsLeft()
+            : !isExistence() && isRightMuchLarger();
     if (isExistence() && rows(join.getLeft()) * 2 < rows(join.getRight())) {
       return turnedExistence();
     }
@@ -72,6 +76,11 @@ final class JoinLowering {
     return ofCatalog && left.contains(ATTRIBUTES) != right.contains(ATTRIBUTES)
         ? right.contains(ATTRIBUTES)
         : rows(join.getLeft()) < rows(join.getRight());
+  }
+
+  /** An outer join hashes its left side only for a clear gain, because that reorders its rows. */
+  private boolean isRightMuchLarger() {
+    return rows(join.getRight()) > Math.max(MIN_SWAPPED_ROWS, 4 * rows(join.getLeft()));
   }
 
   /** Whether all leaves of a plan are system tables, whose names it collects. */
@@ -192,8 +201,8 @@ final class JoinLowering {
   }
 
   /**
-   * An inner join with the smaller left side built: sides change places, a projection restores the
-   * order of columns.
+   * A join with the smaller left side built: sides change places, a projection restores the order
+   * of columns.
    */
   private PhysicalPlan swapped() {
     List<Expression> left = expressions(keys.left());
@@ -209,7 +218,11 @@ final class JoinLowering {
         new PhysicalPlan.HashJoin(
             lowering.lower(join.getRight()),
             lowering.lower(join.getLeft()),
-            JoinKind.INNER,
+            switch (kind()) {
+              case LEFT -> JoinKind.RIGHT;
+              case RIGHT -> JoinKind.LEFT;
+              default -> kind();
+            },
             cast(right, types),
             cast(left, types),
             keys.nullSafe(),

@@ -99,7 +99,8 @@ public final class QueryOptimizer {
     }
     RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
-    RelNode implied = rel.accept(new ImpliedFilters());
+    rel = rel.accept(new EmptyBranches());
+    RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
     rel = implied.equals(rel) ? rel : pushDown(implied);
     if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
       rel = new ColumnPruner(builder).trim(rel);
@@ -112,6 +113,7 @@ public final class QueryOptimizer {
     rel = Rules.apply(rel, graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel = new GraphTrimmer(builder).trimGraphs(rel);
+    rel = rel.accept(new DistinctOperands());
     rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
     return SegmentScans.gather(pushdown.apply(rel).accept(new EagerAggregation()));
   }

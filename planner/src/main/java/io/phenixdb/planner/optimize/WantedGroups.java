@@ -239,7 +239,7 @@ final class WantedGroups extends RelHomogeneousShuttle {
         return inner;
       }
       boolean few = rel.getCluster().getMetadataQuery().getRowCount(rel) <= mostRows;
-      return few && isRepeatable(rel) ? new Source(rel, fields) : null;
+      return few && isRepeatable(rel) && aggregates(rel) <= 1 ? new Source(rel, fields) : null;
     }
 
     private static @Nullable Source inner(RelNode rel, List<Integer> fields, double mostRows) {
@@ -265,6 +265,12 @@ final class WantedGroups extends RelHomogeneousShuttle {
         }
         default -> null;
       };
+    }
+
+    /** A source is planned twice, so one with several aggregates would make plans grow quickly. */
+    private static int aggregates(RelNode rel) {
+      return (rel instanceof Aggregate ? 1 : 0)
+          + rel.getInputs().stream().mapToInt(Source::aggregates).sum();
     }
 
     /** Whether a plan gives the same rows when it is run twice. */

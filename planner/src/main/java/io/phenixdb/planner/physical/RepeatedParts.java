@@ -77,6 +77,8 @@ public final class RepeatedParts {
   private static boolean isWorthKeeping(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Aggregate aggregate -> isSmall(plan);
+      case PhysicalPlan.Filter having ->
+          having.input() instanceof PhysicalPlan.Aggregate && isSmall(plan);
       case PhysicalPlan.HashJoin join -> isSmall(plan);
       case PhysicalPlan.AsofJoin join -> isSmall(plan);
       case PhysicalPlan.NestedLoopJoin join -> isSmall(plan);
