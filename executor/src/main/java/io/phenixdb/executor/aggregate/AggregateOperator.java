@@ -1,8 +1,11 @@
 package io.phenixdb.executor.aggregate;
 
+import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.BatchMorsels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
+import io.phenixdb.executor.operator.JoinFilter;
+import io.phenixdb.executor.operator.KeyFilterOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.SampledMorsels;
@@ -10,6 +13,7 @@ import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import java.util.List;
 
 /**
@@ -52,6 +56,23 @@ public record AggregateOperator(
   public Morsels split(ExecutionContext context, int most) {
     AggregateCursor cursor = aggregate(context);
     return new BatchMorsels(cursor.takeGroupsInMemory(), most, cursor);
+  }
+
+  /** The input may leave out only some rows of an unwanted group, so the group is removed here. */
+  @Override
+  public Operator within(int column, JoinFilter filter) {
+    if (!(filter.keys() instanceof KeyIndex keys)
+        || column >= groupBy.size()
+        || inputTypes.get(groupBy.get(column)).layout() != Layout.LONG
+        || !groupingSets.stream().allMatch(set -> set.contains(column))) {
+      return this;
+    }
+    Operator rows = input.within(groupBy.get(column), filter.further());
+    return new KeyFilterOperator(
+        new AggregateOperator(rows, groupBy, groupingSets, calls, inputTypes, expectedGroups),
+        column,
+        keys,
+        false);
   }
 
   private AggregateCursor aggregate(ExecutionContext context) {

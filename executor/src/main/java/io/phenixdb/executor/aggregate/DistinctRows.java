@@ -41,7 +41,7 @@ final class DistinctRows {
     this.types = List.copyOf(types);
     this.keyColumns = keyColumns;
     this.level = level;
-    this.seen = KeyIndex.grouping(types.subList(firstKey, firstKey + keyColumns));
+    this.seen = KeyIndex.ofGroups(types.subList(firstKey, firstKey + keyColumns));
   }
 
   /** From now on no more keys are kept in memory. */

@@ -9,7 +9,6 @@ import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
@@ -36,7 +35,7 @@ final class GroupingSet {
   private final List<Integer> kept;
   private final List<DataType> inputTypes;
   private final KeyIndex index;
-  private final List<ColumnBuilder> keys = new ArrayList<>();
+  private final List<GroupColumn> keys = new ArrayList<>();
   private final List<AggregateCall> calls;
   private final List<@Nullable AggregateRun> runs = new ArrayList<>();
 
@@ -67,7 +66,7 @@ final class GroupingSet {
     this.inputTypes = inputTypes;
     List<DataType> types = kept.stream().map(k -> inputTypes.get(groupBy.get(k))).toList();
     this.index = KeyIndex.ofGroups(types);
-    types.forEach(type -> keys.add(new ColumnBuilder(type)));
+    types.forEach(type -> keys.add(new GroupColumn(type)));
     this.calls = calls;
     this.counting = calls.stream().map(AggregateCall::function).filter(COUNTING::contains).count();
     for (AggregateCall call : calls) {
@@ -200,12 +199,12 @@ final class GroupingSet {
 
   /** Adds the groups of a set over later rows, which is used up. */
   void merge(GroupingSet other) {
-    merge(other, other.keys.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new));
+    merge(other, other.keys.stream().map(GroupColumn::values).toArray(ColumnVector[]::new));
   }
 
   /** Adds the groups of a decomposable set that keeps at least the same columns. */
   void rollUp(GroupingSet finer) {
-    merge(finer, kept.stream().map(finer::copyOfKeys).toArray(ColumnVector[]::new));
+    merge(finer, kept.stream().map(finer::keysOf).toArray(ColumnVector[]::new));
   }
 
   /** Adds groups; {@code columns} has their values in the columns that this set keeps. */
@@ -229,11 +228,18 @@ final class GroupingSet {
   }
 
   /** The value of each group in a kept column. */
-  private ColumnVector copyOfKeys(int column) {
-    ColumnBuilder builder = keys.get(kept.indexOf(column));
-    ColumnVector values = builder.build();
-    builder.appendAll(values); // Building has emptied it.
-    return values;
+  private ColumnVector keysOf(int column) {
+    return keys.get(kept.indexOf(column)).values();
+  }
+
+  /** Whether this set keeps all columns that another keeps. */
+  boolean refines(GroupingSet other) {
+    return kept.containsAll(other.kept);
+  }
+
+  /** The number of columns that it keeps. */
+  int width() {
+    return kept.size();
   }
 
   private void keepNewKeys(ColumnVector[] columns, int[] groups, int size, int known) {
@@ -247,7 +253,7 @@ final class GroupingSet {
     for (int i = 0; i < columns.length; i++) {
       ColumnVector fresh = columns[i].gather(positions, count);
       keyBytes += Columns.sizeBytes(fresh);
-      keys.get(i).appendAll(fresh);
+      keys.get(i).append(fresh);
     }
   }
 
@@ -267,7 +273,7 @@ final class GroupingSet {
     for (int i = 0; i < groupBy.size(); i++) {
       int at = kept.indexOf(i);
       columns[i] =
-          at < 0 ? Columns.nulls(inputTypes.get(groupBy.get(i)), groups) : keys.get(at).build();
+          at < 0 ? Columns.nulls(inputTypes.get(groupBy.get(i)), groups) : keys.get(at).values();
     }
     for (int i = 0; i < runs.size(); i++) {
       AggregateRun run = runs.get(i);

@@ -2,6 +2,8 @@ package io.phenixdb.executor.aggregate;
 
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.storage.batch.Batch;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The grouping sets of one run of an aggregation. Confined to one thread.
  *
  * <p>ROLLUP and CUBE have a finest set, which keeps all columns. As long as memory is plentiful,
- * rows go into that set alone, and the coarser sets are computed from its groups afterwards.
+ * rows go into that set alone, and afterwards each coarser set is computed from the smallest finer
+ * one.
  */
 final class GroupingSets {
   private final List<GroupingSet> sets;
@@ -79,7 +82,18 @@ final class GroupingSets {
     GroupingSet source = finest;
     if (source != null) {
       finest = null;
-      sets.stream().filter(set -> set != source).forEach(set -> set.rollUp(source));
+      List<GroupingSet> done = new ArrayList<>(List.of(source));
+      for (GroupingSet set :
+          sets.stream().sorted(Comparator.comparingInt(GroupingSet::width).reversed()).toList()) {
+        if (set != source) {
+          set.rollUp(
+              done.stream()
+                  .filter(finer -> finer.refines(set))
+                  .min(Comparator.comparingInt(GroupingSet::groupCount))
+                  .orElseThrow());
+          done.add(set);
+        }
+      }
     }
     return sets;
   }

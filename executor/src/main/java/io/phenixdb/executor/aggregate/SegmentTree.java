@@ -6,7 +6,6 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Aggregates ranges of rows in O(log length) each. Level 0 is the rows, and each node of a higher
@@ -30,8 +29,11 @@ public final class SegmentTree {
     this.call = call;
     this.types = types;
     this.rows = rows;
+    int[] parents = new int[rows.size()];
+    for (int node = 0; node < parents.length; node++) {
+      parents[node] = node / FANOUT;
+    }
     for (int below = rows.size(); below > 1; below = Math.ceilDiv(below, FANOUT)) {
-      int[] parents = IntStream.range(0, below).map(node -> node / FANOUT).toArray();
       AggregateRun level = new AggregateRun(call, types);
       if (levels.isEmpty()) {
         level.add(rows, parents, Math.ceilDiv(below, FANOUT));
@@ -87,22 +89,24 @@ public final class SegmentTree {
       for (int range = 0; range < starts.length; range++) {
         int start = starts[range];
         int end = ends[range];
-        while (start < end && start % FANOUT != 0) {
-          take(start++, range);
-        }
-        while (start < end && end % FANOUT != 0) {
-          take(--end, range);
-        }
-        starts[range] = start / FANOUT;
-        ends[range] = end / FANOUT;
-        open |= start < end;
+        int first = Math.min(Math.ceilDiv(start, FANOUT) * FANOUT, Math.max(start, end));
+        int last = Math.max(end & -FANOUT, first);
+        take(start, first, range);
+        take(last, end, range);
+        starts[range] = first / FANOUT;
+        ends[range] = last / FANOUT;
+        open |= first < last;
       }
       return open;
     }
 
-    private void take(int position, int range) {
-      positions[count] = position;
-      ranges[count++] = range;
+    /** Takes up to three nodes. It writes all three, which costs less than a branch. */
+    private void take(int from, int to, int range) {
+      for (int i = 0; i < FANOUT - 1; i++) {
+        positions[count + i] = from + i;
+        ranges[count + i] = range;
+      }
+      count += Math.max(0, to - from);
     }
   }
 }

@@ -48,6 +48,7 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.vector.VectorSearchOperator;
 import io.phenixdb.executor.window.WindowOperator;
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PathAutomaton;
 import io.phenixdb.planner.physical.PathOutput;
@@ -70,6 +71,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles physical plans to operators: the one implementation of {@link PlanRunner}. */
 public final class PlanCompiler implements PlanRunner {
+  /** The branches of a UNION ALL may hold hash tables of so many rows at the same time. */
+  private static final double SMALL_BUILD_ROWS = 20_000;
+
   private final ExpressionCompiler expressions = new ExpressionCompiler(this::compile);
 
   /** The repeated parts of the statement that is compiled; null outside of one. */
@@ -310,6 +314,10 @@ public final class PlanCompiler implements PlanRunner {
           PhysicalPlan.Project _,
           PhysicalPlan.UnionAll _ ->
           plan.inputs().stream().allMatch(PlanCompiler::streams);
+      case PhysicalPlan.HashJoin join ->
+          join.kind() == JoinKind.INNER
+              && join.right().notes().estimatedRows() <= SMALL_BUILD_ROWS
+              && streams(join.left());
       default -> false;
     };
   }

@@ -28,6 +28,14 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
     MergedColumn merged = new MergedColumn(type, size);
+    if (conditions.size() == 1
+        && results.getLast() instanceof ConstantEvaluator otherwise
+        && merged.fill(otherwise.value(context))) {
+      int[] taken = new int[size];
+      int count = Selection.positions(conditions.getFirst(), input, taken, context);
+      merged.add(results.getFirst(), input, taken, count, context);
+      return merged.result();
+    }
     int[] open = identity(size);
     int openCount = size;
     for (int branch = 0; branch < conditions.size() && openCount > 0; branch++) {

@@ -99,6 +99,11 @@ public interface EvaluationContext {
   /** How likely edges of a graph's edge table are to lead on, by the id of the graph. */
   LearnedEdges learnedEdges(long graphId, int edgeTable);
 
+  /** What an evaluator remembers from one batch to the next; by default nothing. */
+  default DictionaryMemo memo(Evaluator evaluator) {
+    return new DictionaryMemo();
+  }
+
   /** Raises 57014 when the statement was cancelled or ran out of time. */
   void checkCancelled();
 }

@@ -76,16 +76,45 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
 
   @Override
   public boolean narrows() {
-    return and && operands.stream().allMatch(Evaluator::narrows);
+    for (Evaluator operand : operands) {
+      if (!operand.narrows() || !(and || operand.neverFails())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public boolean neverFails() {
+    return operands.stream().allMatch(Evaluator::neverFails);
   }
 
   @Override
   public int narrow(Batch input, long[] mask, EvaluationContext context) {
+    if (!and) {
+      return narrowByAny(input, mask, context);
+    }
     int left = input.size();
     for (Evaluator operand : operands) {
       left = left == 0 ? 0 : operand.narrow(input, mask, context);
     }
     return left;
+  }
+
+  private int narrowByAny(Batch input, long[] mask, EvaluationContext context) {
+    long[] open = mask.clone();
+    Arrays.fill(mask, 0);
+    int passed = 0;
+    for (Evaluator operand : operands) {
+      long[] tried = open.clone();
+      int found = operand.narrow(input, tried, context);
+      for (int word = 0; found > 0 && word < mask.length; word++) {
+        mask[word] |= tried[word];
+        open[word] &= ~tried[word];
+      }
+      passed += found;
+    }
+    return passed;
   }
 
   private static int keep(int[] positions, int count, boolean[] marks, boolean wanted) {

@@ -38,10 +38,23 @@ final class MergedColumn {
     Arrays.fill(places, -1);
   }
 
+  /** Gives a value to the rows that get no other; false if the layout does not allow that. */
+  boolean fill(@Nullable Object value) {
+    if (longs != null && value instanceof Long number) {
+      Arrays.fill(longs, number);
+      Arrays.fill(nulls, 0);
+      return true;
+    }
+    return value == null;
+  }
+
   /** Evaluates over some rows, whose positions are ascending and may be changed afterwards. */
   void add(Evaluator evaluator, Batch input, int[] rows, int count, EvaluationContext context) {
-    if (count == 0
-        || (evaluator instanceof ConstantEvaluator && evaluator.value(context) == null)) {
+    if (count == 0) {
+      return;
+    }
+    if (evaluator instanceof ConstantEvaluator && evaluator.value(context) == null) {
+      setNull(rows, count);
       return;
     }
     Batch selected = count == size ? input : input.select(Arrays.copyOf(rows, count), count);
@@ -51,7 +64,8 @@ final class MergedColumn {
   /** Takes values for some rows. */
   void add(ColumnVector column, int[] rows, int count) {
     if (column.type().layout() != type.layout()) {
-      return; // only an untyped NULL has another layout
+      setNull(rows, count); // only an untyped NULL has another layout
+      return;
     }
     if (longs != null) {
       long[] values = ((LongColumn) column).values();
@@ -60,6 +74,9 @@ final class MergedColumn {
         if (!NullBits.isNull(ownNulls, i)) {
           longs[rows[i]] = values[i];
           nulls[rows[i] >> 6] &= ~(1L << rows[i]);
+        } else {
+          longs[rows[i]] = 0;
+          NullBits.set(nulls, rows[i]);
         }
       }
       return;
@@ -69,6 +86,13 @@ final class MergedColumn {
     }
     parts.add(Batch.of(count, Columns.retype(column, type)));
     total += count;
+  }
+
+  private void setNull(int[] rows, int count) {
+    for (int i = 0; longs != null && i < count; i++) {
+      longs[rows[i]] = 0;
+      NullBits.set(nulls, rows[i]);
+    }
   }
 
   ColumnVector result() {

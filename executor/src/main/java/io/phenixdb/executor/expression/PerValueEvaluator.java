@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -9,6 +10,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * dictionary the expression is evaluated for the values of the dictionary, not for each row.
  */
 public final class PerValueEvaluator implements Evaluator {
+  /** With one row in so many left, testing those by position is quicker than testing all. */
+  private static final int SPARSE = 8;
+
   private final Evaluator expression;
   private final int column;
 
@@ -42,6 +47,14 @@ public final class PerValueEvaluator implements Evaluator {
    * @param ofValues one row a value, and behind them one for NULL when the column may have any
    */
   private record Results(BytesColumn texts, ColumnVector ofValues) {
+
+    /** For each result of a condition, 1 if it is true and otherwise 0. */
+    long[] truths() {
+      long[] values = ((LongColumn) ofValues).values();
+      return ofValues.mayHaveNulls()
+          ? Columns.computed(DataType.BOOLEAN, values.clone(), ofValues).values()
+          : values;
+    }
 
     /** For each row the position of its result. */
     int[] positions() {
@@ -69,14 +82,24 @@ public final class PerValueEvaluator implements Evaluator {
   private @Nullable Results results(Batch input, int rows, EvaluationContext context) {
     BytesColumn texts = (BytesColumn) input.column(column);
     BytesColumn dictionary = texts.dictionary();
-    if (dictionary == null
-        || dictionary.size() > rows / 2
-        || hasPlaceholder(dictionary, texts.type())) {
+    if (dictionary == null) {
       return null;
     }
-    int size = dictionary.size();
-    BytesColumn values = dictionary.withType(texts.type());
-    if (texts.mayHaveNulls()) {
+    ColumnVector ofValues = null;
+    if (texts.isPinned() && texts.type().isCharacter()) {
+      ofValues = context.memo(this).of(dictionary, rows, () -> ofValues(texts, true, context));
+    } else if (dictionary.size() <= rows / 2 && !hasPlaceholder(dictionary, texts.type())) {
+      ofValues = ofValues(texts, texts.mayHaveNulls(), context);
+    }
+    return ofValues == null ? null : new Results(texts, ofValues);
+  }
+
+  /** The results for the dictionary of a column; null when one fails, which no row may need. */
+  private @Nullable ColumnVector ofValues(
+      BytesColumn texts, boolean withNull, EvaluationContext context) {
+    BytesColumn values = Objects.requireNonNull(texts.dictionary()).withType(texts.type());
+    int size = values.size();
+    if (withNull) {
       int[] positions = new int[size + 1];
       Arrays.setAll(positions, i -> i < size ? i : -1);
       values = values.gather(positions, size + 1);
@@ -84,9 +107,9 @@ public final class PerValueEvaluator implements Evaluator {
     ColumnVector[] columns = new ColumnVector[column + 1];
     Arrays.fill(columns, values); // the others are not read
     try {
-      return new Results(texts, expression.evaluate(Batch.of(values.size(), columns), context));
+      return expression.evaluate(Batch.of(values.size(), columns), context);
     } catch (DatabaseException e) {
-      return null; // perhaps for a value that no row of the batch has
+      return null;
     }
   }
 
@@ -99,10 +122,13 @@ public final class PerValueEvaluator implements Evaluator {
     }
     int[] positions = results.positions();
     ColumnVector values = results.ofValues();
-    return values instanceof BytesColumn texts && texts.dictionary() == null
-        ? BytesColumn.coded(
-            texts.type(), texts, positions, NullBits.gather(texts.nulls(), positions, size), size)
-        : values.gather(positions, size);
+    if (!(values instanceof BytesColumn texts) || texts.dictionary() != null) {
+      return values.gather(positions, size);
+    }
+    long[] nulls = NullBits.gather(texts.nulls(), positions, size);
+    return results.texts().isPinned() && texts.type().isCharacter()
+        ? BytesColumn.pinned(texts.type(), texts, positions, nulls, size)
+        : BytesColumn.coded(texts.type(), texts, positions, nulls, size);
   }
 
   @Override
@@ -111,18 +137,57 @@ public final class PerValueEvaluator implements Evaluator {
     if (results == null) {
       return expression.filter(input, positions, count, context);
     }
-    LongColumn values = (LongColumn) results.ofValues();
-    int[] passes = new int[values.size()];
-    for (int i = 0; i < passes.length; i++) {
-      passes[i] = !values.isNull(i) && values.get(i) != 0 ? 1 : 0;
-    }
+    long[] truths = results.truths();
     int[] codes = results.positions();
     int kept = 0;
     for (int i = 0; i < count; i++) {
       int row = positions[i];
       positions[kept] = row;
-      kept += passes[codes[row]];
+      kept += (int) truths[codes[row]];
     }
     return kept;
+  }
+
+  @Override
+  public boolean neverFails() {
+    return expression.neverFails();
+  }
+
+  @Override
+  public boolean narrows() {
+    return type().kind() == TypeKind.BOOLEAN && neverFails();
+  }
+
+  @Override
+  public int narrow(Batch input, long[] mask, EvaluationContext context) {
+    int count = 0;
+    for (long word : mask) {
+      count += Long.bitCount(word);
+    }
+    Results results = count < input.size() / SPARSE ? null : results(input, count, context);
+    if (results == null) {
+      int[] positions = new int[count];
+      NullBits.positions(mask, count, positions);
+      int kept = filter(input, positions, count, context);
+      Arrays.fill(mask, 0);
+      for (int i = 0; i < kept; i++) {
+        NullBits.set(mask, positions[i]);
+      }
+      return kept;
+    }
+    long[] truths = results.truths();
+    int[] codes = results.positions();
+    int left = 0;
+    for (int number = 0; number < mask.length; number++) {
+      long word = 0;
+      for (int row = Math.min(input.size(), (number + 1) * Long.SIZE) - 1;
+          row >= number * Long.SIZE;
+          row--) {
+        word = word << 1 | truths[codes[row]];
+      }
+      mask[number] &= word;
+      left += Long.bitCount(mask[number]);
+    }
+    return left;
   }
 }

@@ -31,6 +31,12 @@ public final class Selection {
   public static int positions(
       Evaluator condition, Batch rows, int[] positions, EvaluationContext context) {
     int size = rows.size();
+    if (size >= Long.SIZE && condition.narrows()) {
+      long[] mask = NullBits.all(size);
+      int count = condition.narrow(rows, mask, context);
+      NullBits.positions(mask, count, positions);
+      return count;
+    }
     for (int i = 0; i < size; i++) {
       positions[i] = i;
     }

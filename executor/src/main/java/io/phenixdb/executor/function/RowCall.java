@@ -74,6 +74,10 @@ public final class RowCall implements Evaluator {
     }
     Arguments values = new Arguments(columns, steps, context);
     RowFunction open = function.open(values);
+    ColumnVector all = strict && size > 1 ? open.applyToAll(type) : null;
+    if (all != null) {
+      return all;
+    }
     ColumnBuilder out =
         type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE
             ? new ColumnBuilder(type, size)

@@ -2,6 +2,7 @@ package io.phenixdb.executor.hash;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.type.DataType;
 
 /**
  * An index of LONG keys that are known beforehand and lie far apart: a hash table behind a bitmap
@@ -17,13 +18,14 @@ final class BloomFilteredKeyIndex extends KeyIndex {
   private static final long LEAST_BITS = 1 << 10;
   private static final long MOST_BITS = 1 << 30;
 
-  private final LongKeyIndex table = new LongKeyIndex(false);
+  private final LongKeyIndex table;
   private final long[] bits;
   private final int shift;
 
   /** An index without numbers yet for all keys that will be added. */
   BloomFilteredKeyIndex(LongColumn keys) {
     super(1);
+    this.table = new LongKeyIndex(keys.size());
     long places = Math.clamp((long) BITS_PER_KEY * keys.size(), LEAST_BITS, MOST_BITS);
     this.bits = new long[(int) (Long.highestOneBit(places) / Long.SIZE)];
     this.shift = Long.numberOfLeadingZeros(places) + 1;
@@ -50,9 +52,15 @@ final class BloomFilteredKeyIndex extends KeyIndex {
   public int find(ColumnVector[] keys, int rows, int[] found, int[] ids) {
     long[] values = ((LongColumn) keys[0]).values();
     int candidates = withoutNulls(keys[0], found, sieve(values, rows, found));
+    long[] wanted = new long[candidates];
+    for (int i = 0; i < candidates; i++) {
+      wanted[i] = values[found[i]];
+    }
+    ColumnVector[] column = {new LongColumn(DataType.BIGINT, wanted, null, candidates)};
+    table.assignEach(column, candidates, ids, false);
     int count = 0;
     for (int i = 0; i < candidates; i++) {
-      int id = table.id(values[found[i]], false);
+      int id = ids[i];
       found[count] = found[i];
       ids[count] = id;
       count += ~id >>> 31;

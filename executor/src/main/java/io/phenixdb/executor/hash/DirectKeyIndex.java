@@ -12,7 +12,10 @@ import java.util.Arrays;
 final class DirectKeyIndex extends KeyIndex {
   private final boolean nullSafe;
   private final long least;
+
+  /** The number of each key. The last place stays absent, and stands for all keys outside. */
   private final int[] numbers;
+
   private int nullId = ABSENT;
 
   /**
@@ -24,7 +27,7 @@ final class DirectKeyIndex extends KeyIndex {
     super(1);
     this.nullSafe = nullSafe;
     this.least = least;
-    this.numbers = new int[places];
+    this.numbers = new int[places + 1];
     Arrays.fill(numbers, ABSENT);
   }
 
@@ -52,6 +55,35 @@ final class DirectKeyIndex extends KeyIndex {
         }
       }
     }
+  }
+
+  @Override
+  public int find(ColumnVector[] keys, int rows, int[] found, int[] ids) {
+    if (nullId != ABSENT) {
+      return super.find(keys, rows, found, ids);
+    }
+    long[] values = ((LongColumn) keys[0]).values();
+    long[] nulls = keys[0].nulls();
+    int[] table = numbers;
+    int last = table.length - 1;
+    int count = 0;
+    for (int first = 0; first < rows; first += Long.SIZE) {
+      long present = nulls == null ? -1 : ~nulls[first >> 6];
+      int end = Math.min(rows, first + Long.SIZE);
+      for (int row = first; row < end; row++) {
+        int id = table[place(values[row] - least, last)];
+        found[count] = row;
+        ids[count] = id;
+        count += ~id >>> 31 & (int) (present >>> row);
+      }
+    }
+    return count;
+  }
+
+  /** A distance from the least key, or {@code last} when it is not below that. It has no branch. */
+  private static int place(long distance, int last) {
+    long outside = (distance | last - distance) >> 63;
+    return (int) (distance & ~outside | last & outside);
   }
 
   private int addNull() {

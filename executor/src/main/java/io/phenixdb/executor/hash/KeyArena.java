@@ -8,10 +8,19 @@ import java.util.Arrays;
 final class KeyArena {
   private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
+  private static final int TOUCHED_BYTES = 48;
+
   private byte[] bytes = new byte[512];
   private int[] ends = new int[32];
 
-  private int start(int id) {
+  /** Reads the first bytes of a string, to bring them into the cache. */
+  int touch(int start) {
+    int last = bytes.length - 1;
+    return bytes[Math.min(start, last)] + bytes[Math.min(start + TOUCHED_BYTES, last)];
+  }
+
+  /** Where the string of a key starts. */
+  int start(int id) {
     return id == 0 ? 0 : ends[id - 1];
   }
 

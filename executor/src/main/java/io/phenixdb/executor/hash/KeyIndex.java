@@ -23,12 +23,16 @@ public abstract sealed class KeyIndex
         RankedKeyIndex,
         BloomFilteredKeyIndex,
         PackedKeyIndex,
+        BitPackedKeyIndex,
         TextKeyIndex,
         NumberedKeyIndex,
         EncodedKeyIndex {
 
   /** The number of a key that is not there. */
   public static final int ABSENT = -1;
+
+  /** So many keys are prefetched at a time, which keeps them in the cache until they are used. */
+  static final int CHUNK_ROWS = 512;
 
   /** Small: most tables of a short query hold a few keys, and a large one grows quickly. */
   private static final int INITIAL_CAPACITY = 64;
@@ -124,7 +128,12 @@ public abstract sealed class KeyIndex
   public static KeyIndex ofGroups(List<DataType> types) {
     return types.size() > 1 && types.stream().anyMatch(DataType::isCharacter)
         ? new NumberedKeyIndex(types)
-        : grouping(types);
+        : confined(types);
+  }
+
+  /** The same without regard to dictionaries. */
+  static KeyIndex confined(List<DataType> types) {
+    return LongsKeyIndex.takes(types) ? new BitPackedKeyIndex(types.size()) : grouping(types);
   }
 
   /**

@@ -32,33 +32,49 @@ final class LongKeyIndex extends KeyIndex {
     this.nullSafe = nullSafe;
   }
 
+  /** A hash table with room for so many keys, none of them NULL. */
+  LongKeyIndex(int capacity) {
+    super(Math.multiplyExact(Integer.highestOneBit(capacity + 16), 4));
+    this.nullSafe = false;
+    this.keys = new long[capacity + 1];
+    this.hashed = true;
+  }
+
+  /** The key that has a number. */
+  long key(int id) {
+    return keys[id];
+  }
+
   @Override
   void assignEach(ColumnVector[] columns, int rows, int[] ids, boolean insert) {
     ColumnVector column = columns[0];
     long[] values =
         column instanceof LongColumn longs ? longs.values() : bits((DoubleColumn) column);
-    // First all accesses to memory, which do not wait for each other while nothing branches.
-    int unknown = hashed ? guess(values, rows, ids) : place(values, rows, ids);
-    if (column.mayHaveNulls()) {
-      for (int row = 0; row < rows; row++) {
-        int id = ids[row];
-        ids[row] = column.isNull(row) ? nullId(insert) : id < 0 ? id(values[row], insert) : id;
-      }
-    } else if (unknown < 0) {
-      for (int row = 0; row < rows; row++) {
-        if (ids[row] < 0) {
-          ids[row] = id(values[row], insert);
+    for (int from = 0; from < rows; from += CHUNK_ROWS) {
+      int to = Math.min(rows, from + CHUNK_ROWS);
+      // First all accesses to memory, which do not wait for each other while nothing branches.
+      int unknown = hashed ? guess(values, from, to, ids) : place(values, from, to, ids);
+      if (column.mayHaveNulls()) {
+        for (int row = from; row < to; row++) {
+          int id = ids[row];
+          ids[row] = column.isNull(row) ? nullId(insert) : id < 0 ? id(values[row], insert) : id;
+        }
+      } else if (unknown < 0) {
+        for (int row = from; row < to; row++) {
+          if (ids[row] < 0) {
+            ids[row] = id(values[row], insert);
+          }
         }
       }
     }
   }
 
   /** Writes the numbers of keys that are not hashed; negative when some are absent. */
-  private int place(long[] values, int rows, int[] ids) {
+  private int place(long[] values, int from, int to, int[] ids) {
     int[] table = slots;
     long first = origin;
     int all = 0;
-    for (int row = 0; row < rows; row++) {
+    for (int row = from; row < to; row++) {
       long place = values[row] - first; // wraps around to a large number when it is far away
       ids[row] = Long.compareUnsigned(place, table.length) < 0 ? table[(int) place] - 1 : ABSENT;
       all |= ids[row];
@@ -67,14 +83,14 @@ final class LongKeyIndex extends KeyIndex {
   }
 
   /** Writes the numbers of the keys that are in their first slot; negative when some are not. */
-  private int guess(long[] values, int rows, int[] ids) {
+  private int guess(long[] values, int from, int to, int[] ids) {
     int[] table = slots;
     int mask = table.length - 1;
-    for (int row = 0; row < rows; row++) {
+    for (int row = from; row < to; row++) {
       ids[row] = table[mix(values[row]) & mask] - 1;
     }
     int all = 0;
-    for (int row = 0; row < rows; row++) {
+    for (int row = from; row < to; row++) {
       int id = ids[row];
       long difference = keys[id & ~id >> 31] ^ values[row];
       ids[row] = id | (int) ((difference | -difference) >> 63);
@@ -100,7 +116,7 @@ final class LongKeyIndex extends KeyIndex {
   }
 
   /** The number of one key, as {@link #assign} tells it. */
-  int id(long key, boolean insert) {
+  private int id(long key, boolean insert) {
     int slot = slot(key);
     int id = slot < 0 ? ABSENT : slots[slot] - 1;
     return id == ABSENT && insert ? add(key, slot) : id;

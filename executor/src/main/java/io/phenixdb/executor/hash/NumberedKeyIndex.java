@@ -6,7 +6,6 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -104,15 +103,22 @@ final class NumberedKeyIndex extends KeyIndex {
 
   private KeyIndex indexFor(ColumnVector[] columns) {
     List<DataType> replaced = new ArrayList<>(types);
+    long plain =
+        Arrays.stream(columns)
+            .filter(column ->
+                !(column instanceof LongColumn)
+                    && !(column instanceof BytesColumn texts && texts.dictionary() != null))
+            .count();
     for (int i = 0; i < columns.length; i++) {
+      // Numbering the only column that is left pays too, because the keys can then be packed.
       if (types.get(i).isCharacter()
           && columns[i] instanceof BytesColumn texts
-          && texts.dictionary() != null) {
+          && (texts.dictionary() != null || plain == 1)) {
         numbers[i] = new Numbers();
         replaced.set(i, DataType.BIGINT);
       }
     }
-    return of(replaced, Collections.nCopies(types.size(), true));
+    return confined(replaced);
   }
 
   @Override

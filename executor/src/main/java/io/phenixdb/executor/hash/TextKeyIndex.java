@@ -17,6 +17,9 @@ final class TextKeyIndex extends KeyIndex {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final int SHORT = 7;
 
+  /** A table with more keys is unlikely to stay in the processor's cache. */
+  private static final int CACHED_KEYS = 4096;
+
   /** The highest byte of what stands for a longer string; a length otherwise. */
   private static final long LONGER = 0xFFL << 56;
 
@@ -39,17 +42,49 @@ final class TextKeyIndex extends KeyIndex {
     boolean padded = column.type().kind() == TypeKind.CHAR;
     byte[] bytes = column.bytes();
     int[] offsets = column.offsets();
-    for (int row = 0; row < rows; row++) {
-      if (nullable && column.isNull(row)) {
-        ids[row] = nullId(insert);
-        continue;
+    long[] given = new long[Math.min(rows, CHUNK_ROWS)];
+    for (int from = 0; from < rows; from += given.length) {
+      int count = Math.min(given.length, rows - from);
+      for (int i = 0; i < count; i++) {
+        int start = offsets[from + i];
+        given[i] = code(bytes, start, end(bytes, offsets, from + i, padded) - start);
       }
-      int start = offsets[row];
-      int end = offsets[row + 1];
-      while (padded && end > start && bytes[end - 1] == ' ') {
-        end--;
+      if (size > CACHED_KEYS) {
+        prefetch(given, count, ids, from);
       }
-      ids[row] = id(code(bytes, start, end - start), bytes, start, end, insert);
+      for (int i = 0, row = from; i < count; i++, row++) {
+        ids[row] =
+            nullable && column.isNull(row)
+                ? nullId(insert)
+                : id(given[i], bytes, offsets[row], end(bytes, offsets, row, padded), insert);
+      }
+    }
+  }
+
+  private static int end(byte[] bytes, int[] offsets, int row, boolean padded) {
+    int end = offsets[row + 1];
+    while (padded && end > offsets[row] && bytes[end - 1] == ' ') {
+      end--;
+    }
+    return end;
+  }
+
+  /**
+   * Loads what the lookups of some keys will read. The loops are short and do not branch, so their
+   * cache misses overlap. The results go to a part of an array that is overwritten later.
+   */
+  private void prefetch(long[] given, int count, int[] scratch, int from) {
+    int mask = slots.length - 1;
+    for (int i = 0; i < count; i++) {
+      scratch[from + i] = Math.max(0, slots[mix(given[i]) & mask] - 1);
+    }
+    for (int i = 0; i < count; i++) {
+      int id = scratch[from + i];
+      long difference = codes[id] ^ given[i];
+      scratch[from + i] = arena.start(id) & ~(int) ((difference | -difference) >> 63);
+    }
+    for (int i = 0; i < count; i++) {
+      scratch[from + i] = arena.touch(scratch[from + i]);
     }
   }
 

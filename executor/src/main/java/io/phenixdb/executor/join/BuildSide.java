@@ -14,6 +14,7 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ record BuildSide(
     boolean unique,
     List<@Nullable KeyRange> ranges,
     @Nullable CandidateIndex candidates) {
-  private static final long MAX_SHARED_BYTES = 4 << 20;
+  private static final long MAX_SHARED_BYTES = 8 << 20;
 
   /** Makes the hash table over rows; the buffer then counts what it holds. */
   static BuildSide of(
@@ -59,9 +60,9 @@ record BuildSide(
       columns[i] =
           rows.column(i) instanceof BytesColumn texts
                   && texts.type().isCharacter()
-                  && texts.dictionary() == null
                   && texts.size() > 0
-                  && Columns.sizeBytes(texts) <= MAX_SHARED_BYTES
+                  && Columns.sizeBytes(Objects.requireNonNullElse(texts.dictionary(), texts))
+                      <= MAX_SHARED_BYTES
               ? texts.pinned()
               : rows.column(i);
     }

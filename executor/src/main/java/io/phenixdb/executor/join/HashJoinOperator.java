@@ -2,9 +2,11 @@ package io.phenixdb.executor.join;
 
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.hash.KeyRange;
 import io.phenixdb.executor.join.CandidateIndex.Factory;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.JoinFilter;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.JoinKind;
@@ -60,38 +62,67 @@ public record HashJoinOperator(
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
-    boolean keepsLeftRows =
-        switch (kind) {
-          case INNER, LEFT, SEMI, ANTI -> true;
-          case RIGHT, FULL, RIGHT_SEMI, RIGHT_ANTI -> false;
-        };
-    return keepsLeftRows && column < leftTypes.size()
-        ? new HashJoinOperator(
-            left.within(column, least, most),
-            right,
-            kind,
-            leftKeys,
-            rightKeys,
-            nullSafe,
-            condition,
-            search,
-            leftTypes,
-            rightTypes)
-        : this;
+  public Operator within(int column, JoinFilter filter) {
+    JoinFilter further = filter.further();
+    int width = leftTypes.size();
+    return switch (kind) {
+      case INNER, SEMI ->
+          column < width
+              ? with(
+                  left.within(column, further),
+                  within(right, rightKeys, keyOf(leftKeys, column), further))
+              : with(
+                  within(left, leftKeys, keyOf(rightKeys, column - width), further),
+                  right.within(column - width, further));
+      case LEFT, ANTI -> column < width ? with(left.within(column, further), right) : this;
+      case RIGHT_SEMI, RIGHT_ANTI -> with(left, right.within(column, further));
+      case RIGHT -> column < width ? this : with(left, right.within(column - width, further));
+      case FULL -> this;
+    };
   }
 
-  /** The left side, which need not read rows whose keys lie outside those of all right rows. */
+  /** The position of a column among the keys of a side, or -1. */
+  private static int keyOf(List<Evaluator> keys, int column) {
+    for (int i = 0; i < keys.size(); i++) {
+      if (keys.get(i) instanceof ColumnEvaluator key && key.index() == column) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /** A side with a filter on one of its keys, if that is a plain column; -1 stands for no key. */
+  private static Operator within(Operator side, List<Evaluator> keys, int key, JoinFilter filter) {
+    return key >= 0 && keys.get(key) instanceof ColumnEvaluator column
+        ? side.within(column.index(), filter)
+        : side;
+  }
+
+  private HashJoinOperator with(Operator newLeft, Operator newRight) {
+    return new HashJoinOperator(
+        newLeft,
+        newRight,
+        kind,
+        leftKeys,
+        rightKeys,
+        nullSafe,
+        condition,
+        search,
+        leftTypes,
+        rightTypes);
+  }
+
+  /** The left side, which need not read rows whose keys no right row has. */
   Operator leftFor(BuildSide build, ExecutionContext context) {
     if (!needsRightRow() || !left.splits(context)) {
       return left;
     }
     Operator narrowed = left;
     for (int i = 0; i < leftKeys.size(); i++) {
-      if (!nullSafe.get(i)
-          && leftKeys.get(i) instanceof ColumnEvaluator key
-          && build.ranges().get(i) instanceof KeyRange range) {
-        narrowed = narrowed.within(key.index(), range.least(), range.least() + range.places() - 1);
+      if (!nullSafe.get(i) && build.ranges().get(i) instanceof KeyRange range) {
+        KeyIndex keys = leftKeys.size() == 1 ? build.index() : null;
+        long most = range.least() + range.places() - 1;
+        narrowed = within(narrowed, leftKeys, i, new JoinFilter(range.least(), most, keys, false));
       }
     }
     return narrowed;

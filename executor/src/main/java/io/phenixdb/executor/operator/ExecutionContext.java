@@ -3,7 +3,9 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.CatalogCalls;
+import io.phenixdb.executor.expression.DictionaryMemo;
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.VectorIndexProbe;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -36,6 +38,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,10 @@ public final class ExecutionContext implements EvaluationContext {
   private final Map<String, MaterializedRows> workingTables;
   private final boolean forked;
   private boolean alone;
+
+  /** Shared with forks, but not with contexts that have other parameters. */
+  private @Nullable Map<Evaluator, DictionaryMemo> memos;
+
   private Routines routines = Routines.NONE;
   private @Nullable Triggers triggers;
   private @Nullable OnceValues once;
@@ -128,18 +135,21 @@ public final class ExecutionContext implements EvaluationContext {
    * what is computed once together with this one. It asks for no help itself.
    */
   public ExecutionContext fork() {
-    return new ExecutionContext(
-        transaction,
-        parameters,
-        statementStart,
-        session,
-        systemTables,
-        cancellation,
-        progress,
-        resources,
-        profile == null ? null : new QueryProfile(),
-        workingTables,
-        onceValues());
+    ExecutionContext fork =
+        new ExecutionContext(
+            transaction,
+            parameters,
+            statementStart,
+            session,
+            systemTables,
+            cancellation,
+            progress,
+            resources,
+            profile == null ? null : new QueryProfile(),
+            workingTables,
+            onceValues());
+    fork.memos = memos();
+    return fork;
   }
 
   /** A context with other parameters, for a statement that this one sets off. */
@@ -215,6 +225,16 @@ public final class ExecutionContext implements EvaluationContext {
     if (profile != null && fork.profile != null) {
       profile.add(fork.profile);
     }
+  }
+
+  @Override
+  public DictionaryMemo memo(Evaluator evaluator) {
+    return memos().computeIfAbsent(evaluator, key -> new DictionaryMemo());
+  }
+
+  private Map<Evaluator, DictionaryMemo> memos() {
+    memos = memos == null ? new ConcurrentHashMap<>() : memos;
+    return memos;
   }
 
   /** How many threads may work for this statement; 1 when it must keep to its own. */

@@ -37,8 +37,8 @@ public record FilterOperator(Operator input, Evaluator condition) implements Ope
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
-    return new FilterOperator(input.within(column, least, most), condition);
+  public Operator within(int column, JoinFilter filter) {
+    return new FilterOperator(input.within(column, filter), condition);
   }
 
   /** A cursor over the rows of another that pass the condition; it owns the other. */

@@ -29,14 +29,12 @@ public interface Operator {
   }
 
   /**
-   * An operator that may leave out the rows whose value in a column is NULL or outside a range. A
-   * hash join passes the range of its keys to the side that probes, so that scans skip blocks.
+   * An operator that may leave out the rows which a join cannot match, so that scans skip blocks
+   * and other joins have fewer rows.
    *
    * @param column an output column whose layout is LONG
-   * @param least inclusive
-   * @param most inclusive
    */
-  default Operator within(int column, long least, long most) {
+  default Operator within(int column, JoinFilter filter) {
     return this;
   }
 }

@@ -55,8 +55,8 @@ public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements 
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
-    return new ProfiledOperator(plan, operator.within(column, least, most));
+  public Operator within(int column, JoinFilter filter) {
+    return new ProfiledOperator(plan, operator.within(column, filter));
   }
 
   private BatchCursor measured(BatchCursor cursor, ExecutionContext context) {

@@ -44,9 +44,9 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions, boole
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
+  public Operator within(int column, JoinFilter filter) {
     return expressions.get(column) instanceof ColumnEvaluator read
-        ? new ProjectOperator(input.within(read.index(), least, most), expressions, keepsMask)
+        ? new ProjectOperator(input.within(read.index(), filter), expressions, keepsMask)
         : this;
   }
 

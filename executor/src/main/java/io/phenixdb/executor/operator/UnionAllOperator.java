@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * All rows of all inputs, one input after the other; an input is opened when its turn comes.
  *
- * @param streams whether the inputs only scan, filter and project: then they hold no memory and
- *     have no {@link Morsels#rest}, so the parts of all can be read at the same time
+ * @param streams whether the inputs only scan, filter, project and probe small hash tables: then
+ *     they hold little memory and have no {@link Morsels#rest}, so the parts of all can be read at
+ *     the same time
  */
 public record UnionAllOperator(List<Operator> inputs, List<DataType> types, boolean streams)
     implements Operator {
@@ -72,7 +73,13 @@ public record UnionAllOperator(List<Operator> inputs, List<DataType> types, bool
     }
     Parts parts = new Parts();
     for (Operator input : inputs) {
-      Morsels morsels = input.split(context, Math.max(2, most / inputs.size()));
+      Morsels morsels;
+      try {
+        morsels = input.split(context, Math.max(2, most / inputs.size()));
+      } catch (RuntimeException | Error failure) {
+        parts.close();
+        throw failure;
+      }
       if (morsels == null) {
         parts.close();
         return null;
@@ -111,9 +118,9 @@ public record UnionAllOperator(List<Operator> inputs, List<DataType> types, bool
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
+  public Operator within(int column, JoinFilter filter) {
     return new UnionAllOperator(
-        inputs.stream().map(input -> input.within(column, least, most)).toList(), types, streams);
+        inputs.stream().map(input -> input.within(column, filter)).toList(), types, streams);
   }
 
   private Batch retyped(Batch batch) {

@@ -3,9 +3,12 @@ package io.phenixdb.executor.scan;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.datetime.SpanFunctions;
+import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.FilterOperator;
+import io.phenixdb.executor.operator.JoinFilter;
+import io.phenixdb.executor.operator.KeyFilterOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -117,7 +120,7 @@ public final class SegmentScanOperator implements Operator {
   }
 
   @Override
-  public Operator within(int column, long least, long most) {
+  public Operator within(int column, JoinFilter join) {
     DataType type = plan.columns().get(column).type();
     if (columns[column] < 0 || type.layout() != Layout.LONG) {
       return this;
@@ -126,10 +129,13 @@ public final class SegmentScanOperator implements Operator {
     narrower.add(
         new Range(
             columns[column],
-            new ConstantEvaluator(least, type),
-            new ConstantEvaluator(most, type),
+            new ConstantEvaluator(join.least(), type),
+            new ConstantEvaluator(join.most(), type),
             null));
-    return new SegmentScanOperator(plan, counted, narrower, filter);
+    Operator scan = new SegmentScanOperator(plan, counted, narrower, filter);
+    return join.distant() && join.keys() instanceof KeyIndex keys
+        ? new KeyFilterOperator(scan, column, keys, true)
+        : scan;
   }
 
   /** The ordinals of the columns that it reads. Not to be changed. */

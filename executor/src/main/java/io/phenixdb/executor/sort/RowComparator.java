@@ -3,7 +3,10 @@ package io.phenixdb.executor.sort;
 import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.NullBits;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 
@@ -58,6 +61,41 @@ public final class RowComparator {
       }
     }
     return 0;
+  }
+
+  /** Marks each row whose keys differ from those of the row before it. Other marks stay. */
+  public void markChanges(Batch rows, boolean[] changed) {
+    for (int k = 0; k < columns.length; k++) {
+      ColumnVector key = rows.column(columns[k]);
+      if (key instanceof LongColumn longs && !key.mayHaveNulls()) {
+        long[] values = longs.values();
+        for (int row = 1; row < rows.size(); row++) {
+          changed[row] |= values[row] != values[row - 1];
+        }
+      } else {
+        markChanges(key, orders[k], changed);
+      }
+    }
+  }
+
+  private static void markChanges(ColumnVector key, ValueOrder order, boolean[] changed) {
+    ColumnVector values = key;
+    int[] codes = null;
+    if (key instanceof BytesColumn texts && texts.dictionary() instanceof BytesColumn dictionary) {
+      values = dictionary.withType(texts.type());
+      codes = texts.codes();
+    }
+    long[] nulls = key.nulls();
+    for (int row = 1; row < key.size(); row++) {
+      boolean isNull = NullBits.isNull(nulls, row);
+      if (changed[row] || isNull != NullBits.isNull(nulls, row - 1)) {
+        changed[row] = true;
+      } else if (!isNull) {
+        int before = codes == null ? row - 1 : codes[row - 1];
+        int own = codes == null ? row : codes[row];
+        changed[row] = before != own && order.compare(values, before, values, own) != 0;
+      }
+    }
   }
 
   DataType type(int key) {

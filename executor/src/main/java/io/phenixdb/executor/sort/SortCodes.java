@@ -32,6 +32,14 @@ final class SortCodes {
    * @param type by whose rules the values are compared
    */
   static ColumnVector of(BytesColumn column, DataType type) {
+    BytesColumn dictionary = column.dictionary();
+    if (dictionary != null && type.isCharacter() && dictionary.size() <= column.size()) {
+      long[] ranks = ranks(dictionary.withType(column.type()).withNulls(null), type).values();
+      int[] entries = column.codes();
+      long[] ofRows = new long[column.size()];
+      Arrays.setAll(ofRows, row -> ranks[entries[row]]);
+      return new LongColumn(DataType.BIGINT, ofRows, column.nulls(), ofRows.length);
+    }
     LongColumn codes = type.kind() == TypeKind.DECIMAL ? narrowed(column) : null;
     return codes != null ? codes : repeats(column) ? ranks(column, type) : column;
   }

@@ -71,6 +71,14 @@ public final class Columns {
     };
   }
 
+  /** A column of values that were computed for all rows of another, with its NULLs. */
+  public static LongColumn computed(DataType type, long[] values, ColumnVector source) {
+    for (int row = 0; source.mayHaveNulls() && row < source.size(); row++) {
+      values[row] = source.isNull(row) ? 0 : values[row];
+    }
+    return new LongColumn(type, values, source.nulls(), source.size());
+  }
+
   /** The same rows without those that a selection left out; what a batch must be to be kept. */
   public static Batch dense(Batch batch) {
     ColumnVector[] columns = new ColumnVector[batch.width()];
@@ -152,8 +160,21 @@ public final class Columns {
     throw new IllegalStateException("unknown layout of " + type);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static ColumnVector concatBytes(
       DataType type, ColumnVector[] parts, long @Nullable [] nulls, int size) {
+    BytesColumn dictionary = Dictionaries.shared(parts);
+    if (dictionary != null) {
+      int[] codes = new int[size];
+      int at = 0;
+      for (ColumnVector part : parts) {
+        if (((BytesColumn) part).dictionary() == dictionary) {
+          System.arraycopy(((BytesColumn) part).codes(), 0, codes, at, part.size());
+        }
+        at += part.size();
+      }
+      return BytesColumn.pinned(type, dictionary, codes, nulls, size);
+    }
     long total = 0;
     for (ColumnVector part : parts) {
       total += ((BytesColumn) part).byteCount();

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Concatenates batches so that dictionary-encoded columns stay encoded. Stateless. */
 public final class Dictionaries {
@@ -32,11 +34,27 @@ public final class Dictionaries {
       ColumnVector[] parts =
           batches.stream().map(batch -> batch.column(column)).toArray(ColumnVector[]::new);
       columns[i] =
-          haveSmallDictionaries(parts, rows)
+          shared(parts) == null && haveSmallDictionaries(parts, rows)
               ? merged(Columns.typeOfParts(types.get(i), parts), parts, (int) rows)
               : Columns.concat(types.get(i), parts, (int) rows);
     }
     return Batch.of((int) rows, columns);
+  }
+
+  /** The pinned dictionary of all parts, apart from those that have only NULLs; or null. */
+  @SuppressWarnings("ReferenceEquality")
+  static @Nullable BytesColumn shared(ColumnVector[] parts) {
+    BytesColumn shared = null;
+    for (ColumnVector part : parts) {
+      if (part instanceof BytesColumn texts
+          && texts.isPinned()
+          && (shared == null || texts.dictionary() == shared)) {
+        shared = texts.dictionary();
+      } else if (!IntStream.range(0, part.size()).allMatch(part::isNull)) {
+        return null;
+      }
+    }
+    return shared;
   }
 
   private static boolean haveSmallDictionaries(ColumnVector[] parts, long rows) {

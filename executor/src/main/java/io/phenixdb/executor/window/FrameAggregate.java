@@ -16,7 +16,6 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * An aggregate over frames. Whole partitions are groups of one aggregation; frames that begin with
@@ -68,10 +67,15 @@ final class FrameAggregate {
   }
 
   private boolean isWorthATree() {
+    if (frames.exclusion() != WindowFrame.Exclusion.NONE || !SegmentTree.supports(call, types)) {
+      return false;
+    }
     int size = partitions.rows().size();
-    return frames.exclusion() == WindowFrame.Exclusion.NONE
-        && SegmentTree.supports(call, types)
-        && IntStream.range(0, size).mapToLong(this::width).sum() > (long) MIN_TREE_WIDTH * size;
+    long left = (long) MIN_TREE_WIDTH * size;
+    for (int row = 0; row < size && left >= 0; row++) {
+      left -= width(row);
+    }
+    return left < 0;
   }
 
   private ColumnVector fromTree() {

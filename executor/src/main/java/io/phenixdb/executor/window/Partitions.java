@@ -2,7 +2,6 @@ package io.phenixdb.executor.window;
 
 import io.phenixdb.executor.sort.RowComparator;
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import java.util.Arrays;
 
 /**
@@ -18,20 +17,22 @@ record Partitions(Batch rows, int[] starts, int[] peerStarts, int[] peerEnds) {
   /** Finds them in sorted rows. */
   static Partitions of(Batch rows, RowComparator partition, RowComparator order) {
     int size = rows.size();
-    ColumnVector[] partitionKeys = partition.keys(rows);
-    ColumnVector[] orderKeys = order.keys(rows);
+    boolean[] newPartition = new boolean[size];
+    partition.markChanges(rows, newPartition);
+    boolean[] newPeers = newPartition.clone();
+    order.markChanges(rows, newPeers);
     int[] starts = new int[16];
     int count = 0;
     int[] peerStarts = new int[size];
     int[] peerEnds = new int[size];
     int peers = 0;
     for (int i = 0; i < size; i++) {
-      boolean first = i == 0 || partition.compare(partitionKeys, i - 1, partitionKeys, i, 0) != 0;
+      boolean first = i == 0 || newPartition[i];
       if (first) {
         starts = count + 1 >= starts.length ? Arrays.copyOf(starts, count * 2 + 2) : starts;
         starts[count++] = i;
       }
-      if (first || order.compare(orderKeys, i - 1, orderKeys, i, 0) != 0) {
+      if (first || newPeers[i]) {
         Arrays.fill(peerEnds, peers, i, i);
         peers = i;
       }

@@ -44,19 +44,26 @@ final class ValueFunctions {
 
   static ColumnVector shifted(WindowCall call, Partitions partitions) {
     ColumnVector values = partitions.rows().column(call.arguments().getFirst());
-    ColumnBuilder out = new ColumnBuilder(call.type());
+    int[] sources = new int[values.size()];
     for (int p = 0; p < partitions.count(); p++) {
       int from = partitions.starts()[p];
       int to = partitions.starts()[p + 1];
       for (int row = from; row < to; row++) {
-        int at = shifted(call, partitions, values, row, from, to);
-        if (at >= 0) {
-          append(out, values, at);
-        } else if (at == OUTSIDE && call.arguments().size() > 2) {
-          append(out, partitions.rows().column(call.arguments().get(2)), row);
-        } else {
-          out.appendNull();
-        }
+        sources[row] = shifted(call, partitions, values, row, from, to);
+      }
+    }
+    boolean hasDefault = call.arguments().size() > 2;
+    if (!hasDefault && values.type().equals(call.type())) {
+      return values.gather(sources, sources.length);
+    }
+    ColumnBuilder out = new ColumnBuilder(call.type());
+    for (int row = 0; row < sources.length; row++) {
+      if (sources[row] >= 0) {
+        append(out, values, sources[row]);
+      } else if (sources[row] == OUTSIDE && hasDefault) {
+        append(out, partitions.rows().column(call.arguments().get(2)), row);
+      } else {
+        out.appendNull();
       }
     }
     return out.build();

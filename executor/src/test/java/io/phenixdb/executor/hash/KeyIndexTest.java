@@ -11,6 +11,7 @@ import io.phenixdb.storage.type.DataType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +86,35 @@ class KeyIndexTest {
           assertEquals(expected, ids[row], "round " + round + ", key " + key);
         }
         assertEquals(numbers.size(), index.size());
+      }
+    }
+  }
+
+  @Test
+  void packedKeysKeepTheirNumbersWhenTheirRangesGrow() {
+    for (int round = 0; round < 200; round++) {
+      List<DataType> types = Collections.nCopies(2 + random.nextInt(4), DataType.BIGINT);
+      KeyIndex index = KeyIndex.ofGroups(types);
+      Map<List<Object>, Integer> numbers = new HashMap<>();
+      long center = List.of(0L, -77L, Long.MIN_VALUE, Long.MAX_VALUE).get(random.nextInt(4));
+      for (int bits = 0; bits < Long.SIZE; bits += random.nextInt(12)) {
+        Object[][] rows = new Object[1 + random.nextInt(100)][types.size()];
+        for (Object[] row : rows) {
+          for (int i = 0; i < row.length; i++) {
+            long value = center + ((random.nextInt(5) - 2L) << random.nextInt(bits + 1));
+            row[i] = random.nextInt(6) == 0 ? null : value;
+          }
+        }
+        boolean insert = random.nextInt(4) > 0;
+        int[] ids = new int[rows.length];
+        index.assign(columns(Values.batch(types, rows)), rows.length, ids, insert);
+        for (int row = 0; row < rows.length; row++) {
+          List<Object> key = Arrays.asList(rows[row]);
+          if (insert) {
+            numbers.putIfAbsent(key, numbers.size());
+          }
+          assertEquals(numbers.getOrDefault(key, KeyIndex.ABSENT), ids[row], "round " + round);
+        }
       }
     }
   }

@@ -2,6 +2,9 @@ package io.phenixdb.storage.batch;
 
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedValues;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -13,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * when somebody asks for its bytes.
  */
 public final class BytesColumn implements ColumnVector {
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
   private final DataType type;
   private final long @Nullable [] nulls;
   private final int size;
@@ -95,10 +101,24 @@ public final class BytesColumn implements ColumnVector {
    * rows copy no bytes, but keep all values in memory. The column has at least one row.
    */
   public BytesColumn pinned() {
+    if (coded != null) {
+      return pinned(type, coded.dictionary, coded.codes, nulls, size);
+    }
     int[] codes = new int[size];
     Arrays.setAll(codes, row -> isNull(row) ? 0 : row);
     BytesColumn values = new BytesColumn(type, flat(), null, null, size);
-    return new BytesColumn(type, null, new Coded(values, codes, true), nulls, size);
+    return pinned(type, values, codes, nulls, size);
+  }
+
+  /** Like {@link #coded}, and rows that are gathered from it keep the dictionary. */
+  public static BytesColumn pinned(
+      DataType type, BytesColumn dictionary, int[] codes, long @Nullable [] nulls, int size) {
+    return new BytesColumn(type, null, new Coded(dictionary, codes, true), nulls, size);
+  }
+
+  /** Whether gathered rows keep the dictionary, so that many batches are likely to share it. */
+  public boolean isPinned() {
+    return coded != null && coded.pinned;
   }
 
   @Override
@@ -192,9 +212,11 @@ public final class BytesColumn implements ColumnVector {
     if (known != null) {
       return known.offsets[size] - known.offsets[0];
     }
+    int[] codes = codes();
+    int[] starts = Objects.requireNonNull(coded).dictionary.offsets();
     long count = 0;
     for (int row = 0; row < size; row++) {
-      count += length(row);
+      count += starts[codes[row] + 1] - starts[codes[row]];
     }
     return count;
   }
@@ -228,10 +250,18 @@ public final class BytesColumn implements ColumnVector {
     }
   }
 
-  /** Copies a few bytes one by one: a call that copies many costs more. */
+  /** Copies a short value as words, which may overlap. A call that copies many costs more. */
   private static void copy(byte[] from, int start, byte[] to, int at, int length) {
-    if (length > 8) {
+    if (length > 4 * Long.BYTES) {
       System.arraycopy(from, start, to, at, length);
+    } else if (length >= Long.BYTES) {
+      int last = length - Long.BYTES;
+      WORDS.set(to, at, (long) WORDS.get(from, start));
+      WORDS.set(to, at + last, (long) WORDS.get(from, start + last));
+      if (last > Long.BYTES) {
+        WORDS.set(to, at + Long.BYTES, (long) WORDS.get(from, start + Long.BYTES));
+        WORDS.set(to, at + last - Long.BYTES, (long) WORDS.get(from, start + last - Long.BYTES));
+      }
     } else {
       for (int i = 0; i < length; i++) {
         to[at + i] = from[start + i];

@@ -132,9 +132,13 @@ public final class LongColumn implements ColumnVector {
   @Override
   public LongColumn gather(int[] positions, int count) {
     long[] out = new long[count];
-    long[] taken = NullBits.gather(nulls, positions, count);
+    boolean padded = NullBits.anyNegative(positions, count);
+    long[] taken =
+        padded
+            ? NullBits.gather(nulls, positions, count)
+            : NullBits.gatherPresent(nulls, positions, count);
     long[] own = values;
-    if (taken == null && own != null) {
+    if (own != null && !padded) {
       for (int i = 0; i < count; i++) {
         out[i] = own[positions[i]];
       }

@@ -71,8 +71,8 @@ public final class NullBits {
 
   /** The bitmap of the rows at the given positions; a negative position is null. */
   public static long @Nullable [] gather(long @Nullable [] nulls, int[] positions, int count) {
-    if (nulls == null && !anyNegative(positions, count)) {
-      return null;
+    if (!anyNegative(positions, count)) {
+      return gatherPresent(nulls, positions, count);
     }
     long[] out = new long[words(count)];
     long any = 0;
@@ -90,8 +90,28 @@ public final class NullBits {
     return any == 0 ? null : out;
   }
 
+  /** As {@link #gather}, where no position is negative. */
+  static long @Nullable [] gatherPresent(long @Nullable [] nulls, int[] positions, int count) {
+    if (nulls == null) {
+      return null;
+    }
+    long[] out = new long[words(count)];
+    long any = 0;
+    for (int number = 0; number < out.length; number++) {
+      int first = number * Long.SIZE;
+      long word = 0;
+      for (int i = Math.min(count, first + Long.SIZE) - 1; i >= first; i--) {
+        int row = positions[i];
+        word = word << 1 | nulls[row >> 6] >>> row & 1;
+      }
+      out[number] = word;
+      any |= word;
+    }
+    return any == 0 ? null : out;
+  }
+
   /** Without a branch, so that the compiler takes many at once. */
-  private static boolean anyNegative(int[] positions, int count) {
+  static boolean anyNegative(int[] positions, int count) {
     int all = 0;
     for (int i = 0; i < count; i++) {
       all |= positions[i];

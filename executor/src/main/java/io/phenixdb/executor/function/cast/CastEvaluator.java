@@ -58,6 +58,7 @@ public final class CastEvaluator implements Evaluator {
       return Columns.retype(column, type);
     }
     ColumnVector fast = NumericCasts.whole(column, type);
+    fast = fast == null ? DatetimeConversions.whole(column, type) : fast;
     if (fast != null) {
       return fast;
     }

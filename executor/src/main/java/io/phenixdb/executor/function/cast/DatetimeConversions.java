@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
@@ -9,6 +10,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 
 /** Conversions between dates, times and timestamps; zones are the session's. */
 final class DatetimeConversions {
@@ -34,6 +36,19 @@ final class DatetimeConversions {
                     to.precision());
           });
     };
+  }
+
+  /** Casts a whole column of timestamps to dates; null for any other cast. */
+  static @Nullable ColumnVector whole(ColumnVector column, DataType to) {
+    if (column.type().kind() != TypeKind.TIMESTAMP || to.kind() != TypeKind.DATE) {
+      return null;
+    }
+    long[] micros = ((LongColumn) column).values();
+    long[] days = new long[column.size()];
+    for (int row = 0; row < days.length; row++) {
+      days[row] = DateTimes.day(micros[row]);
+    }
+    return Columns.computed(to, days, column);
   }
 
   private static long timeOfDay(long local, DataType to) {

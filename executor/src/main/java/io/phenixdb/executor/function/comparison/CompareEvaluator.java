@@ -129,7 +129,9 @@ public final class CompareEvaluator implements Evaluator {
 
   @Override
   public boolean neverFails() {
-    return narrows() && right.neverFails();
+    boolean texts =
+        left instanceof ColumnEvaluator && left.type().isCharacter() && right.type().isCharacter();
+    return (texts || narrows()) && right.neverFails();
   }
 
   @Override

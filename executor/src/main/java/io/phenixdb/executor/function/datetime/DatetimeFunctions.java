@@ -32,7 +32,9 @@ public final class DatetimeFunctions {
   /** The computation of a function. */
   public static RowFunction.Factory of(DatetimeFunction function) {
     return switch (function) {
-      case EXTRACT -> args -> WholeFields.extract(args, FieldExtraction.extract(args));
+      case EXTRACT ->
+          args ->
+              FieldExtraction.extract(args).withKernel(type -> DatetimeKernels.extract(args, type));
       case DATE_TRUNC, DATE_TRUNC_IN_ZONE -> Truncation::truncate;
       case ISFINITE -> DatetimeFunctions::isFinite;
       case DATETIME_PLUS -> args -> shift(args, 1);

@@ -29,19 +29,21 @@ public final class Truncation {
     ZoneId sessionZone = args.context().zone();
     IntFunction<ZoneId> zones =
         args.count() > 2 ? args.meaning(2, TimeZones::require) : row -> sessionZone;
-    return (row, out) -> {
-      DatetimeField field = fields.apply(row);
-      long value = args.longAt(1, row);
-      out.appendLong(
-          Infinity.is(kind, value)
-              ? value
-              : switch (kind) {
-                case DATE -> floorDate(field, value);
-                case TIME -> floorTime(field, value);
-                case TIMESTAMP_TZ -> floorInstant(field, value, zones.apply(row));
-                default -> floor(field, value);
-              });
-    };
+    RowFunction rows =
+        (row, out) -> {
+          DatetimeField field = fields.apply(row);
+          long value = args.longAt(1, row);
+          out.appendLong(
+              Infinity.is(kind, value)
+                  ? value
+                  : switch (kind) {
+                    case DATE -> floorDate(field, value);
+                    case TIME -> floorTime(field, value);
+                    case TIMESTAMP_TZ -> floorInstant(field, value, zones.apply(row));
+                    default -> floor(field, value);
+                  });
+        };
+    return args.count() > 2 ? rows : rows.withKernel(type -> DatetimeKernels.truncate(args, type));
   }
 
   /** Arguments: field name, value; the first start of the field's unit that is not before it. */
@@ -113,7 +115,7 @@ public final class Truncation {
     return DateTimes.midnight(floorDate(field, DateTimes.day(micros)));
   }
 
-  private static long floorDate(DatetimeField field, long days) {
+  static long floorDate(DatetimeField field, long days) {
     LocalDate date = LocalDate.ofEpochDay(days);
     LocalDate first =
         switch (field) {

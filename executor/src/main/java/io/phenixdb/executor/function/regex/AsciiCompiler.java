@@ -80,7 +80,7 @@ final class AsciiCompiler {
     }
     return compiler.supported && branches <= AsciiProgram.MAX_BRANCHES
         ? new AsciiProgram(
-            steps,
+            steps.toArray(Step[]::new),
             compiler.groups,
             (linear.flags() & Pattern.LONGEST_MATCH) != 0,
             whole.mayBeEmpty() ? null : whole.first())

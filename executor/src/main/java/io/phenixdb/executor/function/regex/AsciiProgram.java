@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.regex;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param longest whether the longest match wins; otherwise the first by priority does
  * @param first the characters that a match can start with; null if it may be empty
  */
-record AsciiProgram(
-    List<Step> steps, int groupCount, boolean longest, @Nullable CharacterSet first) {
+@SuppressWarnings("ArrayRecordComponent")
+record AsciiProgram(Step[] steps, int groupCount, boolean longest, @Nullable CharacterSet first) {
   /** One long has a bit for each step that branches. */
   static final int MAX_BRANCHES = Long.SIZE;
 
@@ -25,7 +24,8 @@ record AsciiProgram(
     }
 
     boolean contains(char c) {
-      return ((c < 64 ? low : high) >>> c & 1) != 0;
+      // Without a branch, because letters and digits alternate unpredictably.
+      return ((low ^ (low ^ high) & -(c >> 6)) >>> c & 1) != 0;
     }
 
     CharacterSet or(CharacterSet other) {

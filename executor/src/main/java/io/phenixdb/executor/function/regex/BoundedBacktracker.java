@@ -2,7 +2,9 @@ package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.function.regex.AsciiProgram.CharacterSet;
 import io.phenixdb.executor.function.regex.AsciiProgram.Step;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an {@link AsciiProgram} on a short text by backtracking. It takes each branch at each
@@ -19,7 +21,8 @@ final class BoundedBacktracker implements RegexSearch.Engine {
   private static final int ENTRY = 3;
 
   private final AsciiProgram program;
-  private final String text;
+  private final Step[] steps;
+  private final byte[] text;
 
   /** For each position, a bit for each branching step that has been there. */
   private final long[] visited;
@@ -33,21 +36,19 @@ final class BoundedBacktracker implements RegexSearch.Engine {
   private int depth;
   private boolean used;
 
-  BoundedBacktracker(AsciiProgram program, String text) {
+  BoundedBacktracker(AsciiProgram program, byte[] text) {
     this.program = program;
+    this.steps = program.steps();
     this.text = text;
-    this.visited = new long[text.length() + 1];
+    this.visited = new long[text.length + 1];
     this.slots = new int[2 * program.groupCount() + 2];
     this.best = new int[slots.length];
   }
 
-  /** Whether a text is short and ASCII. */
-  static boolean takes(String text) {
-    int all = text.length() > MAX_TEXT_LENGTH ? Character.MAX_VALUE : 0;
-    for (int i = 0; i < text.length() && all < 128; i++) {
-      all |= text.charAt(i);
-    }
-    return all < 128;
+  /** The characters of a text that is short and ASCII; null for any other. */
+  static byte @Nullable [] ascii(String text) {
+    byte[] bytes = text.length() > MAX_TEXT_LENGTH ? null : text.getBytes(StandardCharsets.UTF_8);
+    return bytes != null && bytes.length == text.length() ? bytes : null;
   }
 
   @Override
@@ -60,8 +61,8 @@ final class BoundedBacktracker implements RegexSearch.Engine {
     best[1] = -1;
     CharacterSet first = program.first();
     // What has failed from one start fails from the next, so the marks are kept.
-    for (int start = from; start <= text.length() && best[1] < 0; start++) {
-      if (first == null || (start < text.length() && first.contains(text.charAt(start)))) {
+    for (int start = from; start <= text.length && best[1] < 0; start++) {
+      if (first == null || (start < text.length && first.contains((char) text[start]))) {
         matchAt(start);
       }
     }
@@ -90,7 +91,7 @@ final class BoundedBacktracker implements RegexSearch.Engine {
   private boolean follow(int firstStep, int start) {
     int position = start;
     for (int index = firstStep; ; ) {
-      Step step = program.steps().get(index);
+      Step step = steps[index];
       if ((visited[position] & step.bit()) != 0) {
         return false;
       }
@@ -98,7 +99,7 @@ final class BoundedBacktracker implements RegexSearch.Engine {
       int advance = 1;
       switch (step.operation()) {
         case READ -> {
-          if (position == text.length() || !step.set().contains(text.charAt(position++))) {
+          if (position == text.length || !step.set().contains((char) text[position++])) {
             return false;
           }
         }
@@ -118,7 +119,7 @@ final class BoundedBacktracker implements RegexSearch.Engine {
           }
         }
         case AT_END -> {
-          if (position < text.length()) {
+          if (position < text.length) {
             return false;
           }
         }
@@ -134,8 +135,11 @@ final class BoundedBacktracker implements RegexSearch.Engine {
     CharacterSet set = step.set();
     long bit = step.bit();
     int end = start;
-    while (end < text.length() && set.contains(text.charAt(end)) && (visited[end + 1] & bit) == 0) {
-      visited[++end] |= bit;
+    for (; end < text.length; end++) {
+      if (!set.contains((char) text[end]) || (visited[end + 1] & bit) != 0) {
+        break;
+      }
+      visited[end + 1] |= bit;
     }
     if (end > start) {
       push(index + 1, start, end - 1);
@@ -148,7 +152,7 @@ final class BoundedBacktracker implements RegexSearch.Engine {
       System.arraycopy(slots, 0, best, 0, slots.length);
       best[1] = end;
     }
-    return !program.longest() || end == text.length();
+    return !program.longest() || end == text.length;
   }
 
   private void push(int step, int lowest, int highest) {

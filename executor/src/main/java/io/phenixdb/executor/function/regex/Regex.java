@@ -106,8 +106,8 @@ public final class Regex {
    */
   public RegexSearch search(String text, Runnable cancellation) {
     AsciiProgram quick = program;
-    if (quick != null && BoundedBacktracker.takes(text)) {
-      return new RegexSearch(text, new BoundedBacktracker(quick, text));
+    if (quick != null && BoundedBacktracker.ascii(text) instanceof byte[] ascii) {
+      return new RegexSearch(text, new BoundedBacktracker(quick, ascii));
     }
     if (linear != null
         && quick == null

@@ -111,8 +111,12 @@ class RegexTest {
   @Test
   void aPatternWithExponentiallyManyPathsIsCompiledAndEnds() {
     AsciiProgram program = AsciiCompiler.compile(com.google.re2j.Pattern.compile("(a+|aa)+b"));
-    assertEquals(false, new BoundedBacktracker(program, "a".repeat(1_000)).find(0));
-    assertEquals(true, new BoundedBacktracker(program, "a".repeat(1_000) + "b").find(0));
+    assertEquals(
+        false,
+        new BoundedBacktracker(program, BoundedBacktracker.ascii("a".repeat(1_000))).find(0));
+    assertEquals(
+        true,
+        new BoundedBacktracker(program, BoundedBacktracker.ascii("a".repeat(1_000) + "b")).find(0));
   }
 
   private static String expression(Random random, int depth) {
