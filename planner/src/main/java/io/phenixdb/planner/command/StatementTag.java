@@ -29,6 +29,7 @@ public final class StatementTag {
   public static final String RESET = "RESET";
   public static final String DISCARD = "DISCARD";
   public static final String DEALLOCATE = "DEALLOCATE";
+  public static final String PREPARE = "PREPARE";
   private static final String MERGE = "MERGE";
 
   private StatementTag() {}
@@ -92,7 +93,7 @@ public final class StatementTag {
       case Command.Listen ignored -> "LISTEN";
       case Command.Unlisten ignored -> "UNLISTEN";
       case Command.Notify ignored -> "NOTIFY";
-      case Command.PrepareNamed ignored -> "PREPARE";
+      case Command.PrepareNamed ignored -> PREPARE;
       case Command.ExecuteNamed ignored -> "EXECUTE";
       case Command.DeallocateNamed ignored -> DEALLOCATE;
       case Command.SetOption set -> set.value() == null ? RESET : SET;

@@ -246,6 +246,23 @@ class MessagesTest {
   }
 
   @Test
+  void bindFindsWhatPrepareHasNamed() throws IOException {
+    try (WireClient client = client()) {
+      for (String end : List.of("DEALLOCATE few", "DEALLOCATE ALL", "DISCARD ALL", "")) {
+        client.query("PREPARE Few (DECIMAL(5, 1)) AS SELECT id FROM t WHERE id <= $1 AND id > $2");
+        assertEquals("2DDCZ", types(client.bind("", "few", "1.96", "0").execute("", 0).sync()));
+        assertEquals("TDCZ", types(client.query("EXECUTE few (1, 0)")));
+        assertEquals("42P05", state(client.parse("few", "SELECT 1").sync()));
+        assertEquals(
+            end.isEmpty() ? "3Z" : "CZ",
+            types(end.isEmpty() ? client.closeStatement("few").sync() : client.query(end)));
+        assertEquals("26000", state(client.bind("", "few", "1", "0").sync()));
+        assertEquals("26000", state(client.query("EXECUTE few (1, 0)")));
+      }
+    }
+  }
+
+  @Test
   void executeRunsWhatParseHasPrepared() throws IOException {
     try (WireClient client = client()) {
       client.parse("Few", "SELECT id FROM t WHERE id <= $1 AND id > $2 AND id <> $2").sync();

@@ -115,6 +115,10 @@ final class WireClient implements AutoCloseable {
     return send('B', body.int16(0));
   }
 
+  WireClient closeStatement(String name) throws IOException {
+    return send('C', new Body().raw(new byte[] {'S'}).string(name));
+  }
+
   WireClient execute(String portal, int rows) throws IOException {
     return send('E', new Body().string(portal).int32(rows));
   }

@@ -67,7 +67,7 @@ final class PreparedQueries implements AutoCloseable {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
     }
-    if (!name.isEmpty() && statements.get(name) != null) {
+    if (!name.isEmpty() && statements.has(name)) {
       throw ProtocolStatements.duplicate(name);
     }
     statements.close(name);
@@ -182,7 +182,7 @@ final class PreparedQueries implements AutoCloseable {
    */
   void close(ClientMessage message) {
     if (message.int8() == 'S') {
-      statements.close(message.string());
+      closeStatement(message.string());
     } else {
       portals.close(message.string());
     }
@@ -190,13 +190,32 @@ final class PreparedQueries implements AutoCloseable {
   }
 
   private PreparedText statement(String name) {
-    PreparedText prepared = statements.get(name);
+    PreparedText prepared = statements.get(name, this::prepareDeclared);
     if (prepared == null) {
       throw new DatabaseException(
           SqlState.INVALID_STATEMENT_NAME, "prepared statement \"" + name + "\" does not exist");
     }
     current = prepared.text();
     return prepared;
+  }
+
+  private PreparedText prepareDeclared(String text) {
+    current = StatementText.of(text, true).getFirst();
+    return PreparedText.of(
+        session,
+        current,
+        ObjectIdParameters.declared(text, new int[0]),
+        limits.get().statementMillis());
+  }
+
+  private void closeStatement(String name) {
+    if (statements.forgetDeclared(name)) {
+      try (PreparedStatement deallocate =
+          session.prepareOnce("DEALLOCATE \"" + name.replace("\"", "\"\"") + "\"")) {
+        deallocate.execute(List.of(), 0, 0).close();
+      }
+    }
+    statements.close(name);
   }
 
   private Portal portal(String name) {

@@ -11,11 +11,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The statements that Parse messages have prepared, by their names. EXECUTE, DEALLOCATE and DISCARD
- * ALL apply to them as they do to those of PREPARE. Confined to the session.
+ * ALL apply to them as they do to those of PREPARE, and Bind finds those of PREPARE too. Confined
+ * to the session.
  */
 final class ProtocolStatements {
   private final Map<String, PreparedText> statements = new HashMap<>();
@@ -23,8 +26,32 @@ final class ProtocolStatements {
   /** The texts of the named ones as the client wrote them. */
   private final Map<String, String> sources = new HashMap<>();
 
-  @Nullable PreparedText get(String name) {
-    return statements.get(name);
+  /** The texts of the statements that PREPARE has named, with casts to their declared types. */
+  private final Map<String, String> declared = new HashMap<>();
+
+  /**
+   * The statement of a name, or null.
+   *
+   * @param prepare prepares the text of a statement that PREPARE has named, at its first use
+   */
+  @Nullable PreparedText get(String name, Function<String, PreparedText> prepare) {
+    String text = declared.get(name);
+    return text == null
+        ? statements.get(name)
+        : statements.computeIfAbsent(name, key -> prepare.apply(text));
+  }
+
+  boolean has(String name) {
+    return statements.containsKey(name) || declared.containsKey(name);
+  }
+
+  /** Forgets a statement if PREPARE has named it; returns whether it has. */
+  boolean forgetDeclared(String name) {
+    if (declared.remove(name) == null) {
+      return false;
+    }
+    close(name);
+    return true;
   }
 
   int size() {
@@ -72,16 +99,10 @@ final class ProtocolStatements {
     if ("PREPARE".equals(verb)) {
       throw duplicate(name);
     }
-    List<String> arguments = new ArrayList<>();
-    if (cursor.take("(")) {
-      do {
-        arguments.add(cursor.until(",", ")"));
-      } while (cursor.take(","));
-      cursor.skip(")");
-    }
+    List<String> arguments = list(cursor);
     boolean wellFormed = cursor.atEnd() && (arguments.isEmpty() || cursor.follows(")"));
     return wellFormed && text.parameters().isEmpty()
-        ? text.part(cut(source).with(name, arguments), 0)
+        ? text.part(cut(source, List.of()).with(name, arguments), 0)
         : text;
   }
 
@@ -92,7 +113,7 @@ final class ProtocolStatements {
         "prepared statement \"" + name + "\" already exists");
   }
 
-  private static NamedStatement cut(String source) {
+  private static NamedStatement cut(String source, List<String> types) {
     List<String> pieces = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     int end = 0;
@@ -104,21 +125,50 @@ final class ProtocolStatements {
       }
     }
     pieces.add(source.substring(end));
-    return new NamedStatement(pieces, numbers, List.of(), numbers.stream().reduce(0, Math::max));
+    return new NamedStatement(
+        pieces, numbers, types, numbers.stream().reduce(types.size(), Math::max));
   }
 
   /** Runs a statement if it is a DEALLOCATE of one of these; returns whether it was. */
   boolean deallocate(PreparedStatement statement) {
     return statement.tag().equals(StatementTag.DEALLOCATE)
         && !forgetsAll(statement)
+        && !forgetDeclared(target(statement).name())
         && close(target(statement).name());
   }
 
-  /** Closes all but the unnamed one, if the session has run DEALLOCATE ALL or DISCARD ALL. */
+  /** Notes a PREPARE, and closes all but the unnamed one after DEALLOCATE ALL or DISCARD ALL. */
   void follow(PreparedStatement succeeded) {
-    if (forgetsAll(succeeded)) {
+    if (succeeded.tag().equals(StatementTag.PREPARE)) {
+      declare(succeeded.sql());
+    } else if (forgetsAll(succeeded)) {
+      declared.clear();
       statements.keySet().stream().filter(name -> !name.isEmpty()).toList().forEach(this::close);
     }
+  }
+
+  private void declare(String prepare) {
+    TokenCursor cursor = new TokenCursor(prepare);
+    cursor.expect("PREPARE");
+    String name = cursor.name();
+    List<String> types = list(cursor);
+    cursor.expect("AS");
+    NamedStatement statement = cut(prepare.substring(cursor.offset()), types);
+    List<String> parameters =
+        IntStream.rangeClosed(1, statement.parameters()).mapToObj(number -> "$" + number).toList();
+    declared.put(name, statement.with(name, parameters));
+  }
+
+  /** Takes the items of a list in parentheses, if one follows. */
+  private static List<String> list(TokenCursor cursor) {
+    List<String> items = new ArrayList<>();
+    if (cursor.take("(")) {
+      do {
+        items.add(cursor.until(",", ")"));
+      } while (cursor.take(","));
+      cursor.skip(")");
+    }
+    return items;
   }
 
   /** Whether a statement is DEALLOCATE ALL or DISCARD ALL. */
