@@ -33,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * groups.
  */
 final class PartitionedAggregation {
-  private static final int WAVE_ROWS = 1 << 19;
+  private static final int WAVE_ROWS = 1 << 18;
 
   /** So many groups are shared evenly enough among the partitions. */
   private static final double SOME_GROUPS = 32;
 
   /** With so many groups, merging the hash tables of the threads takes longer than partitioning. */
   private static final double MANY_GROUPS = 500_000;
+
+  private static final double MANY_TEXTS = 50_000;
 
   private static final int SAMPLE_ROWS = 16_384;
 
@@ -70,6 +72,9 @@ final class PartitionedAggregation {
     Arrays.setAll(partitions, i -> new Partition(operator.newSets().all().getFirst()));
   }
 
+  /** The rows of a batch that belong to one partition, and their positions in the batch. */
+  private record Piece(Batch rows, int[] positions) {}
+
   /** Some groups, and for each the number of its first row among all rows of the input. */
   private static final class Partition {
     final GroupingSet groups;
@@ -79,8 +84,9 @@ final class PartitionedAggregation {
       this.groups = groups;
     }
 
-    void add(Batch batch, int[] positions, long rowsBefore) {
-      groups.add(batch.select(positions, positions.length));
+    void add(Piece piece, long rowsBefore) {
+      int[] positions = piece.positions();
+      groups.add(piece.rows());
       int[] ofRows = groups.lastGroups();
       for (int i = 0; i < positions.length && firstRows.size() < groups.groupCount(); i++) {
         if (ofRows[i] == firstRows.size()) {
@@ -95,8 +101,12 @@ final class PartitionedAggregation {
     if (operator.groupingSets().size() != 1 || operator.groupingSets().getFirst().isEmpty()) {
       return false;
     }
-    // A table with one column as its key is merged quickly.
-    boolean many = operator.expectedGroups() >= MANY_GROUPS && operator.groupBy().size() > 1;
+    // A table with one number as its key is merged quickly, and one with a text is not.
+    boolean many =
+        operator.groupBy().size() > 1
+            ? operator.expectedGroups() >= MANY_GROUPS
+            : operator.expectedGroups() >= MANY_TEXTS
+                && operator.inputTypes().get(operator.groupBy().getFirst()).isText();
     return many || (operator.expectedGroups() >= SOME_GROUPS && mergesBadly(operator));
   }
 
@@ -136,8 +146,8 @@ final class PartitionedAggregation {
         context.checkCancelled();
         wave.add(Columns.dense(batch));
         waveRows += batch.size();
-        // The rows, and as much again for the groups that they may add.
-        waveBytes += 2 * Columns.sizeBytes(wave.getLast());
+        // The rows, their copies in the partitions, and the groups that they may add.
+        waveBytes += 3 * Columns.sizeBytes(wave.getLast());
         if (!buffer.tryResize(groupBytes + waveBytes) || waveRows >= WAVE_ROWS) {
           groupBytes = addWave();
           if (!buffer.tryResize(groupBytes)) {
@@ -153,16 +163,16 @@ final class PartitionedAggregation {
 
   /** Returns the bytes that all groups hold afterwards. */
   private long addWave() {
-    int[][][] positions = new int[wave.size()][][];
-    context.inParallel(wave.size(), i -> positions[i] = partition(wave.get(i)));
+    Piece[][] pieces = new Piece[wave.size()][];
+    context.inParallel(wave.size(), i -> pieces[i] = partition(wave.get(i)));
     context.inParallel(
         partitions.length,
         partition -> {
           long rowsBefore = rowsBeforeWave;
-          for (int i = 0; i < positions.length; rowsBefore += wave.get(i++).size()) {
+          for (int i = 0; i < pieces.length; rowsBefore += wave.get(i++).size()) {
             context.checkCancelled();
-            if (positions[i][partition].length > 0) {
-              partitions[partition].add(wave.get(i), positions[i][partition], rowsBefore);
+            if (pieces[i][partition].rows().size() > 0) {
+              partitions[partition].add(pieces[i][partition], rowsBefore);
             }
           }
         });
@@ -173,9 +183,12 @@ final class PartitionedAggregation {
         .sum();
   }
 
-  private int[][] partition(Batch batch) {
+  /** Copies the rows of each partition while the batch is in the processor's cache. */
+  private Piece[] partition(Batch batch) {
     ColumnVector[] keys = hashed.stream().map(batch::column).toArray(ColumnVector[]::new);
-    return new RowPartitioner(0).partition(keys, batch.size());
+    return Arrays.stream(new RowPartitioner(0).partition(keys, batch.size()))
+        .map(rows -> new Piece(Columns.dense(batch.select(rows, rows.length)), rows))
+        .toArray(Piece[]::new);
   }
 
   private Batch interleaved() {

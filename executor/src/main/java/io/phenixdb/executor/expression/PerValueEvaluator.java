@@ -86,7 +86,7 @@ public final class PerValueEvaluator implements Evaluator {
       return null;
     }
     ColumnVector ofValues = null;
-    if (texts.isPinned() && texts.type().isCharacter()) {
+    if (texts.isPinned() && texts.type().isText()) {
       ofValues = context.memo(this).of(dictionary, rows, () -> ofValues(texts, true, context));
     } else if (dictionary.size() <= rows / 2 && !hasPlaceholder(dictionary, texts.type())) {
       ofValues = ofValues(texts, texts.mayHaveNulls(), context);
@@ -126,7 +126,7 @@ public final class PerValueEvaluator implements Evaluator {
       return values.gather(positions, size);
     }
     long[] nulls = NullBits.gather(texts.nulls(), positions, size);
-    return results.texts().isPinned() && texts.type().isCharacter()
+    return results.texts().isPinned() && texts.type().isText()
         ? BytesColumn.pinned(texts.type(), texts, positions, nulls, size)
         : BytesColumn.coded(texts.type(), texts, positions, nulls, size);
   }

@@ -126,7 +126,7 @@ public abstract sealed class KeyIndex
 
   /** The same for GROUP BY, which one thread uses alone; it makes use of dictionaries. */
   public static KeyIndex ofGroups(List<DataType> types) {
-    return types.size() > 1 && types.stream().anyMatch(DataType::isCharacter)
+    return types.size() > 1 && types.stream().anyMatch(DataType::isText)
         ? new NumberedKeyIndex(types)
         : confined(types);
   }

@@ -111,7 +111,7 @@ final class NumberedKeyIndex extends KeyIndex {
             .count();
     for (int i = 0; i < columns.length; i++) {
       // Numbering the only column that is left pays too, because the keys can then be packed.
-      if (types.get(i).isCharacter()
+      if (types.get(i).isText()
           && columns[i] instanceof BytesColumn texts
           && (texts.dictionary() != null || plain == 1)) {
         numbers[i] = new Numbers();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.hash;
 
+import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import java.util.Arrays;
@@ -58,6 +59,8 @@ public final class RowPartitioner {
         value = 0;
       } else if (numbers != null) {
         value = numbers[row];
+      } else if (key instanceof BytesColumn texts && texts.type().isText()) {
+        value = TextKeyIndex.code(texts, row);
       } else {
         encoder.clear();
         encoder.append(key, row);

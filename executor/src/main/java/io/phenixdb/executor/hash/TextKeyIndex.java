@@ -88,6 +88,13 @@ final class TextKeyIndex extends KeyIndex {
     }
   }
 
+  /** The long that stands for the value of a row. Equal values have the same. */
+  static long code(BytesColumn column, int row) {
+    boolean padded = column.type().kind() == TypeKind.CHAR;
+    int start = column.start(row);
+    return code(column.bytes(), start, end(column.bytes(), column.offsets(), row, padded) - start);
+  }
+
   private static long code(byte[] bytes, int start, int length) {
     if (length > SHORT) {
       return LONGER | hash(bytes, start, length) >>> 8;

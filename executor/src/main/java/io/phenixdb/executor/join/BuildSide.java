@@ -59,7 +59,7 @@ record BuildSide(
     for (int i = 0; i < columns.length; i++) {
       columns[i] =
           rows.column(i) instanceof BytesColumn texts
-                  && texts.type().isCharacter()
+                  && texts.type().isText()
                   && texts.size() > 0
                   && Columns.sizeBytes(Objects.requireNonNullElse(texts.dictionary(), texts))
                       <= MAX_SHARED_BYTES

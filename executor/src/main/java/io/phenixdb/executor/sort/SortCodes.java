@@ -33,7 +33,7 @@ final class SortCodes {
    */
   static ColumnVector of(BytesColumn column, DataType type) {
     BytesColumn dictionary = column.dictionary();
-    if (dictionary != null && type.isCharacter() && dictionary.size() <= column.size()) {
+    if (dictionary != null && type.isText() && dictionary.size() <= column.size()) {
       long[] ranks = ranks(dictionary.withType(column.type()).withNulls(null), type).values();
       int[] entries = column.codes();
       long[] ofRows = new long[column.size()];

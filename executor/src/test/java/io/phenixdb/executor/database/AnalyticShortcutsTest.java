@@ -122,6 +122,24 @@ class AnalyticShortcutsTest {
             + " FROM sale s JOIN buyer b ON s.buyer = b.id AND shop <> b.id GROUP BY 1, 2, 3");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"64kB", "64MB"})
+  void equalDocumentsWithDifferentTextsAreOneGroup(String memory) {
+    run(session, "SET work_mem = '" + memory + "'");
+    String documents =
+        """
+        (SELECT shop, CAST('[' || id / 6 || CASE WHEN id % 2 = 0 THEN '.0]' ELSE ']' END AS JSONB) AS doc
+          FROM sale WHERE id >= 6 AND id < 60000) AS d\
+        """;
+    assertEquals(
+        List.of("[29997]"),
+        sorted(
+            "SELECT COUNT(*) FROM (SELECT doc, shop FROM " + documents + " GROUP BY 1, 2) AS g"));
+    assertEquals(
+        List.of("[9999]"),
+        sorted("SELECT COUNT(DISTINCT doc) FROM " + documents + " GROUP BY shop HAVING shop = 1"));
+  }
+
   @Test
   void onlyTheWantedGroupsOfAJoinAreComputed() {
     String sql =

@@ -301,6 +301,11 @@ public record DataType(
     return kind == TypeKind.CHAR || kind == TypeKind.VARCHAR || kind == TypeKind.JSON;
   }
 
+  /** Whether the type is CHAR or VARCHAR. Unlike JSON, these are compared by their bytes. */
+  public boolean isText() {
+    return kind == TypeKind.CHAR || kind == TypeKind.VARCHAR;
+  }
+
   /** Whether the type is an exact or approximate number. */
   public boolean isNumeric() {
     return switch (kind) {

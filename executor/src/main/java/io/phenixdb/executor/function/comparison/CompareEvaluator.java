@@ -130,7 +130,7 @@ public final class CompareEvaluator implements Evaluator {
   @Override
   public boolean neverFails() {
     boolean texts =
-        left instanceof ColumnEvaluator && left.type().isCharacter() && right.type().isCharacter();
+        left instanceof ColumnEvaluator && left.type().isText() && right.type().isText();
     return (texts || narrows()) && right.neverFails();
   }
 

@@ -11,6 +11,7 @@ import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -112,17 +113,19 @@ final class DatetimeKernels {
       return null;
     }
     long[] values = column.values();
-    long[] micros = new long[column.size()];
+    long[] micros = Arrays.copyOf(values, column.size());
     long factor = kind == TypeKind.DATE ? DAY : 1;
     long first = FIRST_DAY * DAY / factor;
     long last = LAST_DAY * DAY / factor;
     long outside = 0;
     for (int row = 0; row < micros.length; row++) {
-      outside |= values[row] - first | last - values[row];
-      micros[row] = values[row] * factor;
+      outside |= micros[row] - first | last - micros[row];
     }
     if (outside < 0) {
       return null;
+    }
+    for (int row = 0; kind == TypeKind.DATE && row < micros.length; row++) {
+      micros[row] *= DAY;
     }
     ZoneId zone = args.context().zone();
     for (int row = 0; kind == TypeKind.TIMESTAMP_TZ && row < micros.length; row++) {
