@@ -25,6 +25,7 @@
     <module>spring-ai</module>
     <module>spring-boot</module>
     <module>s3</module>
+    <module>migration</module>
   </modules>
 
   <properties>

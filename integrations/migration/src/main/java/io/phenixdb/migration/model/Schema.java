@@ -1,0 +1,28 @@
+package io.phenixdb.migration.model;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Everything that a source defines. A catalog reader fills the lists, and nobody changes them
+ * afterwards.
+ *
+ * @param tables each after the tables that it inherits from
+ * @param warnings differences that concern no single object
+ */
+public record Schema(
+    List<Table> tables,
+    List<Definition> definitions,
+    List<Sequence> sequences,
+    List<Cascade> cascades,
+    List<String> warnings) {
+
+  public Schema() {
+    this(
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new ArrayList<>());
+  }
+}

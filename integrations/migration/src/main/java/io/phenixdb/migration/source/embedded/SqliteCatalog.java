@@ -1,0 +1,230 @@
+package io.phenixdb.migration.source.embedded;
+
+import io.phenixdb.migration.model.Column;
+import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.Schema;
+import io.phenixdb.migration.model.Sequence;
+import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.SqlText;
+import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.TableName;
+import io.phenixdb.migration.model.ValueKind;
+import io.phenixdb.migration.source.ForeignSql;
+import io.phenixdb.migration.source.TableDefinitions;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the schema of a SQLite file from its pragmas and its stored statements. Used once. */
+final class SqliteCatalog {
+  private final SqlConnection connection;
+  private final ForeignSql foreign = new ForeignSql(ForeignSql.Dialect.SQLITE, "main");
+  private final Schema schema = new Schema();
+  private final List<Definition> definitions = schema.definitions();
+
+  SqliteCatalog(SqlConnection connection) {
+    this.connection = connection;
+  }
+
+  Schema read() throws SQLException {
+    String sql =
+        """
+        SELECT coalesce(l.type, m.type), m.name, sql FROM sqlite_master m
+          LEFT JOIN pragma_table_list l ON l.name = m.name AND m.type = 'table'
+        WHERE m.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY m.name\
+        """;
+    for (Row object : connection.rows(sql)) {
+      String name = object.text(1);
+      switch (object.text(0)) {
+        case "table" -> readTable(name, foreign.tokens(object.text(2)));
+        case "view" ->
+            definitions.add(
+                Definition.of("view", name, foreign.translate(object.text(2)))
+                    .withRemark(TableDefinitions.UNTRANSLATED));
+        case "trigger" ->
+            definitions.add(Definition.leftOut("trigger", name, "its body is in SQLite's dialect"));
+        case "virtual" ->
+            definitions.add(
+                Definition.leftOut("virtual table", name, "it needs a module of SQLite"));
+        default -> {} // indexes are read with their tables; shadow tables belong to virtual ones
+      }
+    }
+    return schema;
+  }
+
+  private void readTable(String name, List<ForeignSql.Token> statement) throws SQLException {
+    List<Row> columns =
+        connection.rows(
+            "SELECT name, type, \"notnull\", dflt_value, pk, hidden FROM pragma_table_xinfo(?)",
+            name);
+    List<Row> indexes =
+        connection.rows(
+            "SELECT name, \"unique\", origin FROM pragma_index_list(?) ORDER BY 1", name);
+    List<String> key =
+        columns.stream()
+            .filter(column -> column.number(4) > 0)
+            .sorted(Comparator.comparingLong(column -> column.number(4)))
+            .map(column -> ForeignSql.targetName(column.text(0)))
+            .toList();
+    // A primary key without an index is the row ID, which SQLite assigns.
+    boolean rowId =
+        key.size() == 1 && indexes.stream().noneMatch(index -> index.text(2).equals("pk"));
+    List<Column> declared = new ArrayList<>();
+    for (Row column : columns) {
+      String identity = rowId && column.number(4) > 0 ? Column.AUTO_INCREMENT : "";
+      Column.Type type = type(name, column.text(0), column.text(1).toUpperCase(Locale.ROOT));
+      declared.add(
+          new Column(
+              column.text(0),
+              ForeignSql.targetName(column.text(0)),
+              column.text(1),
+              type,
+              column.flag(2),
+              "",
+              identity));
+    }
+    Table table =
+        new Table(
+            new TableName("", name),
+            TableName.inDefaultSchema(ForeignSql.targetName(name)),
+            declared,
+            Table.Shape.withKey(key));
+    schema.tables().add(table);
+    if (rowId) {
+      schema.sequences().add(Sequence.ofColumn(table.source(), table.target(), key.getFirst()));
+    }
+    TableDefinitions of = new TableDefinitions(table);
+    readDefaults(of, columns);
+    readChecks(of, statement);
+    readIndexes(of, indexes);
+    readForeignKeys(of);
+  }
+
+  /** Follows SQLite's rules of affinity. SQLite enforces no length, precision or scale. */
+  private Column.Type type(String table, String column, String declared) throws SQLException {
+    if (declared.contains("INT")) {
+      return Column.Type.same("bigint", ValueKind.INTEGER);
+    }
+    if (Stream.of("CHAR", "CLOB", "TEXT", "JSON", "UUID").anyMatch(declared::contains)) {
+      return new Column.Type("text", ValueKind.EXACT, !declared.equals("TEXT"));
+    }
+    if (declared.contains("BLOB")) {
+      return Column.Type.same("bytea", ValueKind.EXACT);
+    }
+    if (Stream.of("REAL", "FLOA", "DOUB").anyMatch(declared::contains)) {
+      return Column.Type.same("double precision", ValueKind.DOUBLE);
+    }
+    return switch (declared.split("[ (]", 2)[0]) {
+      case "BOOL", "BOOLEAN" -> Column.Type.same("boolean", ValueKind.EXACT);
+      case "DATE" -> Column.Type.same("date", ValueKind.EXACT);
+      case "TIME" -> Column.Type.same("time", ValueKind.EXACT);
+      case "DATETIME", "TIMESTAMP" -> Column.Type.same("timestamp", ValueKind.EXACT);
+      case "DECIMAL", "NUMERIC" ->
+          new Column.Type("numeric", ValueKind.DECIMAL, declared.contains("("));
+      default -> typeOfValues(table, column);
+    };
+  }
+
+  private Column.Type typeOfValues(String table, String column) throws SQLException {
+    String sql = "SELECT DISTINCT typeof(%1$s) FROM %2$s WHERE %1$s IS NOT NULL ORDER BY 1";
+    return switch (String.join(
+        " ",
+        connection.texts(sql.formatted(SqlText.identifier(column), SqlText.identifier(table))))) {
+      case "integer" -> Column.Type.changed("bigint", ValueKind.INTEGER);
+      case "real" -> Column.Type.changed("double precision", ValueKind.DOUBLE);
+      case "integer real" -> Column.Type.changed("numeric", ValueKind.DECIMAL);
+      case "blob" -> Column.Type.changed("bytea", ValueKind.EXACT);
+      default -> Column.Type.TEXT;
+    };
+  }
+
+  private void readDefaults(TableDefinitions of, List<Row> columns) {
+    for (Row column : columns) {
+      if (column.number(5) != 0) {
+        definitions.add(
+            Definition.leftOut(
+                "generation expression",
+                of.table().source() + "." + column.text(0),
+                "the values are copied into an ordinary column"));
+      } else if (column.get(3) != null && !column.text(3).equalsIgnoreCase("NULL")) {
+        String given = column.text(3);
+        // A string also fits a Boolean column.
+        String expression =
+            given.equals("0") || given.equals("1")
+                ? SqlText.literal(given)
+                : foreign.translate(given);
+        definitions.add(of.columnDefault(column.text(0), expression));
+      }
+    }
+  }
+
+  private void readChecks(TableDefinitions of, List<ForeignSql.Token> statement) {
+    int number = 0;
+    for (int i = 0; i < statement.size(); i++) {
+      if (statement.get(i).is("CHECK")) {
+        int open = opening(statement, i);
+        int close = open;
+        for (int depth = 1; depth > 0; ) {
+          close++;
+          depth += statement.get(close).is("(") ? 1 : statement.get(close).is(")") ? -1 : 0;
+        }
+        definitions.add(
+            of.check("check" + ++number, foreign.translate(statement.subList(open + 1, close))));
+      }
+    }
+    if (statement.stream().anyMatch(token -> token.is("COLLATE"))) {
+      definitions.add(
+          Definition.leftOut(
+              "collations", of.table().source().toString(), "strings compare by code point"));
+    }
+  }
+
+  private static int opening(List<ForeignSql.Token> tokens, int from) {
+    return IntStream.range(from, tokens.size())
+        .filter(i -> tokens.get(i).is("("))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void readIndexes(TableDefinitions of, List<Row> indexes) throws SQLException {
+    for (Row index : indexes) {
+      String name = index.text(0);
+      if (index.text(2).equals("c")) {
+        List<ForeignSql.Token> statement =
+            foreign.tokens(
+                connection
+                    .row("SELECT sql FROM sqlite_master WHERE type = 'index' AND name = ?", name)
+                    .text(0));
+        definitions.add(
+            of.index(
+                name,
+                index.flag(1),
+                foreign.translate(statement.subList(opening(statement, 0), statement.size()))));
+      } else if (index.text(2).equals("u")) {
+        List<String> columns =
+            connection.texts("SELECT name FROM pragma_index_info(?) ORDER BY seqno", name);
+        definitions.add(
+            of.index(
+                String.join("_", columns) + "_key",
+                true,
+                "(" + TableDefinitions.columns(columns) + ")"));
+      }
+    }
+  }
+
+  private void readForeignKeys(TableDefinitions of) throws SQLException {
+    String sql =
+        "SELECT id, \"from\", \"to\", on_update, on_delete, \"table\" FROM pragma_foreign_key_list(?) ORDER BY id, seq";
+    TableDefinitions.grouped(connection.rows(sql, of.table().source().name()))
+        .forEach((id, parts) -> {
+          TableName parent =
+              TableName.inDefaultSchema(ForeignSql.targetName(parts.getFirst().text(4)));
+          definitions.add(of.foreignKey(of.table().target().name() + "_fkey" + id, parent, parts));
+        });
+  }
+}

@@ -1,0 +1,263 @@
+package io.phenixdb.migration.source.mysql;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.migration.model.Column;
+import io.phenixdb.migration.model.KeyRange;
+import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.RowSink;
+import io.phenixdb.migration.model.Schema;
+import io.phenixdb.migration.model.Sequence;
+import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.SqlText;
+import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.source.ChangeLog;
+import io.phenixdb.migration.source.JdbcReader;
+import io.phenixdb.migration.source.ServerAddress;
+import io.phenixdb.migration.source.Snapshot;
+import io.phenixdb.migration.source.Source;
+import io.phenixdb.migration.source.Standby;
+import io.phenixdb.migration.source.TableDefinitions;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/** A database of MySQL or MariaDB. The user supplies the JDBC driver of either product. */
+public final class MySqlSource implements Source {
+  private static final String CONNECT_MILLIS = "10000";
+  private static final int ACCESS_DENIED = 1227;
+
+  private final ServerAddress address;
+  private final Duration timeout;
+
+  /** A source that gives up when the server is silent for longer than the timeout. */
+  public MySqlSource(ServerAddress address, Duration timeout) {
+    this.address = address;
+    this.timeout = timeout;
+  }
+
+  static String quote(String name) {
+    return '`' + name.replace("`", "``") + '`';
+  }
+
+  ServerAddress address() {
+    return address;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  SqlConnection connect() throws SQLException {
+    Properties properties =
+        address.properties(
+            Map.of(
+                "connectTimeout",
+                CONNECT_MILLIS,
+                "socketTimeout",
+                Long.toString(timeout.toMillis())));
+    String url = driverUrl();
+    try {
+      return new SqlConnection(
+          DriverManager.getConnection(url, properties),
+          "USE " + quote(address.database()),
+          """
+          SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
+            lock_wait_timeout = 15, net_write_timeout = 3600, wait_timeout = 2000000\
+          """);
+    } catch (SQLException e) {
+      throw new MigrationException(
+          "cannot connect to the source " + address + ": " + MigrationException.reason(e), e);
+    }
+  }
+
+  private String driverUrl() {
+    for (String scheme : List.of("mariadb", "mysql")) {
+      String url = "jdbc:" + scheme + "://" + address.hosts() + "/";
+      try {
+        DriverManager.getDriver(url);
+        return url;
+      } catch (SQLException _) {
+        // The other driver may be there.
+      }
+    }
+    throw new MigrationException(
+        "MySQL and MariaDB need a JDBC driver, which PhenixDB does not include because of its license."
+            + " Put the jar of MariaDB Connector/J (org.mariadb.jdbc:mariadb-java-client) or of MySQL"
+            + " Connector/J into the folder extensions/ beside ./phenix.");
+  }
+
+  @Override
+  public String identity() throws SQLException {
+    try (SqlConnection connection = connect()) {
+      return "MySQL database %s on server %s"
+          .formatted(address.database(), connection.row("SELECT @@server_id").text(0));
+    }
+  }
+
+  @Override
+  public Schema schema() throws SQLException {
+    try (SqlConnection connection = connect()) {
+      return new MySqlCatalog(connection, address.database()).read();
+    }
+  }
+
+  /** Writers wait while the readers begin their transactions, so that all see the same state. */
+  @Override
+  public Snapshot snapshot(List<Table> tables, int count, boolean positioned) throws SQLException {
+    List<SqlConnection> connections = new ArrayList<>();
+    try (SqlConnection lock = connect()) {
+      while (connections.size() < count) {
+        connections.add(connect());
+      }
+      if (count > 1 || positioned) {
+        blockWriters(lock, tables);
+      }
+      for (SqlConnection connection : connections) {
+        connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        connection.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY");
+      }
+      long position = positioned ? BinaryLog.end(lock) : Snapshot.NO_POSITION;
+      return new Snapshot(
+          connections.stream().<Snapshot.Reader>map(Reader::new).toList(), position);
+    } catch (SQLException | RuntimeException e) {
+      connections.forEach(SqlConnection::close);
+      throw e;
+    }
+  }
+
+  private static void blockWriters(SqlConnection lock, List<Table> tables) throws SQLException {
+    try {
+      lock.execute("FLUSH LOCAL TABLES WITH READ LOCK");
+    } catch (SQLException e) {
+      if (e.getErrorCode() != ACCESS_DENIED) {
+        throw new MigrationException(
+            "cannot lock the source for a snapshot: " + MigrationException.reason(e), e);
+      }
+      try {
+        lock.execute(
+            "LOCK TABLES "
+                + SqlText.join(tables, table -> quote(table.source().name()) + " READ", ", "));
+      } catch (SQLException second) {
+        throw new MigrationException(
+            "cannot lock the source for a snapshot: %s. With --jobs 1 --no-follow, no lock is needed."
+                .formatted(MigrationException.reason(second)),
+            second);
+      }
+    }
+  }
+
+  @Override
+  public List<Sequence.State> states(List<Sequence> sequences) throws SQLException {
+    try (SqlConnection connection = connect()) {
+      if (!connection.rows("SHOW VARIABLES LIKE 'information_schema_stats_expiry'").isEmpty()) {
+        connection.execute("SET information_schema_stats_expiry = 0"); // MySQL caches the counters
+      }
+      Map<String, List<Row>> counters =
+          TableDefinitions.grouped(
+              connection.rows(
+                  "SELECT table_name, COALESCE(auto_increment, 1) FROM information_schema.tables WHERE table_schema = DATABASE()"));
+      return sequences.stream()
+          .map(sequence -> requireNonNull(counters.get(sequence.source().name())).getFirst())
+          .map(counter -> new Sequence.State(counter.number(0), false))
+          .toList();
+    }
+  }
+
+  @Override
+  public Optional<String> followObstacle(List<Table> tables) throws SQLException {
+    Map<String, String> needed =
+        Map.of(
+            "log_bin", "ON",
+            "binlog_format", "ROW",
+            "binlog_row_image", "FULL",
+            "log_bin_compress", "OFF",
+            "binlog_transaction_compression", "OFF",
+            "binlog_row_value_options", "");
+    try (SqlConnection connection = connect()) {
+      for (Row variable : connection.rows("SHOW GLOBAL VARIABLES LIKE '%bin%'")) {
+        String value = needed.get(variable.text(0));
+        if (value != null && !value.equals(variable.text(1))) {
+          return Optional.of(
+              "%s is '%s', not '%s'".formatted(variable.text(0), variable.text(1), value));
+        }
+      }
+      return BinaryLog.obstacle(connection, address.database());
+    }
+  }
+
+  @Override
+  public ChangeLog changeLog(String migration, List<Table> tables) {
+    return new BinaryLog(this, tables);
+  }
+
+  @Override
+  public Standby standby(String migration, List<Table> tables) {
+    return new MySqlStandby(this, migration, tables);
+  }
+
+  private static final class Reader extends JdbcReader {
+    Reader(SqlConnection connection) {
+      super(connection);
+    }
+
+    @Override
+    protected String quote(String name) {
+      return MySqlSource.quote(name);
+    }
+
+    @Override
+    protected String from(Table table) {
+      return quote(table.source().name());
+    }
+
+    @Override
+    protected String select(Column column) {
+      return new MySqlType(column.sourceType()).select(quote(column.sourceName()));
+    }
+
+    @Override
+    protected ValueReader reader(Column column) {
+      MySqlType type = new MySqlType(column.sourceType());
+      return (result, index) -> {
+        byte[] bytes = result.getBytes(index);
+        return bytes == null ? null : type.fromQuery(bytes);
+      };
+    }
+
+    @Override
+    protected int fetchSize() throws SQLException {
+      boolean mysqlDriver = connection.jdbc().getMetaData().getDriverName().startsWith("MySQL");
+      return mysqlDriver ? Integer.MIN_VALUE : super.fetchSize();
+    }
+
+    @Override
+    public long estimateRows(Table table) throws SQLException {
+      String sql =
+          "SELECT COALESCE(MAX(table_rows), 0) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?";
+      return connection.row(sql, table.source().name()).number(0);
+    }
+
+    @Override
+    public Row bounds(Table table, Column column) throws SQLException {
+      String name = quote(column.sourceName());
+      return connection.row(
+          "SELECT CONCAT(MIN(%s) + 0), CONCAT(MAX(%s) + 0) FROM %s"
+              .formatted(name, name, from(table)));
+    }
+
+    /** The server would replace what it cannot transcode with question marks. */
+    @Override
+    public void read(Table table, KeyRange range, RowSink sink) throws SQLException {
+      connection.execute("SET character_set_results = binary");
+      super.read(table, range, sink);
+      connection.execute("SET character_set_results = utf8mb4");
+    }
+  }
+}

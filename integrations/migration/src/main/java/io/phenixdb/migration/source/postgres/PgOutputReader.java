@@ -1,0 +1,233 @@
+package io.phenixdb.migration.source.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.migration.model.Change;
+import io.phenixdb.migration.model.LogEvent;
+import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.TableName;
+import io.phenixdb.migration.source.ChangeLog;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.replication.LogSequenceNumber;
+import org.postgresql.replication.PGReplicationStream;
+
+/**
+ * Decodes version 1 of PostgreSQL's logical replication protocol. The server sends each transaction
+ * whole and after its commit, with the values as texts.
+ */
+final class PgOutputReader implements ChangeLog.Reader {
+  private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
+  private static final Duration IDLE_WAIT = Duration.ofMillis(5);
+  private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
+
+  private final SqlConnection connection;
+  private final PGReplicationStream stream;
+  private final Map<TableName, Table> tables = new HashMap<>();
+  private final Map<Integer, Relation> relations = new HashMap<>();
+  private final Map<Integer, List<Long>> knownTypes = new HashMap<>();
+  private final Queue<LogEvent> decoded = new ArrayDeque<>();
+  private boolean inTransaction;
+  private long reported;
+  private long statusSentNanos = System.nanoTime();
+
+  /**
+   * A table or a partition.
+   *
+   * @param positions in the table's rows, for each column of a tuple
+   */
+  private record Relation(TableName name, Table table, int[] positions) {}
+
+  PgOutputReader(SqlConnection connection, PGReplicationStream stream, List<Table> migrated) {
+    this.connection = connection;
+    this.stream = stream;
+    for (Table table : migrated) {
+      tables.put(table.source(), table);
+      table.partitions().forEach(partition -> tables.put(partition.name(), table));
+    }
+  }
+
+  @Override
+  public @Nullable LogEvent next() throws SQLException {
+    while (decoded.isEmpty()) {
+      ByteBuffer message = stream.readPending();
+      if (message == null) {
+        return idle();
+      }
+      decode(message);
+    }
+    return decoded.remove();
+  }
+
+  private @Nullable LogEvent idle() throws SQLException {
+    if (stream.isClosed()) {
+      throw new SQLException("the source has ended the replication stream", "08006");
+    }
+    // Keepalive messages carry the position up to which the server has decoded its log.
+    long received = stream.getLastReceiveLSN().asLong();
+    if (!inTransaction && received > reported) {
+      reported = received;
+      return new LogEvent.Idle(received);
+    }
+    if (System.nanoTime() - statusSentNanos > STATUS_INTERVAL.toNanos()) {
+      statusSentNanos = System.nanoTime();
+      stream.forceUpdateStatus();
+    }
+    LockSupport.parkNanos(IDLE_WAIT.toNanos());
+    return null;
+  }
+
+  private void decode(ByteBuffer message) {
+    char type = (char) message.get();
+    switch (type) {
+      case 'B' -> {
+        inTransaction = true;
+        decoded.add(new LogEvent.Begin(message.getLong()));
+      }
+      case 'C' -> {
+        inTransaction = false;
+        skip(message, Byte.BYTES + Long.BYTES); // flags, start of the commit record
+        reported = message.getLong();
+        Instant time = POSTGRES_EPOCH.plus(message.getLong(), ChronoUnit.MICROS);
+        decoded.add(new LogEvent.Commit(reported, time));
+      }
+      case 'R' -> describe(message);
+      case 'I', 'U', 'D' -> {
+        Relation relation = requireNonNull(relations.get(message.getInt()));
+        decoded.add(change(type, relation, message));
+      }
+      case 'T' -> truncate(message);
+      case 'Y', 'O' -> {} // the name of a type, the origin of a transaction
+      default ->
+          throw new MigrationException("the source sent an unknown replication message: " + type);
+    }
+  }
+
+  private void describe(ByteBuffer message) {
+    int id = message.getInt();
+    TableName name = new TableName(string(message), string(message));
+    Table table = tables.get(name);
+    if (table == null) {
+      throw MigrationException.altered(name, "it was renamed");
+    }
+    char identity = (char) message.get();
+    if (identity != 'f' && !(identity == 'd' && table.hasKey())) {
+      throw MigrationException.altered(name, "its replica identity has changed");
+    }
+    List<String> names = new ArrayList<>();
+    List<Long> types = new ArrayList<>();
+    for (int remaining = message.getShort(); remaining > 0; remaining--) {
+      skip(message, Byte.BYTES); // flags
+      names.add(string(message));
+      types.add(message.getLong()); // the type and its modifier
+    }
+    for (String column : names) {
+      if (!table.columnNames().contains(column)) {
+        throw MigrationException.altered(name, "column " + column + " was added");
+      }
+    }
+    for (String column : table.columnNames()) {
+      if (!names.contains(column)) {
+        throw MigrationException.altered(name, "column " + column + " was removed");
+      }
+    }
+    relations.put(id, new Relation(name, table, table.positions(names)));
+    if (!types.equals(knownTypes.put(id, types))) {
+      decoded.add(new LogEvent.Described());
+    }
+  }
+
+  private static Change change(char type, Relation relation, ByteBuffer message) {
+    Table table = relation.table();
+    char part = (char) message.get();
+    BitSet omitted = new BitSet();
+    Row first = tuple(relation, message, omitted);
+    if (type == 'I') {
+      return new Change.Insert(table, first);
+    }
+    if (type == 'D') {
+      return new Change.Delete(table, first, false);
+    }
+    if (part == 'N') {
+      return new Change.Update(table, first, first, omitted, false);
+    }
+    skip(message, Byte.BYTES); // the mark of the new tuple
+    Row after = tuple(relation, message, omitted);
+    // The old tuple has all values, or those of the key, even where the new one omits them.
+    int[] known = omitted.stream().filter(position -> first.get(position) != null).toArray();
+    Arrays.stream(known).forEach(omitted::clear);
+    return new Change.Update(table, first, after.with(known, first.select(known)), omitted, false);
+  }
+
+  private static Row tuple(Relation relation, ByteBuffer message, BitSet omitted) {
+    @Nullable String[] values = new String[message.getShort()];
+    for (int position : relation.positions()) {
+      char kind = (char) message.get();
+      if (kind == 't') {
+        values[position] = text(message, message.getInt());
+      } else if (kind == 'u') {
+        omitted.set(position); // an unchanged TOAST value
+      }
+    }
+    return new Row(values);
+  }
+
+  private void truncate(ByteBuffer message) {
+    int count = message.getInt();
+    skip(message, Byte.BYTES); // options
+    for (int i = 0; i < count; i++) {
+      Relation relation = requireNonNull(relations.get(message.getInt()));
+      decoded.add(new Change.Truncate(relation.table(), relation.name()));
+    }
+  }
+
+  private static String string(ByteBuffer message) {
+    int length = 0;
+    while (message.get(message.position() + length) != 0) {
+      length++;
+    }
+    String text = text(message, length);
+    skip(message, Byte.BYTES);
+    return text;
+  }
+
+  private static String text(ByteBuffer message, int lengthBytes) {
+    byte[] bytes = new byte[lengthBytes];
+    message.get(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private static void skip(ByteBuffer message, int lengthBytes) {
+    message.position(message.position() + lengthBytes);
+  }
+
+  @Override
+  public void acknowledge(long position) throws SQLException {
+    stream.setFlushedLSN(LogSequenceNumber.valueOf(position));
+    stream.setAppliedLSN(LogSequenceNumber.valueOf(position));
+    stream.forceUpdateStatus();
+  }
+
+  /** Closing the stream first would read the rest of the current transaction. */
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,32 @@
+package io.phenixdb.migration.step;
+
+import io.phenixdb.migration.target.MigrationState;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the user has chosen.
+ *
+ * @param asText columns, as {@code table.column}, that store the source's text of their values
+ * @param excluded tables and other objects to leave out, by the names that the plan shows
+ * @param jobs connections that read the source at the same time
+ * @param chunkRows the approximate number of rows that one transaction of the copy inserts
+ * @param follow whether the source should keep its changes for the step follow
+ */
+public record Options(
+    Set<String> asText, Set<String> excluded, int jobs, long chunkRows, boolean follow) {
+  public Options {
+    asText = Set.copyOf(asText);
+    excluded = Set.copyOf(excluded);
+  }
+
+  /** These options with the choices that earlier steps have stored. */
+  Options with(MigrationState state) throws SQLException {
+    Set<String> allAsText = new TreeSet<>(asText);
+    allAsText.addAll(state.notes(MigrationState.Note.AS_TEXT));
+    Set<String> allExcluded = new TreeSet<>(excluded);
+    allExcluded.addAll(state.notes(MigrationState.Note.EXCLUDED));
+    return new Options(allAsText, allExcluded, jobs, chunkRows, follow);
+  }
+}

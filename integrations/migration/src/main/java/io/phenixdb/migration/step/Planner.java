@@ -1,0 +1,215 @@
+package io.phenixdb.migration.step;
+
+import io.phenixdb.migration.model.Cascade;
+import io.phenixdb.migration.model.Column;
+import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.Schema;
+import io.phenixdb.migration.model.Sequence;
+import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.TableName;
+import io.phenixdb.migration.target.Target;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Makes a plan by creating the schema in an empty database in memory. What that database refuses is
+ * left out with its error as the reason, so the plan needs no list of PhenixDB's features. Used
+ * once.
+ */
+final class Planner {
+  private final Schema schema;
+  private final Options options;
+  private final SqlConnection trial;
+  private final List<Definition> leftOut = new ArrayList<>();
+  private final Map<String, Boolean> acceptedTypes = new HashMap<>();
+  private final Set<TableName> omittedTables = new HashSet<>();
+
+  private Planner(Schema schema, Options options, SqlConnection trial) {
+    this.schema = schema;
+    this.options = options;
+    this.trial = trial;
+  }
+
+  /**
+   * Plans the migration of a schema.
+   *
+   * @param complete whether the late definitions are needed, or only the tables
+   */
+  static Plan plan(Schema schema, Options options, boolean complete) throws SQLException {
+    try (Target scratch = new Target("mem:")) {
+      return new Planner(schema, options, scratch.control()).plan(complete);
+    }
+  }
+
+  /** Fails for an option that names nothing, which is most likely a typing error. */
+  static void requireKnownNames(Schema schema, Options options) {
+    Set<String> names = new HashSet<>();
+    schema.definitions().forEach(definition -> names.add(definition.name()));
+    for (Table table : schema.tables()) {
+      names.add(table.source().toString());
+      table.declared().forEach(column -> names.add(table.source() + "." + column.sourceName()));
+    }
+    Stream.concat(options.asText().stream(), options.excluded().stream())
+        .filter(name -> !names.contains(name))
+        .findFirst()
+        .ifPresent(name -> {
+          throw new MigrationException(
+              "the source has nothing with the name " + name + ": write it as the plan does");
+        });
+  }
+
+  private Plan plan(boolean complete) throws SQLException {
+    List<Table> chosen = chooseTables();
+    List<Definition> pending = chooseDefinitions();
+    List<Definition> early = createAll(pending, Definition::isEarly);
+    List<Table> tables = new ArrayList<>();
+    for (Table table : chosen) {
+      tables.add(create(table));
+    }
+    List<Definition> late = complete ? createAll(pending, _ -> true) : List.of();
+    for (Definition refused : complete ? pending : List.<Definition>of()) {
+      leftOut.add(refused.withRemark(attempt(refused.sql()).orElse("")));
+    }
+    List<Sequence> sequences =
+        schema.sequences().stream()
+            .filter(sequence ->
+                attempt("SELECT nextval(COALESCE(" + sequence.target() + ", ''))").isEmpty())
+            .toList();
+    List<Cascade> cascades =
+        schema.cascades().stream()
+            .filter(cascade -> !omittedTables.contains(cascade.child()))
+            .toList();
+    return new Plan(early, tables, late, leftOut, sequences, cascades, schema.warnings());
+  }
+
+  private List<Table> chooseTables() {
+    List<Table> chosen = new ArrayList<>();
+    for (Table table : schema.tables()) {
+      String name = table.source().toString();
+      if (options.excluded().contains(name) || table.columns().isEmpty()) {
+        omittedTables.add(table.source());
+        leftOut.add(
+            Definition.leftOut(
+                "table", name, table.columns().isEmpty() ? "it stores no column" : "excluded"));
+      } else {
+        chosen.add(table);
+      }
+    }
+    return chosen;
+  }
+
+  private List<Definition> chooseDefinitions() {
+    List<Definition> chosen = new ArrayList<>();
+    for (Definition definition : schema.definitions()) {
+      if (definition.sql().isEmpty()) {
+        leftOut.add(definition);
+      } else if (options.excluded().contains(definition.name())) {
+        leftOut.add(definition.withRemark("excluded"));
+      } else if (!omittedTables.contains(definition.table())) {
+        chosen.add(definition);
+      }
+    }
+    return chosen;
+  }
+
+  /** Tries definitions until no more succeed, which orders them by their dependencies. */
+  private List<Definition> createAll(List<Definition> pending, Predicate<Definition> wanted) {
+    List<Definition> created = new ArrayList<>();
+    int before;
+    do {
+      before = created.size();
+      for (Iterator<Definition> each = pending.iterator(); each.hasNext(); ) {
+        Definition definition = each.next();
+        if (wanted.test(definition) && attempt(definition.sql()).isEmpty()) {
+          created.add(definition);
+          each.remove();
+        }
+      }
+    } while (created.size() > before);
+    return created;
+  }
+
+  private Table create(Table given) throws SQLException {
+    Table table =
+        given.withDeclared(given.declared().stream().map(column -> typed(given, column)).toList());
+    Optional<String> refusal = attempt(table.definition());
+    if (refusal.isPresent()) {
+      table = withoutRefusedExpressions(table);
+      refusal = attempt(table.definition());
+    }
+    for (Table.Partition partition : table.partitions()) {
+      refusal = refusal.or(() -> attempt(partition.sql()));
+    }
+    if (refusal.isPresent()) {
+      throw new MigrationException(
+          "table %s cannot be created: %s. With --exclude, the rest is migrated."
+              .formatted(table.source(), refusal.get()));
+    }
+    return table;
+  }
+
+  private Column typed(Table table, Column column) {
+    boolean accepted =
+        acceptedTypes.computeIfAbsent(
+            column.type().sql(),
+            type -> probe("CREATE TABLE \"phenix probe\" (c " + type + ")").isEmpty());
+    if (options.asText().contains(table.source() + "." + column.sourceName())) {
+      return column.withType(Column.Type.TEXT);
+    }
+    if (accepted) {
+      return column;
+    }
+    String plain = column.type().withoutCollation();
+    boolean collated = !plain.equals(column.type().sql());
+    return column.withType(
+        collated ? Column.Type.changed(plain, column.type().kind()) : Column.Type.TEXT);
+  }
+
+  private Table withoutRefusedExpressions(Table table) {
+    List<Column> declared = new ArrayList<>();
+    for (Column column : table.declared()) {
+      List<Column> alone =
+          table.declared().stream()
+              .filter(other -> !other.isGenerated() || other.equals(column))
+              .toList();
+      Optional<String> refusal =
+          column.isGenerated() ? probe(table.withDeclared(alone).definition()) : Optional.empty();
+      refusal.ifPresent(reason ->
+          leftOut.add(
+              Definition.leftOut(
+                  "generated column", table.source() + "." + column.sourceName(), reason)));
+      declared.add(refusal.isPresent() ? column.leftOut() : column);
+    }
+    return table.withDeclared(declared);
+  }
+
+  /** Runs a statement, and returns the reason if it is refused. */
+  private Optional<String> attempt(String sql) {
+    try {
+      trial.execute(sql);
+      return Optional.empty();
+    } catch (SQLException e) {
+      return Optional.of(MigrationException.reason(e));
+    }
+  }
+
+  /** Like {@link #attempt}, but leaves nothing. */
+  private Optional<String> probe(String sql) {
+    return attempt("BEGIN")
+        .or(() -> {
+          Optional<String> refusal = attempt(sql);
+          return attempt("ROLLBACK").or(() -> refusal);
+        });
+  }
+}

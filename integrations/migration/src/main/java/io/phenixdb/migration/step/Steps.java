@@ -1,0 +1,171 @@
+package io.phenixdb.migration.step;
+
+import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.Schema;
+import io.phenixdb.migration.source.Source;
+import io.phenixdb.migration.target.MigrationState;
+import io.phenixdb.migration.target.Target;
+import io.phenixdb.migration.target.TargetFence;
+import io.phenixdb.migration.target.Turn;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The steps of a migration between one source and one target. Each step reads what it needs from
+ * the target, so steps can run in different processes.
+ */
+public record Steps(Source source, Target target, Options options, PrintWriter out) {
+
+  /** Prints the plan. It writes nothing, and needs no target. */
+  public static void plan(Source source, Options options, PrintWriter out) throws SQLException {
+    Plan plan = newPlan(source, options);
+    plan.print(out);
+    printFollowing(source.followObstacle(plan.tables()), out);
+  }
+
+  private static Plan newPlan(Source source, Options options) throws SQLException {
+    Schema schema = source.schema();
+    Planner.requireKnownNames(schema, options);
+    return Planner.plan(schema, options, true);
+  }
+
+  private static void printFollowing(Optional<String> obstacle, PrintWriter out) {
+    out.println(
+        obstacle
+            .map(reason -> "follow and cutover are not possible: " + reason)
+            .orElse("follow and cutover are possible"));
+  }
+
+  Turn turn() throws SQLException {
+    return new Turn(target, () -> out.println("waiting for another step of this migration"));
+  }
+
+  void warn(String message) {
+    out.println("warning: " + message);
+  }
+
+  private MigrationState state() {
+    return new MigrationState(target.control());
+  }
+
+  /** Prints the plan and copies, or resumes a copy. */
+  public void copy() throws SQLException {
+    try (Turn _ = turn()) {
+      Migration migration;
+      if (state().status().isPresent()) {
+        migration = Migration.load(this, true);
+        if (migration.status().phase() != MigrationState.Phase.COPYING) {
+          out.println("the copy is already complete");
+          return;
+        }
+        out.println("resuming the copy");
+        rememberExclusions();
+      } else {
+        Plan plan = newPlan(source, options);
+        Optional<String> obstacle =
+            options.follow()
+                ? source.followObstacle(plan.tables())
+                : Optional.of("--no-follow was given");
+        plan.print(out);
+        printFollowing(obstacle, out);
+        migration = Copy.begin(this, plan, obstacle.isEmpty());
+      }
+      new Copy(migration, options).run();
+    }
+  }
+
+  private void rememberExclusions() throws SQLException {
+    Set<String> added = new TreeSet<>(options.excluded());
+    state().notes(MigrationState.Note.EXCLUDED).forEach(added::remove);
+    state().add(MigrationState.Note.EXCLUDED, added);
+  }
+
+  /** Whether the source keeps changes for a migration in this target. */
+  public boolean isFollowed() throws SQLException {
+    return state().status().map(MigrationState.Status::followed).orElse(false);
+  }
+
+  /** Follows until the migration ends, or only until the present. */
+  public void follow(boolean untilCaughtUp) throws SQLException {
+    if (untilCaughtUp) {
+      new Follow(this).catchUp();
+    } else {
+      new Follow(this).run();
+    }
+  }
+
+  /** Returns whether source and target have the same rows. */
+  public boolean verify() throws SQLException {
+    return new Verify(this).run();
+  }
+
+  public void cutover() throws SQLException {
+    if (Migration.requireStatus(this).followed()) {
+      target.enableChangeFeed();
+    }
+    try (Turn _ = turn()) {
+      Migration migration = Migration.load(this, false);
+      rememberExclusions();
+      new Switchover(migration).cutOver();
+    }
+    out.println(
+        "cut over: point the application at the target. The step follow writes its changes back to the source.");
+  }
+
+  public void rollback() throws SQLException {
+    try (Turn _ = turn()) {
+      new Switchover(Migration.load(this, false)).rollBack();
+    }
+    out.println(
+        "rolled back: point the application at the source. The step follow keeps the target current.");
+  }
+
+  public void status() throws SQLException {
+    MigrationState.Status status = Migration.requireStatus(this);
+    List<MigrationState.Chunk> chunks = state().chunks();
+    out.println("migration: " + status.name());
+    out.println("source: " + status.source());
+    out.println("phase: " + status.phase());
+    out.printf(
+        "chunks copied: %d of %d%n",
+        chunks.stream().filter(MigrationState.Chunk::done).count(), chunks.size());
+    out.println(
+        "changes: "
+            + (!status.followed()
+                ? "not followed"
+                : status.phase().isReversed() ? "target to source" : "source to target"));
+  }
+
+  /**
+   * Removes everything that the migration has left on the source, and its state in the target. It
+   * needs no plan, so it also works after the source was altered.
+   *
+   * @param abort whether the source stays in use, rather than the target
+   */
+  public void end(boolean abort) throws SQLException {
+    try (Turn _ = turn()) {
+      MigrationState.Status status = Migration.requireStatus(this);
+      if (abort && status.phase().isReversed()) {
+        throw new MigrationException(
+            "the target takes the writes: run rollback before abort, or finish to stay with the target");
+      }
+      if (!abort && status.phase() == MigrationState.Phase.COPYING) {
+        throw new MigrationException("the copy is incomplete: run copy again, or abort");
+      }
+      if (status.followed()) {
+        Switchover.reopen(source.standby(status.name(), List.of()), state());
+        source
+            .changeLog(status.name(), List.of())
+            .remove(state().notes(MigrationState.Note.UNDO_CHANGE_LOG));
+      }
+      new TargetFence(target.control(), List.of()).lower();
+      state().drop();
+    }
+    out.println(
+        (abort ? "aborted" : "finished") + ": nothing of the migration is left on the source");
+  }
+}
