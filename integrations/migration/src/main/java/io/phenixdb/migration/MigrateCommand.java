@@ -221,11 +221,12 @@ public final class MigrateCommand {
   private boolean execute(@Nullable Step step, Steps steps) throws SQLException {
     switch (step) {
       case null -> {
-        copy(steps, false);
-        boolean equal = steps.verify();
+        // A migration that an earlier command has copied may be in use, and is not ended.
+boolean copied = copy(steps, false);
+ boolean equal = steps.verify();
         if (equal && follow) {
           steps.follow(untilCaughtUp);
-        } else if (!follow) {
+        } else if (copied && !follow) {
           steps.end(false);
         }
         return equal;
@@ -246,13 +247,13 @@ public final class MigrateCommand {
   }
 
   /** A replication slot that is forgotten fills the source's disk, so the user hears of it. */
-  private static void copy(Steps steps, boolean last) throws SQLException {
-    boolean succeeded = false;
+  private static boolean copy(Steps steps, boolean last) throws SQLException {
+    boolean copied = false;
     try {
-      steps.copy();
-      succeeded = true;
+      copied = steps.copy();
+      return copied;
     } finally {
-      if ((last || !succeeded) && steps.isFollowed()) {
+      if ((last || !copied) && steps.isFollowed()) {
         steps
             .out()
             .println(

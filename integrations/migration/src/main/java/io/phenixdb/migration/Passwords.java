@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes the passwords of a command line from everything that the command prints. */
 final class Passwords {
-  private static final Pattern IN_URL =
-      Pattern.compile(
-          "://[^:/@]*:(.+)@[^@]*$|[?&;][a-z_]*(?:password|pwd)=([^&;]+)", Pattern.CASE_INSENSITIVE);
+  private static final List<Pattern> IN_URL =
+      List.of(Pattern.compile("://[^:/@]*:(.+)@"), Pattern.compile("(?i)[?&;][a-z_]*(?:password|pwd)=([^&;]+)"));
 
   private final List<String> secrets = new ArrayList<>();
 
@@ -21,11 +20,9 @@ final class Passwords {
       secrets.add(fromEnvironment);
     }
     for (String argument : arguments) {
-      for (Matcher found = IN_URL.matcher(argument); found.find(); ) {
-        String secret = found.group(found.group(1) == null ? 2 : 1);
-        secrets.add(secret);
-        secrets.add(ServerAddress.decode(secret));
-      }
+      for (Pattern pattern : IN_URL) {
+ pattern.matcher(argument).results().map(found -> found.group(1)).forEach(secret -> secrets.addAll(List.of(secret, ServerAddress.decode(secret))));
+}
     }
     secrets.sort(Comparator.comparingInt(secret -> -secret.length()));
   }

@@ -218,7 +218,7 @@ final class H2Catalog {
       definitions.add(
           of.columnDefault(
               column.text(0),
-              foreign.translate(column.text(5)).replace("RANDOM_UUID()", "gen_random_uuid()")));
+              defaultOf(column.text(5))));
     }
     if (column.get(6) != null) {
       definitions.add(
@@ -236,6 +236,14 @@ final class H2Catalog {
               column.text(0) + "_labels",
               TableDefinitions.columns(List.of(column.text(0))) + " IN " + labels));
     }
+  }
+
+  private String defaultOf(String expression) {
+    String next = "NEXT VALUE FOR ";
+    if (expression.startsWith(next)) {
+      return "nextval(" + SqlText.literal(foreign.translate(expression.substring(next.length()))) + ")";
+    }
+    return expression.equals("RANDOM_UUID()") ? "gen_random_uuid()" : foreign.translate(expression);
   }
 
   private void readConstraints(TableDefinitions of, TableName name) throws SQLException {

@@ -247,7 +247,7 @@ final class MySqlCatalog {
         // This is how MariaDB defines its type JSON.
         String condition =
             row.text(2).startsWith("json_valid(`") && row.text(2).endsWith("`)")
-                ? "%1$s IS NULL OR %1$s IS JSON"
+                ? "%1$s IS NULL OR CAST(%1$s AS json) IS NOT NULL"
                     .formatted(row.text(2).substring("json_valid".length()))
                 : row.text(2);
         definitions.add(of.check(row.text(1), foreign.translate(condition)));

@@ -95,9 +95,12 @@ final class MySqlStandby implements Standby {
   @Override
   public void fence() throws SQLException {
     try (SqlConnection connection = source.connect()) {
-      dropFence(connection);
+      List<String> existing = triggers(connection).stream().map(row -> row.text(0)).toList();
       for (int i = 0; i < tables.size(); i++) {
         for (String event : EVENTS) {
+          if (existing.contains(name + "_" + i + "_" + event)) {
+            continue;
+          }
           connection.execute(
               """
               CREATE TRIGGER %1$s_%2$d_%3$s BEFORE %3$s ON %4$s FOR EACH ROW
