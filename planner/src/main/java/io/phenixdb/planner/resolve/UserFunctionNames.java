@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -38,7 +39,7 @@ public final class UserFunctionNames {
       return List.of();
     }
     SqlIdentifier name = function.getSqlIdentifier();
-    List<String> names = name == null ? List.of(function.getName()) : name.names;
+    List<String> names = name == null ? List.of(nameOf(function)) : name.names;
     List<FunctionDefinition> found = named(names, context);
     DefinitionScope definition = context.definition();
     if (names.size() > 1 || definition == null || found.isEmpty()) {
@@ -48,6 +49,14 @@ public final class UserFunctionNames {
         definition.isNewerThan(found.getFirst())
             && definition.schemas().contains(found.getFirst().name().schema());
     return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
+
+  /** The grammar has keywords, in upper case, for these aggregates that are not built in. */
+  private static String nameOf(SqlFunction function) {
+    return switch (function.getKind()) {
+      case GROUP_CONCAT, ARRAY_CONCAT_AGG -> function.getName().toLowerCase(Locale.ROOT);
+      default -> function.getName();
+    };
   }
 
   /**
