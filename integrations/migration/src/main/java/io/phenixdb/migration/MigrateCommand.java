@@ -222,8 +222,8 @@ public final class MigrateCommand {
     switch (step) {
       case null -> {
         // A migration that an earlier command has copied may be in use, and is not ended.
-boolean copied = copy(steps, false);
- boolean equal = steps.verify();
+        boolean copied = copy(steps, false);
+        boolean equal = steps.verify();
         if (equal && follow) {
           steps.follow(untilCaughtUp);
         } else if (copied && !follow) {

@@ -4,14 +4,15 @@ import io.phenixdb.migration.source.ServerAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Removes the passwords of a command line from everything that the command prints. */
 final class Passwords {
   private static final List<Pattern> IN_URL =
-      List.of(Pattern.compile("://[^:/@]*:(.+)@"), Pattern.compile("(?i)[?&;][a-z_]*(?:password|pwd)=([^&;]+)"));
+      List.of(
+          Pattern.compile("://[^:/@]*:(.+)@"),
+          Pattern.compile("(?i)[?&;][a-z_]*(?:password|pwd)=([^&;]+)"));
 
   private final List<String> secrets = new ArrayList<>();
 
@@ -21,8 +22,12 @@ final class Passwords {
     }
     for (String argument : arguments) {
       for (Pattern pattern : IN_URL) {
- pattern.matcher(argument).results().map(found -> found.group(1)).forEach(secret -> secrets.addAll(List.of(secret, ServerAddress.decode(secret))));
-}
+        pattern
+            .matcher(argument)
+            .results()
+            .map(found -> found.group(1))
+            .forEach(secret -> secrets.addAll(List.of(secret, ServerAddress.decode(secret))));
+      }
     }
     secrets.sort(Comparator.comparingInt(secret -> -secret.length()));
   }

@@ -1,14 +1,15 @@
 package io.phenixdb.migration;
 
+import static io.phenixdb.migration.Migrator.execute;
+import static io.phenixdb.migration.Migrator.query;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static io.phenixdb.migration.Migrator.execute;
-import static io.phenixdb.migration.Migrator.query;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class EmbeddedSourcesTest {
@@ -33,20 +34,33 @@ class EmbeddedSourcesTest {
             CREATE VIEW v AS SELECT id FROM Users;
             INSERT INTO Users VALUES (1, 'Ann é', '2020-01-02', '2020-01-02T03:04:05.5+01:00', 0, 1.234, 1e23, x'00', 5), (9, '', NULL, NULL, 1, 2, 1, NULL, 6);
             INSERT INTO post VALUES (1, 'a');
-            DELETE FROM Users WHERE id = 9""");
+            DELETE FROM Users WHERE id = 9\
+            """);
     migrator.succeeds("", "left out: nothing", "no differences");
     String target = migrator.target();
-    assertEquals("[Ann é, 1.234, 2020-01-02 02:04:05.5]", query(target, "SELECT \"Full Name\", price, seen FROM users"));
-    assertEquals("[10, true]", query(target, "INSERT INTO users (price) VALUES (1) RETURNING id, ok"));
-    assertEquals("23514", assertThrows(SQLException.class, () -> execute(target, "UPDATE users SET price = 0")).getSQLState());
+    assertEquals(
+        "[Ann é, 1.234, 2020-01-02 02:04:05.5]",
+        query(target, "SELECT \"Full Name\", price, seen FROM users"));
+    assertEquals(
+        "[10, true]", query(target, "INSERT INTO users (price) VALUES (1) RETURNING id, ok"));
+    assertEquals(
+        "23514",
+        assertThrows(SQLException.class, () -> execute(target, "UPDATE users SET price = 0"))
+            .getSQLState());
     execute(target, "DELETE FROM users WHERE id = 1");
-    migrator.fails("verify", "key (id) = (10): only in the target", "table post, row (author, body) = (1, a): missing in the target");
+    migrator.fails(
+        "verify",
+        "key (id) = (10): only in the target",
+        "table post, row (author, body) = (1, a): missing in the target");
     migrator.fails("copy", "already has a table");
   }
 
   @Test
   void aValueOfAnotherTypeIsNamed() throws Exception {
-    Migrator migrator = migrator("jdbc:sqlite:", "CREATE TABLE t (day DATE, id INT PRIMARY KEY);\nINSERT INTO t VALUES ('today', 4)");
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            "CREATE TABLE t (day DATE, id INT PRIMARY KEY);\nINSERT INTO t VALUES ('today', 4)");
     migrator.fails("", "table t, key (id) = (4), column day");
   }
 
@@ -65,8 +79,11 @@ class EmbeddedSourcesTest {
             CREATE VIEW v AS SELECT id FROM s.item;
             INSERT INTO s.item VALUES (DEFAULT, DEFAULT, 'é', 'a', 1.5, '2020-01-01 00:00:00+02', '10:00:00', X'00', ARRAY['a b', NULL, 'c'],
               RANDOM_UUID(), JSON '{"a":1}', 'b', 0.1, TRUE, 'x');
-            INSERT INTO part VALUES (1)""");
+            INSERT INTO part VALUES (1)\
+            """);
     migrator.succeeds("", "left out: nothing", "no differences");
-    assertEquals("[2, 51]", query(migrator.target(), "INSERT INTO s.item (name) VALUES ('x') RETURNING id, n"));
+    assertEquals(
+        "[2, 51]",
+        query(migrator.target(), "INSERT INTO s.item (name) VALUES ('x') RETURNING id, n"));
   }
 }

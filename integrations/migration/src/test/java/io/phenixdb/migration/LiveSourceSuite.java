@@ -1,19 +1,20 @@
 package io.phenixdb.migration;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import java.nio.file.Path;
-import io.phenixdb.migration.model.Row;
-import java.sql.SQLException;
-import java.util.Set;
-import io.phenixdb.migration.model.SqlConnection;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static io.phenixdb.migration.Migrator.execute;
 import static io.phenixdb.migration.Migrator.query;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.SqlConnection;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What every source with a change log must do. */
 abstract class LiveSourceSuite {
@@ -52,8 +53,13 @@ abstract class LiveSourceSuite {
       Migrator migrator = new Migrator(source, target);
       WriteLoad load = new WriteLoad(source);
       migrator.killWhen(
-          () -> watcher.row("SELECT to_regclass('film') IS NOT NULL").flag(0) && watcher.row("SELECT COUNT(*) FROM film").number(0) > 300,
-          log, "copy", "--chunk-rows", "20");
+          () ->
+              watcher.row("SELECT to_regclass('film') IS NOT NULL").flag(0)
+                  && watcher.row("SELECT COUNT(*) FROM film").number(0) > 300,
+          log,
+          "copy",
+          "--chunk-rows",
+          "25");
       assertTrue(watcher.row("SELECT COUNT(*) FROM film").number(0) < 2000);
       execute(source, "UPDATE film SET id = 5000 WHERE id = 1;\nDELETE FROM film WHERE id = 2");
       migrator.succeeds("copy", "resuming");
@@ -61,14 +67,20 @@ abstract class LiveSourceSuite {
       migrator.killWhen(
           () -> {
             Row totals = watcher.row(TOTALS);
-            assertEquals(1, Set.copyOf(totals.values()).size(), "a transaction was split: " + totals);
+            assertEquals(
+                1, Set.copyOf(totals.values()).size(), "a transaction was split: " + totals);
             return totals.number(0) > copied;
           },
-          log, "follow");
-      CompletableFuture<Migrator.Result> follower = CompletableFuture.supplyAsync(() -> migrator.run("follow"), task -> Thread.ofPlatform().daemon().start(task));
+          log,
+          "follow");
+      CompletableFuture<Migrator.Result> follower =
+          CompletableFuture.supplyAsync(
+              () -> migrator.run("follow"), task -> Thread.ofPlatform().daemon().start(task));
       migrator.succeeds("verify", "no differences");
       execute(target, "UPDATE film SET title = 'planted' WHERE id = 7");
-      migrator.fails("verify", "table film, key (id) = (7): column title is film in the source and planted in the target");
+      migrator.fails(
+          "verify",
+          "table film, key (id) = (7): column title is film in the source and planted in the target");
       execute(target, "UPDATE film SET title = 'film' WHERE id = 7");
 
       migrator.succeeds("cutover");
@@ -82,10 +94,12 @@ abstract class LiveSourceSuite {
         late.execute("BEGIN");
         late.execute("SELECT COUNT(*) FROM visit");
         migrator.succeeds("rollback");
-        assertThrows(SQLException.class, () -> {
-          late.execute("INSERT INTO visit VALUES (9)");
-          late.execute("COMMIT");
-        });
+        assertThrows(
+            SQLException.class,
+            () -> {
+              late.execute("INSERT INTO visit VALUES (9)");
+              late.execute("COMMIT");
+            });
       }
       written += load.awaitRefusal();
       assertEquals(List.of(written, written, written).toString(), query(source, TOTALS));
@@ -116,7 +130,8 @@ abstract class LiveSourceSuite {
   }
 
   /** Copies rows, follows changes, and writes back those of the target, verifying each time. */
-  static void roundTrip(Migrator migrator, String copy, String onSource, String onTarget) throws SQLException {
+  static void roundTrip(Migrator migrator, String copy, String onSource, String onTarget)
+      throws SQLException {
     migrator.succeeds(copy);
     migrator.succeeds("verify", "no differences");
     execute(migrator.source(), onSource);

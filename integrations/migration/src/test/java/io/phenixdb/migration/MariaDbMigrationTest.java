@@ -1,17 +1,18 @@
 package io.phenixdb.migration;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.List;
-import java.sql.SQLException;
-import io.phenixdb.migration.model.SqlConnection;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.phenixdb.integrations.testing.TestMariaDb;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static io.phenixdb.migration.Migrator.execute;
 import static io.phenixdb.migration.Migrator.query;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.phenixdb.integrations.testing.TestMariaDb;
+import io.phenixdb.migration.model.SqlConnection;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class MariaDbMigrationTest extends LiveSourceSuite {
@@ -38,21 +39,23 @@ class MariaDbMigrationTest extends LiveSourceSuite {
   @Override
   String shopSchema() {
     return """
-        CREATE TABLE film (id INT PRIMARY KEY, title TEXT, rented INT DEFAULT 0);
-        CREATE TABLE rental (id INT AUTO_INCREMENT PRIMARY KEY, film_id INT,
-          FOREIGN KEY (film_id) REFERENCES film (id) ON DELETE CASCADE);
-        CREATE TABLE visit (door INT);
-        CREATE TABLE audit (film_id INT);
-        CREATE TRIGGER note AFTER INSERT ON rental FOR EACH ROW INSERT INTO audit VALUES (NEW.film_id);
-        INSERT INTO film SELECT seq, 'film', 0 FROM seq_1_to_2000;
-        ANALYZE TABLE film""";
+    CREATE TABLE film (id INT PRIMARY KEY, title TEXT, rented INT DEFAULT 0);
+    CREATE TABLE rental (id INT AUTO_INCREMENT PRIMARY KEY, film_id INT,
+      FOREIGN KEY (film_id) REFERENCES film (id) ON DELETE CASCADE);
+    CREATE TABLE visit (door INT);
+    CREATE TABLE audit (film_id INT);
+    CREATE TRIGGER note AFTER INSERT ON rental FOR EACH ROW INSERT INTO audit VALUES (NEW.film_id);
+    INSERT INTO film SELECT seq, 'film', 0 FROM seq_1_to_2000;
+    ANALYZE TABLE film\
+    """;
   }
 
   @Override
   String leftovers() {
     return """
-        SELECT (SELECT COUNT(*) FROM information_schema.triggers WHERE trigger_schema = DATABASE() AND trigger_name LIKE 'phenix%')
-          + (SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name LIKE 'phenix%')""";
+    SELECT (SELECT COUNT(*) FROM information_schema.triggers WHERE trigger_schema = DATABASE() AND trigger_name LIKE 'phenix%')
+      + (SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name LIKE 'phenix%')\
+    """;
   }
 
   @Override
@@ -91,8 +94,10 @@ class MariaDbMigrationTest extends LiveSourceSuite {
             INSERT INTO b SELECT * FROM a;
             INSERT INTO c VALUES (1), (2), (2), (3);
             INSERT INTO `Odd ``T` VALUES (1, 'x', '2001-01-01');
-            CREATE VIEW v AS SELECT id FROM a""");
-    migrator.succeeds("plan", "bigint(20) unsigned becomes numeric(20)", "view (1): v", "left out: nothing");
+            CREATE VIEW v AS SELECT id FROM a\
+            """);
+    migrator.succeeds(
+        "plan", "bigint(20) unsigned becomes numeric(20)", "view (1): v", "left out: nothing");
     roundTrip(
         migrator,
         "copy --as-text kinds.span --as-text kinds.zero",
@@ -105,18 +110,25 @@ class MariaDbMigrationTest extends LiveSourceSuite {
         DELETE FROM a WHERE id = 3;
         INSERT INTO a VALUES (3);
         TRUNCATE `Odd ``T`;
-        INSERT INTO `Odd ``T` VALUES (2, 'y', '2001-01-01')""",
+        INSERT INTO `Odd ``T` VALUES (2, 'y', '2001-01-01')\
+        """,
         """
         UPDATE kinds SET t = t + 1;
         DELETE FROM a WHERE id = 7;
-        UPDATE "Odd `T" SET note = 'z'""");
-    assertEquals("[18446744073709551615, é€, -838:59:58.25]", query(migrator.target(), "SELECT b, l, span FROM kinds WHERE t = 255"));
+        UPDATE "Odd `T" SET note = 'z'\
+        """);
+    assertEquals(
+        "[18446744073709551615, é€, -838:59:58.25]",
+        query(migrator.target(), "SELECT b, l, span FROM kinds WHERE t = 255"));
     assertEquals("[1]", query(migrator.source(), "SELECT at > '2002-01-01' FROM `Odd ``T`"));
   }
 
   @Test
   void zeroDatesAreNamedInTheCopyAndInTheLog() throws Exception {
-    Migrator migrator = migrator("zero", "CREATE TABLE t (id INT PRIMARY KEY, day DATE);\nINSERT INTO t VALUES (7, '0000-00-00')");
+    Migrator migrator =
+        migrator(
+            "zero",
+            "CREATE TABLE t (id INT PRIMARY KEY, day DATE);\nINSERT INTO t VALUES (7, '0000-00-00')");
     migrator.fails("copy", "table t, key (id) = (7), column day");
     execute(migrator.source(), "UPDATE t SET day = NULL");
     migrator.succeeds("copy");

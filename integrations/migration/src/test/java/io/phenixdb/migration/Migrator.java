@@ -1,22 +1,24 @@
 package io.phenixdb.migration;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import java.sql.DriverManager;
-import java.nio.file.Files;
-import java.util.List;
-import java.nio.file.Path;
-import java.io.PrintWriter;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.phenixdb.migration.model.Row;
-import java.sql.SQLException;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
-import java.util.stream.Stream;
+import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.util.stream.Stream;
+
 /** Runs the command for one source and one target, in this JVM or in a process of its own. */
 record Migrator(String source, String target) {
   record Result(int code, String output) {}
@@ -24,7 +26,8 @@ record Migrator(String source, String target) {
   Result run(String... arguments) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
-    return new Result(MigrateCommand.run(words(arguments), null, writer, writer), output.toString());
+    return new Result(
+        MigrateCommand.run(words(arguments), null, writer, writer), output.toString());
   }
 
   private List<String> words(String... arguments) {
@@ -49,13 +52,19 @@ record Migrator(String source, String target) {
 
   /** Starts a process, and kills it without warning as soon as a condition holds. */
   void killWhen(Callable<Boolean> condition, Path log, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), MigrateCommand.class.getName()));
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1"));
+    command.addAll(
+        List.of("-cp", System.getProperty("java.class.path"), MigrateCommand.class.getName()));
     command.addAll(words(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    Process process =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       while (!condition.call()) {
-        assertFalse(process.waitFor(5, TimeUnit.MILLISECONDS), Files.readString(log));
+        assertFalse(process.waitFor(25, TimeUnit.MILLISECONDS), Files.readString(log));
       }
     } finally {
       process.destroyForcibly().waitFor();

@@ -1,17 +1,18 @@
 package io.phenixdb.migration;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import java.sql.SQLException;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.phenixdb.integrations.testing.TestPostgres;
+import static io.phenixdb.migration.Migrator.execute;
+import static io.phenixdb.migration.Migrator.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static io.phenixdb.migration.Migrator.execute;
-import static io.phenixdb.migration.Migrator.query;
+
+import io.phenixdb.integrations.testing.TestPostgres;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class PostgresMigrationTest extends LiveSourceSuite {
@@ -38,24 +39,26 @@ class PostgresMigrationTest extends LiveSourceSuite {
   @Override
   String shopSchema() {
     return """
-        CREATE TABLE film (id int PRIMARY KEY, title text, rented int DEFAULT 0);
-        CREATE TABLE rental (id serial PRIMARY KEY, film_id int REFERENCES film ON DELETE CASCADE);
-        CREATE TABLE visit (door int);
-        CREATE TABLE audit (film_id int);
-        CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS
-          'BEGIN INSERT INTO audit VALUES (NEW.film_id); RETURN NEW; END';
-        CREATE TRIGGER note AFTER INSERT ON rental FOR EACH ROW EXECUTE FUNCTION note();
-        INSERT INTO film SELECT g, 'film' FROM generate_series(1, 2000) g;
-        ANALYZE""";
+    CREATE TABLE film (id int PRIMARY KEY, title text, rented int DEFAULT 0);
+    CREATE TABLE rental (id serial PRIMARY KEY, film_id int REFERENCES film ON DELETE CASCADE);
+    CREATE TABLE visit (door int);
+    CREATE TABLE audit (film_id int);
+    CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS
+      'BEGIN INSERT INTO audit VALUES (NEW.film_id); RETURN NEW; END';
+    CREATE TRIGGER note AFTER INSERT ON rental FOR EACH ROW EXECUTE FUNCTION note();
+    INSERT INTO film SELECT g, 'film' FROM generate_series(1, 2000) g;
+    ANALYZE\
+    """;
   }
 
   @Override
   String leftovers() {
     return """
-        SELECT (SELECT COUNT(*) FROM pg_replication_slots WHERE database = current_database())
-          + (SELECT COUNT(*) FROM pg_publication) + (SELECT COUNT(*) FROM pg_class WHERE relreplident = 'f')
-          + (SELECT COUNT(*) FROM pg_trigger WHERE tgname LIKE 'phenix%')
-          + (SELECT COUNT(*) FROM pg_namespace WHERE nspname LIKE 'phenix%')""";
+    SELECT (SELECT COUNT(*) FROM pg_replication_slots WHERE database = current_database())
+      + (SELECT COUNT(*) FROM pg_publication) + (SELECT COUNT(*) FROM pg_class WHERE relreplident = 'f')
+      + (SELECT COUNT(*) FROM pg_trigger WHERE tgname LIKE 'phenix%')
+      + (SELECT COUNT(*) FROM pg_namespace WHERE nspname LIKE 'phenix%')\
+    """;
   }
 
   @Override
@@ -63,7 +66,9 @@ class PostgresMigrationTest extends LiveSourceSuite {
     while (!query(url, "SELECT 1 FROM pg_replication_slots WHERE active").isEmpty()) {
       Thread.onSpinWait();
     }
-    execute(url, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE database = current_database()");
+    execute(
+        url,
+        "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE database = current_database()");
   }
 
   @Test
@@ -97,8 +102,14 @@ class PostgresMigrationTest extends LiveSourceSuite {
             INSERT INTO child VALUES (1), (2), (2);
             CREATE VIEW v AS SELECT id FROM parent;
             CREATE RULE quiet AS ON DELETE TO v DO INSTEAD NOTHING;
-            ANALYZE""");
-    migrator.succeeds("plan", "kinds.p: point becomes text", "rule v.quiet", "view (1): v", "index (1): part.part_u_idx");
+            ANALYZE\
+            """);
+    migrator.succeeds(
+        "plan",
+        "kinds.p: point becomes text",
+        "rule v.quiet",
+        "view (1): v",
+        "index (1): part.part_u_idx");
     assertFalse(Files.exists(folder.resolve("kinds")));
     roundTrip(
         migrator,
@@ -112,7 +123,8 @@ class PostgresMigrationTest extends LiveSourceSuite {
         UPDATE part SET id = 30 WHERE id = 1;
         TRUNCATE low;
         DELETE FROM parent WHERE id = 1;
-        UPDATE parent SET id = 9 WHERE id = 2""",
+        UPDATE parent SET id = 9 WHERE id = 2\
+        """,
         """
         INSERT INTO "My Schema"."Odd ""T" (change) VALUES (5);
         UPDATE kinds SET s = 3;
@@ -120,9 +132,14 @@ class PostgresMigrationTest extends LiveSourceSuite {
         UPDATE parent SET u = u + 10;
         UPDATE parent SET u = 15 - u;
         DELETE FROM parent WHERE id = 9;
-        TRUNCATE big""");
+        TRUNCATE big\
+        """);
     assertEquals("[0]", query(migrator.source(), leftovers()));
-    assertEquals("[8, 0, 2]", query(migrator.source(), "SELECT COUNT(*), (SELECT COUNT(*) FROM big), (SELECT u FROM parent) FROM kinds WHERE s = 3"));
+    assertEquals(
+        "[8, 0, 2]",
+        query(
+            migrator.source(),
+            "SELECT COUNT(*), (SELECT COUNT(*) FROM big), (SELECT u FROM parent) FROM kinds WHERE s = 3"));
   }
 
   @Test
@@ -136,20 +153,33 @@ class PostgresMigrationTest extends LiveSourceSuite {
             CREATE TABLE doc (id serial PRIMARY KEY, e vector(3), h halfvec(2), s sparsevec(9));
             INSERT INTO doc (e, h, s) SELECT ARRAY[random(), 1e-7, g * 1e9], ARRAY[random(), g], '{2:0.1}/9' FROM generate_series(1, 99) g;
             CREATE INDEX near ON doc USING hnsw (e vector_cosine_ops) WITH (m = 8);
-            CREATE INDEX lists ON doc USING ivfflat (h halfvec_l2_ops) WITH (lists = 2)""");
+            CREATE INDEX lists ON doc USING ivfflat (h halfvec_l2_ops) WITH (lists = 2)\
+            """);
     migrator.succeeds("plan", "index (2): doc.lists, doc.near");
-    roundTrip(migrator, "copy", "UPDATE doc SET e = '[0.1,2,3]' WHERE id = 1", "INSERT INTO doc (e) VALUES ('[1,0.3,0]')");
+    roundTrip(
+        migrator,
+        "copy",
+        "UPDATE doc SET e = '[0.1,2,3]' WHERE id = 1",
+        "INSERT INTO doc (e) VALUES ('[1,0.3,0]')");
     assertEquals("[100]", query(migrator.source(), "SELECT id FROM doc WHERE e = '[1,0.3,0]'"));
   }
 
   @Test
   void badValuesAreNamed() throws Exception {
-    execute(server.url("postgres"), "CREATE DATABASE bytes ENCODING 'SQL_ASCII' TEMPLATE template0");
-    execute(server.url("bytes"), "CREATE TABLE t (id int PRIMARY KEY, s text);\nINSERT INTO t VALUES (7, E'a\\xff')");
-    new Migrator(server.url("bytes"), folder.resolve("bytes").toString()).fails("--no-follow", "table t, key (id) = (7), column s");
-    Migrator bounds = migrator("bounds", "CREATE TABLE t (id int PRIMARY KEY, a int[]);\nINSERT INTO t VALUES (8, '[0:0]={1}')");
+    execute(
+        server.url("postgres"), "CREATE DATABASE bytes ENCODING 'SQL_ASCII' TEMPLATE template0");
+    execute(
+        server.url("bytes"),
+        "CREATE TABLE t (id int PRIMARY KEY, s text);\nINSERT INTO t VALUES (7, E'a\\xff')");
+    new Migrator(server.url("bytes"), folder.resolve("bytes").toString())
+        .fails("--no-follow", "table t, key (id) = (7), column s");
+    Migrator bounds =
+        migrator(
+            "bounds",
+            "CREATE TABLE t (id int PRIMARY KEY, a int[]);\nINSERT INTO t VALUES (8, '[0:0]={1}')");
     bounds.fails("--no-follow", "table t, key (id) = (8), column a");
-    new Migrator(bounds.source(), folder.resolve("text").toString()).succeeds("--as-text t.a", "no differences");
+    new Migrator(bounds.source(), folder.resolve("text").toString())
+        .succeeds("--as-text t.a", "no differences");
     assertEquals("[0]", query(bounds.source(), leftovers()));
   }
 }

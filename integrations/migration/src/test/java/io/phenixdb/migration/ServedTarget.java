@@ -1,12 +1,12 @@
 package io.phenixdb.migration;
 
-import java.nio.file.Path;
-import java.sql.SQLException;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import java.nio.file.Path;
+import java.sql.SQLException;
 
 /** A server with a change feed, which several processes can share. */
 final class ServedTarget implements AutoCloseable {

@@ -53,14 +53,14 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
   }
 
   /** Prints the plan and copies, or resumes a copy. Returns false if it was already complete. */
- public boolean copy() throws SQLException {
+  public boolean copy() throws SQLException {
     try (Turn _ = turn()) {
       Migration migration;
       if (state().status().isPresent()) {
         migration = Migration.load(this, true);
         if (migration.status().phase() != MigrationState.Phase.COPYING) {
           out.println("the copy is already complete");
- return false;
+          return false;
         }
         out.println("resuming the copy");
         rememberExclusions();
@@ -75,7 +75,7 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
         migration = Copy.begin(this, plan, obstacle.isEmpty());
       }
       new Copy(migration, options).run();
-return true;
+      return true;
     }
   }
 

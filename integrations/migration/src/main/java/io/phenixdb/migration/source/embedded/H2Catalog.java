@@ -215,10 +215,7 @@ final class H2Catalog {
                   table.source(), table.target(), ForeignSql.targetName(column.text(0))));
     }
     if (column.get(5) != null) {
-      definitions.add(
-          of.columnDefault(
-              column.text(0),
-              defaultOf(column.text(5))));
+      definitions.add(of.columnDefault(column.text(0), defaultOf(column.text(5))));
     }
     if (column.get(6) != null) {
       definitions.add(
@@ -241,7 +238,9 @@ final class H2Catalog {
   private String defaultOf(String expression) {
     String next = "NEXT VALUE FOR ";
     if (expression.startsWith(next)) {
-      return "nextval(" + SqlText.literal(foreign.translate(expression.substring(next.length()))) + ")";
+      return "nextval("
+          + SqlText.literal(foreign.translate(expression.substring(next.length())))
+          + ")";
     }
     return expression.equals("RANDOM_UUID()") ? "gen_random_uuid()" : foreign.translate(expression);
   }

@@ -3,10 +3,8 @@ package io.phenixdb.migration.source.mysql;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.migration.model.Column;
-import io.phenixdb.migration.model.KeyRange;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Row;
-import io.phenixdb.migration.model.RowSink;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
@@ -250,14 +248,6 @@ public final class MySqlSource implements Source {
       return connection.row(
           "SELECT CONCAT(MIN(%s) + 0), CONCAT(MAX(%s) + 0) FROM %s"
               .formatted(name, name, from(table)));
-    }
-
-    /** The server would replace what it cannot transcode with question marks. */
-    @Override
-    public void read(Table table, KeyRange range, RowSink sink) throws SQLException {
-      connection.execute("SET character_set_results = binary");
-      super.read(table, range, sink);
-      connection.execute("SET character_set_results = utf8mb4");
     }
   }
 }

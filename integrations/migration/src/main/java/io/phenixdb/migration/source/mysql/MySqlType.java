@@ -176,7 +176,9 @@ final class MySqlType {
       case INTEGER, DECIMAL, BOOLEAN, BIT, YEAR -> "CONCAT(" + column + " + 0)";
       case FLOAT, DOUBLE -> "CONCAT(" + column + " + 0e0)";
       case DATE, TIME, DATETIME, TIMESTAMP, UUID, INET, JSON -> "CONCAT(" + column + ")";
-      case TEXT, ENUM, SET, BYTES -> column;
+      // The server would replace what it cannot transcode with question marks.
+      case TEXT, ENUM, SET -> "CONVERT(" + column + " USING binary)";
+      case BYTES -> column;
     };
   }
 
