@@ -17,6 +17,7 @@ import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
+import io.phenixdb.storage.proximity.GraphBudget;
 import io.phenixdb.storage.rpi.IvfPqIndex;
 import io.phenixdb.storage.rpi.IvfPqOptions;
 import io.phenixdb.storage.rpi.RpiIndex;
@@ -34,6 +35,7 @@ import io.phenixdb.storage.vector.VectorMemory;
 public final class DerivedIndexes implements DerivedIndexFactory {
   private final VectorMemory memory;
   private final GraphMemory graphMemory;
+  private final GraphBudget graphBudget = GraphBudget.ofHeap();
 
   /** Indexes on the heap. */
   public DerivedIndexes() {
@@ -64,7 +66,7 @@ public final class DerivedIndexes implements DerivedIndexFactory {
     return switch (definition.method()) {
       case RPI ->
           RpiIndex.create(
-              dimension, definition.distance(), RpiOptions.of(definition.options()), memory);
+              dimension, definition.distance(), RpiOptions.of(definition.options(), graphBudget), memory);
       case HNSW ->
           new HnswIndex(
               dimension, definition.distance(), HnswOptions.of(definition.options()), memory);

@@ -1,7 +1,6 @@
 package io.phenixdb.storage.hnsw;
 
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.vector.Accelerator;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.FreshSlots;
@@ -345,7 +344,7 @@ public final class HnswIndex implements VectorIndex {
 
   @Override
   public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     Ranking ranking = new Ranking(distance, query);
     long size = store.size();
     boolean directionless =
@@ -378,25 +377,14 @@ public final class HnswIndex implements VectorIndex {
   @Override
   public VectorMatches nearestAmong(
       float[] query, int k, long[] rowIds, int count, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     return store.nearestAmong(new Ranking(distance, query), k, rowIds, count, filter);
   }
 
   @Override
   public VectorMatches within(float[] query, double radius, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     return store.within(new Ranking(distance, query), radius, filter);
-  }
-
-  private void checkDimension(float[] query) {
-    if (query.length != store.dimension()) {
-      throw new DatabaseException(
-          SqlState.DATA_EXCEPTION,
-          "the query vector has "
-              + query.length
-              + " dimensions, the index needs "
-              + store.dimension());
-    }
   }
 
   @Override

@@ -11,6 +11,7 @@ final class KernelChoice {
   private static final boolean HAS_VECTOR_API = VectorModule.load();
   private static final boolean HAS_C2 = hasOptimizingCompiler();
   static final VectorKernels BEST = choose();
+  static final NibbleKernels NIBBLES = BEST.equals(SCALAR) ? NibbleKernels.scalar() : loadNibbles();
 
   private KernelChoice() {}
 
@@ -58,6 +59,10 @@ final class KernelChoice {
   /** Kept apart so that the class over the Vector API is linked only when the module is there. */
   private static VectorKernels load() {
     return new SimdKernels();
+  }
+
+  private static NibbleKernels loadNibbles() {
+    return SimdNibbleKernels.isSupported() ? new SimdNibbleKernels() : NibbleKernels.scalar();
   }
 
   /** The fastest loops over longs. */

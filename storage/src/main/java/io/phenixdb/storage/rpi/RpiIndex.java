@@ -1,13 +1,11 @@
 package io.phenixdb.storage.rpi;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.proximity.ProximityIndex;
 import io.phenixdb.storage.vector.Accelerator;
 import io.phenixdb.storage.vector.BatchFilter;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.ExactVectorIndex;
 import io.phenixdb.storage.vector.FreshSlots;
-import io.phenixdb.storage.vector.HeldBackQueries;
 import io.phenixdb.storage.vector.IndexUpkeep;
 import io.phenixdb.storage.vector.NearestRows;
 import io.phenixdb.storage.vector.Ranking;
@@ -41,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       interrupted goes on where it was saved.
  *   <li>When it has doubled, {@link #maintain} makes a {@link Successor}, for which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
+ *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered searches.
  * </ol>
  *
  * <p>{@link #save} writes a version of the tree, {@link #restore} puts rows where it had them.
@@ -80,6 +79,7 @@ public final class RpiIndex implements VectorIndex {
   private final ReentrantLock writeLock = new ReentrantLock();
   private final WideningSearch searching;
   private final FilteredTrees filtered = new FilteredTrees();
+  private final ProximityIndex graph;
 
   private TreeEditor editor;
 
@@ -120,6 +120,7 @@ public final class RpiIndex implements VectorIndex {
     this.store = new VectorStore(dimension, memory);
     this.upkeep = new IndexUpkeep(store, this::removeNow);
     this.searching = new WideningSearch(store);
+    this.graph = new ProximityIndex(store, distance, method.graphBudget());
     IndexSpace space = new IndexSpace(distance, dimension, 1);
     VectorCodec codec = new SignCodec(space.dimension(), new float[space.dimension()]);
     this.editor = new TreeEditor(store, space, codec, method.shape(0));
@@ -159,7 +160,8 @@ public final class RpiIndex implements VectorIndex {
 
   @Override
   public long memoryBytes() {
-    return store.memoryBytes() + treeBytes + state.fresh().memoryBytes() + filtered.memoryBytes();
+    long tree = treeBytes + state.fresh().memoryBytes() + filtered.memoryBytes();
+    return store.memoryBytes() + tree + graph.memoryBytes();
   }
 
   @Override
@@ -168,18 +170,11 @@ public final class RpiIndex implements VectorIndex {
     if (accuracyPercent >= 100 || size <= EXACT_UP_TO) {
       return VectorIndexStatus.exact(size);
     }
-    TreeState current = state;
-    Calibration measured = calibration;
-    double recall = measured.recall(accuracyPercent);
-    int effort = measured.effort(accuracyPercent, HeldBackQueries.K, current.leafCount()).leaves();
-    long waiting = current.fresh().live();
-    VectorIndexStatus.State now =
-        waiting > MAX_FRESH_LIMIT
-            ? VectorIndexStatus.State.BUILDING
-            : Double.isNaN(recall) && size >= Calibrator.MIN_VECTORS
-                ? VectorIndexStatus.State.MEASURING
-                : VectorIndexStatus.State.READY;
-    return new VectorIndexStatus(now, size - waiting, recall, effort);
+    return graphPolicy().status(accuracyPercent, MAX_FRESH_LIMIT);
+  }
+
+  private GraphPolicy graphPolicy() {
+    return new GraphPolicy(graph, state, calibration, size());
   }
 
   @Override
@@ -194,6 +189,7 @@ public final class RpiIndex implements VectorIndex {
       }
       largestSquaredNorm = largest;
       state = state.with(state.fresh().with(slots));
+      graph.added(slots, rowIds);
     } finally {
       writeLock.unlock();
     }
@@ -335,6 +331,7 @@ public final class RpiIndex implements VectorIndex {
   }
 
   private void removeNow(long rowId, int slot) {
+    graph.removed();
     boolean inTree = editor.holds(slot);
     if (inTree) {
       editor.remove(slot);
@@ -367,6 +364,7 @@ public final class RpiIndex implements VectorIndex {
       // It searches a version of the tree, as others do: nobody waits for it.
       calibration = due.measure();
     }
+    graphPolicy().maintain(MAX_FRESH_LIMIT);
   }
 
   private <T> @Nullable T locked(Supplier<@Nullable T> step) {
@@ -488,10 +486,14 @@ public final class RpiIndex implements VectorIndex {
 
   @Override
   public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     Ranking ranking = new Ranking(distance, query);
     if (needsAll(ranking, k, accuracyPercent)) {
       return store.nearest(ranking, k, filter);
+    }
+    VectorMatches walked = graph.nearest(ranking, k, accuracyPercent, filter, state.fresh().count());
+    if (walked != null) {
+      return walked;
     }
     TreeState searched = filtered.of(state, filter, store.size());
     SearchGoal goal = SearchGoal.of(ranking, filter, new NearestRows(k));
@@ -502,7 +504,7 @@ public final class RpiIndex implements VectorIndex {
   @Override
   public @Nullable VectorMatches nearestAsking(
       float[] query, int k, int accuracyPercent, RowFilter filter, BatchFilter asked) {
-    checkDimension(query);
+    store.checkDimension(query);
     Ranking ranking = new Ranking(distance, query);
     long mostAsked = MOST_ASKED + store.size() / ROWS_FOR_ONE_ASKED;
     if (needsAll(ranking, k, accuracyPercent) || k / asked.share() > mostAsked) {
@@ -523,13 +525,13 @@ public final class RpiIndex implements VectorIndex {
   @Override
   public VectorMatches nearestAmong(
       float[] query, int k, long[] rowIds, int count, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     return store.nearestAmong(new Ranking(distance, query), k, rowIds, count, filter);
   }
 
   @Override
   public VectorMatches within(float[] query, double radius, RowFilter filter) {
-    checkDimension(query);
+    store.checkDimension(query);
     return store.within(new Ranking(distance, query), radius, filter);
   }
 
@@ -597,17 +599,6 @@ public final class RpiIndex implements VectorIndex {
     return store;
   }
 
-  private void checkDimension(float[] query) {
-    if (query.length != store.dimension()) {
-      throw new DatabaseException(
-          SqlState.DATA_EXCEPTION,
-          "the query vector has "
-              + query.length
-              + " dimensions, the index needs "
-              + store.dimension());
-    }
-  }
-
   @Override
   public Accelerator accelerator() {
     return store.accelerator();
@@ -616,6 +607,7 @@ public final class RpiIndex implements VectorIndex {
   @Override
   public void close() {
     store.accelerator().close();
+    graph.drop();
     filtered.clear();
     searching.clear();
   }

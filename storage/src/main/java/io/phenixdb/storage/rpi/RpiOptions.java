@@ -1,6 +1,7 @@
 package io.phenixdb.storage.rpi;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.proximity.GraphBudget;
 import io.phenixdb.storage.vector.IndexOptions;
 import io.phenixdb.storage.vector.StructureReader;
 import java.util.List;
@@ -11,14 +12,15 @@ import java.util.function.Supplier;
  * The settings of an RPI index.
  *
  * @param fanout most children of an inner node, 4 to 64
+ * @param graph the memory that a proximity graph beside the tree may take
  */
-public record RpiOptions(int fanout) {
+public record RpiOptions(int fanout, GraphBudget graph) {
   private static final int LEAST_FANOUT = 4;
   private static final int TARGET_LEAF = 256;
 
   /** What an index has unless something else is written. */
   public static RpiOptions defaults() {
-    return new RpiOptions(InnerNode.MAX_CHILDREN);
+    return new RpiOptions(InnerNode.MAX_CHILDREN, GraphBudget.ofHeap());
   }
 
   TreeMethod method() {
@@ -31,9 +33,14 @@ public record RpiOptions(int fanout) {
    * @throws DatabaseException 22023 for one that is unknown or out of range
    */
   public static RpiOptions of(Map<String, String> written) {
-    IndexOptions options = IndexOptions.of("an RPI index", written, List.of("fanout"));
+    return of(written, GraphBudget.ofHeap());
+  }
+
+  /** The same for an index that shares the memory for graphs with others. */
+  public static RpiOptions of(Map<String, String> written, GraphBudget graphs) {
+    IndexOptions options = IndexOptions.of("an RPI index", written, List.of("fanout", "graph"));
     return new RpiOptions(
-        options.number("fanout", LEAST_FANOUT, InnerNode.MAX_CHILDREN, InnerNode.MAX_CHILDREN));
+        options.number("fanout", LEAST_FANOUT, InnerNode.MAX_CHILDREN, InnerNode.MAX_CHILDREN), options.number("graph", 0, 1, 1) == 1 ? graphs : new GraphBudget(0));
   }
 
   private final class Method implements TreeMethod {
@@ -45,6 +52,11 @@ public record RpiOptions(int fanout) {
     @Override
     public VectorCodec train(int dimension, float[] mean, Supplier<float[]> residuals) {
       return new SignCodec(dimension, mean);
+    }
+
+    @Override
+    public GraphBudget graphBudget() {
+      return graph;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.rpi;
 
+import io.phenixdb.storage.proximity.GraphBudget;
 import io.phenixdb.storage.vector.StructureReader;
 import java.util.function.Supplier;
 
@@ -15,6 +16,11 @@ interface TreeMethod {
    * @param residuals row-major differences of a sample of the vectors and their leaves' centroids
    */
   VectorCodec train(int dimension, float[] mean, Supplier<float[]> residuals);
+
+  /** The memory for a proximity graph beside the tree; none by default. */
+  default GraphBudget graphBudget() {
+    return new GraphBudget(0);
+  }
 
   /** Reads a codec that {@link VectorCodec#write} has written. */
   VectorCodec read(StructureReader in, int dimension);

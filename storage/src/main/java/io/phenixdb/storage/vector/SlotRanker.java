@@ -20,6 +20,10 @@ public final class SlotRanker {
   /** Room for vectors that are not on the heap; none until there is one. */
   private float[] copies = {};
 
+  /** The sum of what was loaded ahead; without it the loads would be optimized away. */
+  @SuppressWarnings("UnusedVariable")
+  private float loaded;
+
   /** For the slots of a store. */
   public SlotRanker(VectorStore store) {
     this.store = store;
@@ -35,6 +39,9 @@ public final class SlotRanker {
     }
     for (int first = 0; first < count; first += TOGETHER) {
       int together = Math.min(TOGETHER, count - first);
+      for (int i = 0; copies.length > 0 && i < together; i++) {
+        loaded += store.loadAhead(slots[first + i]);
+      }
       for (int i = 0; i < together; i++) {
         locate(slots[first + i], i);
         squaredNorms[i] = ranking.usesNorms() ? store.squaredNorm(slots[first + i]) : 0;

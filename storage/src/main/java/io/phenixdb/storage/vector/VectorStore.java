@@ -1,5 +1,7 @@
 package io.phenixdb.storage.vector;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
@@ -31,6 +33,8 @@ public final class VectorStore {
   private static final int CHUNK_FLOATS = 1 << 20;
 
   private static final int MAX_CHUNK_ROWS = 1 << 13;
+
+  private static final int LOAD_AHEAD_FLOATS = 128;
 
   private final int dimension;
   private final VectorMemory memory;
@@ -69,6 +73,24 @@ public final class VectorStore {
   /** Components of a vector. */
   public int dimension() {
     return dimension;
+  }
+
+  /**
+   * Checks a query.
+   *
+   * @throws DatabaseException 22000 if it has another dimension than the vectors
+   */
+  public void checkDimension(float[] query) {
+    if (query.length != dimension) {
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION,
+          "the query vector has " + query.length + " dimensions, the index needs " + dimension);
+    }
+  }
+
+  /** Whether no vector is left to the table. */
+  public boolean holdsAllVectors() {
+    return Arrays.stream(chunks).allMatch(chunk -> chunk.vectors != null);
   }
 
   /** Vectors held. */
@@ -202,6 +224,19 @@ public final class VectorStore {
     if (!read(chunks[slot >> shift], slot & mask, out, offset)) {
       Arrays.fill(out, offset, offset + dimension, 0);
     }
+  }
+
+  /**
+   * Reads a few components of a slot's vector, so that its pages are looked up and its first cache
+   * lines arrive before it is copied. The caller must keep the result.
+   */
+  float loadAhead(int slot) {
+    MemorySegment vectors = chunks[slot >> shift].vectors;
+    float sum = 0;
+    for (int i = 0; vectors != null && i < dimension; i += LOAD_AHEAD_FLOATS) {
+      sum += vectors.getAtIndex(FLOAT, (long) (slot & mask) * dimension + i);
+    }
+    return sum;
   }
 
   /** Where the vector of a row starts in its chunk, in bytes. */

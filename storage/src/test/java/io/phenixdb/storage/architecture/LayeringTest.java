@@ -38,6 +38,7 @@ class LayeringTest {
           "pgm.dense",
           "pgm.matching",
           "pgm.analytics",
+          "proximity",
           "rpi",
           "hnsw",
           "text",
