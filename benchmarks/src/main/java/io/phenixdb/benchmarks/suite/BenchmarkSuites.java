@@ -47,6 +47,7 @@ import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
 import io.phenixdb.benchmarks.storage.SustainedUpdateBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
 import io.phenixdb.benchmarks.vector.ChangingVectorsBenchmark;
+import io.phenixdb.benchmarks.vector.EmbeddingsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
 import io.phenixdb.benchmarks.vector.GpuBenchmark;
 import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
@@ -130,9 +131,10 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "vector",
             "nearest neighbours at equal recall: RPI, HNSW, IVF_PQ and an exact scan, beside Lucene"
-                + " and JVector; under filters; while vectors change",
+                + " and JVector; long vectors beside Faiss; under filters; while vectors change",
             List.of(
                 new RecallSpeedBenchmark(),
+                new EmbeddingsBenchmark(),
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
                 new GpuBenchmark(),

@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.vector;
 
 import io.phenixdb.benchmarks.dataset.GaussianMixture;
 import io.phenixdb.benchmarks.dataset.NearestNeighbours;
+import io.phenixdb.benchmarks.dataset.TopicEmbeddings;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,23 @@ record VectorData(String name, float[][] vectors, float[][] queries, NearestNeig
   static VectorData hard(int vectors, int queries, int neighbours) {
     GaussianMixture mixture = GaussianMixture.hard(DIMENSION);
     return of("hard", mixture.draw(vectors, 43), mixture.drawShifted(queries, 44), neighbours);
+  }
+
+  /** Generated embeddings of 384 dimensions with overlapping topics. */
+  static VectorData topics(int vectors, int queries, int neighbours) {
+    TopicEmbeddings topics = new TopicEmbeddings(384);
+    return of("topics", topics.draw(vectors, 43), topics.draw(queries, 44), neighbours);
+  }
+
+  /** Fashion-MNIST with test images as queries; empty unless Debian's package is installed. */
+  static Optional<VectorData> fashion(int queries, int neighbours) throws IOException {
+    Path folder = Path.of("/usr/share/datasets/fashion-mnist");
+    if (!Files.isDirectory(folder)) {
+      return Optional.empty();
+    }
+    float[][] training = images(folder.resolve("train-images-idx3-ubyte.gz"));
+    float[][] test = Arrays.copyOf(images(folder.resolve(IMAGES)), queries);
+    return Optional.of(of("Fashion-MNIST", training, test, neighbours));
   }
 
   /**

@@ -13,11 +13,11 @@ import io.phenixdb.storage.hnsw.HnswOptions;
 import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.pgm.GraphMemory;
+import io.phenixdb.storage.proximity.GraphBudget;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
-import io.phenixdb.storage.proximity.GraphBudget;
 import io.phenixdb.storage.rpi.IvfPqIndex;
 import io.phenixdb.storage.rpi.IvfPqOptions;
 import io.phenixdb.storage.rpi.RpiIndex;
@@ -66,7 +66,10 @@ public final class DerivedIndexes implements DerivedIndexFactory {
     return switch (definition.method()) {
       case RPI ->
           RpiIndex.create(
-              dimension, definition.distance(), RpiOptions.of(definition.options(), graphBudget), memory);
+              dimension,
+              definition.distance(),
+              RpiOptions.of(definition.options(), graphBudget),
+              memory);
       case HNSW ->
           new HnswIndex(
               dimension, definition.distance(), HnswOptions.of(definition.options()), memory);

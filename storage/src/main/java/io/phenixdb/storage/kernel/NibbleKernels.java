@@ -64,8 +64,8 @@ public interface NibbleKernels {
   }
 
   /**
-   * For each of some codes, the sum of {@code component * (nibble - 7.5)}, rounded down in each lane.
-   * Lanes are signed.
+   * For each of some codes, the sum of {@code component * (nibble - 7.5)}, rounded down in each
+   * lane. Lanes are signed.
    *
    * @param weights see {@link #weigh}
    * @param places for each code, the index of its array and then its offset in that array

@@ -64,15 +64,29 @@ final class SimdNibbleKernels implements NibbleKernels {
       ShortVector fourth = ShortVector.fromArray(S, weights, at + 48);
       int word = (at >> 6) * BLOCK_INTS;
       ShortVector a = IntVector.fromArray(I, codesA, atA + word).reinterpretAsShorts();
-      sumA = sumA.add(a.mul(first).add(a.lanewise(LSHR, 4).mul(second))).add(a.lanewise(LSHR, 8).mul(third).add(a.lanewise(LSHR, 12).mul(fourth)));
+      sumA =
+          sumA.add(a.mul(first).add(a.lanewise(LSHR, 4).mul(second)))
+              .add(a.lanewise(LSHR, 8).mul(third).add(a.lanewise(LSHR, 12).mul(fourth)));
       ShortVector b = IntVector.fromArray(I, codesB, atB + word).reinterpretAsShorts();
-      sumB = sumB.add(b.mul(first).add(b.lanewise(LSHR, 4).mul(second))).add(b.lanewise(LSHR, 8).mul(third).add(b.lanewise(LSHR, 12).mul(fourth)));
+      sumB =
+          sumB.add(b.mul(first).add(b.lanewise(LSHR, 4).mul(second)))
+              .add(b.lanewise(LSHR, 8).mul(third).add(b.lanewise(LSHR, 12).mul(fourth)));
       at = (at + BLOCK) & SHORT_LOOP;
     } while (at < end);
     IntVector pairsA = sumA.reinterpretAsInts();
-    int totalA = pairsA.lanewise(LSHL, 16).lanewise(ASHR, 16).add(pairsA.lanewise(ASHR, 16)).reduceLanes(ADD);
+    int totalA =
+        pairsA
+            .lanewise(LSHL, 16)
+            .lanewise(ASHR, 16)
+            .add(pairsA.lanewise(ASHR, 16))
+            .reduceLanes(ADD);
     IntVector pairsB = sumB.reinterpretAsInts();
-    int totalB = pairsB.lanewise(LSHL, 16).lanewise(ASHR, 16).add(pairsB.lanewise(ASHR, 16)).reduceLanes(ADD);
+    int totalB =
+        pairsB
+            .lanewise(LSHL, 16)
+            .lanewise(ASHR, 16)
+            .add(pairsB.lanewise(ASHR, 16))
+            .reduceLanes(ADD);
     return (long) totalB << 32 | Integer.toUnsignedLong(totalA);
   }
 

@@ -43,7 +43,10 @@ final class Backlog {
     if (to + added > slots.length) {
       int end = to + count() + added;
       return new Backlog(
-              Arrays.copyOfRange(slots, from, end), Arrays.copyOfRange(rowIds, from, end), 0, count())
+              Arrays.copyOfRange(slots, from, end),
+              Arrays.copyOfRange(rowIds, from, end),
+              0,
+              count())
           .with(addedSlots, addedRowIds);
     }
     System.arraycopy(addedSlots, 0, slots, to, added);

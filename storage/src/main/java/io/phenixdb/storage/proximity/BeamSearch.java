@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * A best-first walk over the graph by estimated distances. It expands the {@code width} nearest
- * nodes that it has seen, and every node within {@code reach} times the squared distance of the last
- * of them. Hard queries, which have many nodes at about that distance, therefore walk further.
+ * nodes that it has seen, and every node within {@code reach} times the squared distance of the
+ * last of them. Hard queries, which have many nodes at about that distance, therefore walk further.
  * Reusable; confined to one thread.
  */
 final class BeamSearch {

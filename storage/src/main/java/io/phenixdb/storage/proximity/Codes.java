@@ -7,10 +7,10 @@ import java.util.Arrays;
  * A list of four-bit codes of one length. Codes are only added. One thread writes while any number
  * read the codes that were added before they started.
  *
- * <p>The code of a vector y has the components u = nibble - 7.5. With the slope s = |y|^2 / (u . y),
- * the inner product of y with a query q is about s (u . q). The error of s u is orthogonal to y, so
- * the estimate is best for the queries that are nearest. A squared distance is estimated as the sum
- * of the offsets of both vectors, usually their squared norms, less twice that product.
+ * <p>The code of a vector y has the components u = nibble - 7.5. With the slope s = |y|^2 / (u .
+ * y), the inner product of y with a query q is about s (u . q). The error of s u is orthogonal to
+ * y, so the estimate is best for the queries that are nearest. A squared distance is estimated as
+ * the sum of the offsets of both vectors, usually their squared norms, less twice that product.
  */
 final class Codes {
   /** The length of the quantization error, relative to that of the vector. */

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proximity graph and the steps that build it. One thread builds and extends it.
  *
- * <p>The first nodes are numbered in the order of the tree's leaves, so that neighbours are close in
- * memory. They are linked from coarse to fine: every 64th node, then every 8th, then the rest. The
- * early passes make the long links, and the last one finds most codes in the cache.
+ * <p>The first nodes are numbered in the order of the tree's leaves, so that neighbours are close
+ * in memory. They are linked from coarse to fine: every 64th node, then every 8th, then the rest.
+ * The early passes make the long links, and the last one finds most codes in the cache.
  */
 final class Graph {
   private static final int[] STRIDES = {64, 8, 1};

@@ -4,7 +4,9 @@ package io.phenixdb.storage.proximity;
 final class NodeKey {
   private NodeKey() {}
 
-  /** A negative estimate counts as zero; the bits of other floats are in the order of the values. */
+  /**
+   * A negative estimate counts as zero; the bits of other floats are in the order of the values.
+   */
   static long of(float estimate, int node) {
     return (long) Math.max(0, Float.floatToRawIntBits(estimate)) << 32 | (long) node << 1;
   }

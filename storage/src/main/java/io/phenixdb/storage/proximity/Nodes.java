@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * The nodes of the graph: for each its row, its codes and its links. Nodes are only added, and only
- * their links change. One thread writes while any number read. A reader may see a list of links that
- * mixes two versions, which does no harm to a search.
+ * their links change. One thread writes while any number read. A reader may see a list of links
+ * that mixes two versions, which does no harm to a search.
  */
 final class Nodes {
   /** The most links of a node: two cache lines. */

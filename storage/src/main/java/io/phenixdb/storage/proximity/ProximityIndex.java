@@ -14,14 +14,13 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToDoubleFunction;
-import java.util.logging.Level;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An optional proximity graph over the vectors of an index. It answers a search only if it is built,
- * is current, and was measured to be cheaper than the index's tree. Otherwise the caller searches
- * the tree, so the graph can be dropped at any time.
+ * An optional proximity graph over the vectors of an index. It answers a search only if it is
+ * built, is current, and was measured to be cheaper than the index's tree. Otherwise the caller
+ * searches the tree, so the graph can be dropped at any time.
  *
  * <p>Added rows wait in a backlog, which searches rank exactly, until {@link #maintain} links them.
  * The node of a removed row stays as a tombstone that walks pass through. The graph is rebuilt when
@@ -84,7 +83,10 @@ public final class ProximityIndex {
     this.distance = distance;
   }
 
-  /** Whether a graph can serve the store's vectors, fits the budget, and has not recently proved useless. */
+  /**
+   * Whether a graph can serve the store's vectors, fits the budget, and has not recently proved
+   * useless.
+   */
   public boolean isPossible() {
     int dimension = store.dimension();
     return distance != Distance.DOT
@@ -123,7 +125,9 @@ public final class ProximityIndex {
   /** Bytes of memory. */
   public long memoryBytes() {
     Version current = version;
-    return current == null ? 0 : current.graph.nodes().memoryBytes() + current.backlog.memoryBytes();
+    return current == null
+        ? 0
+        : current.graph.nodes().memoryBytes() + current.backlog.memoryBytes();
   }
 
   /** Notes rows that the store has just taken; {@code rowIds} may be longer than {@code slots}. */
@@ -251,13 +255,15 @@ public final class ProximityIndex {
         || current.backlog.count() > unindexed + MAX_EXTRA_BACKLOG) {
       return null;
     }
-    GraphSearch search = Objects.requireNonNullElseGet(current.pool.poll(), current.graph::newSearch);
+    GraphSearch search =
+        Objects.requireNonNullElseGet(current.pool.poll(), current.graph::newSearch);
     NearestRows nearest = new NearestRows(k);
     VectorMatches matches = null;
     search.walk(ranking, k, current.entries, level.reach(), Nodes.NONE);
     if (search.rankCandidates(ranking, filter, nearest)) {
       search.rankBacklog(current.backlog, ranking, filter, nearest);
-      matches = nearest.drain(ranking, search.estimated() + current.backlog.count(), search.ranked());
+      matches =
+          nearest.drain(ranking, search.estimated() + current.backlog.count(), search.ranked());
     }
     current.pool.offer(search);
     return matches;

@@ -72,7 +72,8 @@ final class Subspace {
       double tails = squaredTails(test, axes);
       if (axes.size() >= MIN_AXES && tails < (1 - EXPLAINED) * squaredTails(test, List.of())) {
         double share = tails / squaredTails(Arrays.copyOf(images, 2 * heldOut), axes);
-        return new Subspace(mixed(axes, random), (float) (share > 0 ? Math.min(1, share) : 0) * NEAREST_TAILS);
+        return new Subspace(
+            mixed(axes, random), (float) (share > 0 ? Math.min(1, share) : 0) * NEAREST_TAILS);
       }
     }
     return null;

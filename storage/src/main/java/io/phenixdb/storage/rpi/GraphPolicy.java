@@ -12,8 +12,7 @@ import java.util.stream.IntStream;
  *
  * @param size vectors in the index
  */
-record GraphPolicy(
-    ProximityIndex graph, TreeState tree, Calibration calibration, long size) {
+record GraphPolicy(ProximityIndex graph, TreeState tree, Calibration calibration, long size) {
   private static final int MIN_VECTORS = 16_384;
 
   /** Leaves at an accuracy of 99 from which on a graph is tried. */

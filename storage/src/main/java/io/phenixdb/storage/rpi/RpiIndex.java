@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       interrupted goes on where it was saved.
  *   <li>When it has doubled, {@link #maintain} makes a {@link Successor}, for which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
- *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered searches.
+ *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered
+ *       searches.
  * </ol>
  *
  * <p>{@link #save} writes a version of the tree, {@link #restore} puts rows where it had them.
@@ -491,7 +492,8 @@ public final class RpiIndex implements VectorIndex {
     if (needsAll(ranking, k, accuracyPercent)) {
       return store.nearest(ranking, k, filter);
     }
-    VectorMatches walked = graph.nearest(ranking, k, accuracyPercent, filter, state.fresh().count());
+    VectorMatches walked =
+        graph.nearest(ranking, k, accuracyPercent, filter, state.fresh().count());
     if (walked != null) {
       return walked;
     }

@@ -40,7 +40,8 @@ public record RpiOptions(int fanout, GraphBudget graph) {
   public static RpiOptions of(Map<String, String> written, GraphBudget graphs) {
     IndexOptions options = IndexOptions.of("an RPI index", written, List.of("fanout", "graph"));
     return new RpiOptions(
-        options.number("fanout", LEAST_FANOUT, InnerNode.MAX_CHILDREN, InnerNode.MAX_CHILDREN), options.number("graph", 0, 1, 1) == 1 ? graphs : new GraphBudget(0));
+        options.number("fanout", LEAST_FANOUT, InnerNode.MAX_CHILDREN, InnerNode.MAX_CHILDREN),
+        options.number("graph", 0, 1, 1) == 1 ? graphs : new GraphBudget(0));
   }
 
   private final class Method implements TreeMethod {

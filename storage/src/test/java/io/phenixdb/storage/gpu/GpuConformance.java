@@ -19,10 +19,10 @@ import io.phenixdb.storage.vector.VectorIndex;
 import io.phenixdb.storage.vector.VectorMatches;
 import io.phenixdb.storage.vector.VectorMemory;
 import io.phenixdb.storage.vector.VectorStore;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -239,7 +239,11 @@ abstract class GpuConformance {
             memory ->
                 fanout == 0
                     ? IvfPqIndex.create(dimension, distance, new IvfPqOptions(20, 0), memory)
-                    : RpiIndex.create(dimension, distance, RpiOptions.of(Map.of("fanout", String.valueOf(fanout))), memory))) {
+                    : RpiIndex.create(
+                        dimension,
+                        distance,
+                        RpiOptions.of(Map.of("fanout", String.valueOf(fanout))),
+                        memory))) {
       twins.add(mixture.draw(1300, 1));
       twins.add(mixture.draw(1100, 2));
       for (int i = 0; i < 50; i++) {

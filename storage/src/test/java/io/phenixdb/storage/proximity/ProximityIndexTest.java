@@ -186,15 +186,14 @@ class ProximityIndexTest {
     float[] query = indexed.vectors.next();
     indexed.add(-1, query);
     CompletableFuture<Void> writer =
-        CompletableFuture.runAsync(
-            () -> {
-              for (int row = ROWS; row < 2 * ROWS; row++) {
-                indexed.add(row, indexed.vectors.next());
-                if (row % 100 == 0) {
-                  indexed.graph.maintain(accuracy -> SLOW_TREE);
-                }
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          for (int row = ROWS; row < 2 * ROWS; row++) {
+            indexed.add(row, indexed.vectors.next());
+            if (row % 100 == 0) {
+              indexed.graph.maintain(accuracy -> SLOW_TREE);
+            }
+          }
+        });
     while (!writer.isDone()) {
       long[] rows = indexed.rows(query, 10);
       assertEquals(-1, rows[0]);

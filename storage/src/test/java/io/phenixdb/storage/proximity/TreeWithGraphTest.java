@@ -25,12 +25,11 @@ class TreeWithGraphTest {
   private static VectorIndex ready(Map<String, String> options, LatentVectors vectors) {
     VectorIndex index =
         RpiIndex.create(256, Distance.COSINE, RpiOptions.of(options), VectorMemory.HEAP);
-    index.load(
-        () -> {
-          for (long row = 0; row < ROWS; row++) {
-            index.add(new long[] {row}, vectors.next(), 1);
-          }
-        });
+    index.load(() -> {
+      for (long row = 0; row < ROWS; row++) {
+        index.add(new long[] {row}, vectors.next(), 1);
+      }
+    });
     while (index.status(95).state() != VectorIndexStatus.State.READY) {
       index.maintain();
     }
@@ -55,7 +54,8 @@ class TreeWithGraphTest {
         scanned += plain.nearest(query, 10, 95, RowFilter.ALL).vectorsScanned();
         RowFilter rare = row -> row % 50 == 0;
         assertArrayEquals(
-            plain.nearest(query, 10, 95, rare).rowIds(), index.nearest(query, 10, 95, rare).rowIds());
+            plain.nearest(query, 10, 95, rare).rowIds(),
+            index.nearest(query, 10, 95, rare).rowIds());
       }
       assertTrue(hits >= 950, hits + " hits");
       assertTrue(4 * walked < scanned, walked + " codes against " + scanned);
