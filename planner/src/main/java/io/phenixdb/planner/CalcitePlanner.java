@@ -257,7 +257,10 @@ public final class CalcitePlanner implements StatementPlanner {
           explain.options().format() == ExplainOptions.Format.JSON,
           explain.options().verbose());
     }
-    StatementScope scope = new StatementScope(context, graphs, constants);
+    boolean defines =
+        !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);
+    StatementScope scope =
+        new StatementScope(defines ? context.withoutForeignSources() : context, graphs, constants);
     tables.forEach((name, row) -> {
       SqlIdentifier table = new SqlIdentifier(name, SqlParserPos.ZERO);
       SqlWithItem item =
@@ -271,7 +274,7 @@ public final class CalcitePlanner implements StatementPlanner {
     });
     PlannedStatement planned = ModificationPlanner.plan(statement, scope);
     if (planned == null) {
-      planned = commands.plan(statement, context, scope);
+      planned = commands.plan(statement, scope.context(), scope);
     }
     return planned == null
         ? scope.query(statement)

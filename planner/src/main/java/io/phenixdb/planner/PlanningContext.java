@@ -175,6 +175,25 @@ public record PlanningContext(
         definition);
   }
 
+  /** The same for plans that only verify a definition: they do not ask foreign servers. */
+  public PlanningContext withoutForeignSources() {
+    return new PlanningContext(
+        catalog,
+        schema,
+        laterSchemas,
+        temporarySchema,
+        user,
+        new LocalStatistics(statistics),
+        newObjectId,
+        internal,
+        rewrites,
+        postgresNames,
+        externalAccess,
+        rowSecurity,
+        generatedKeys,
+        definition);
+  }
+
   /** The same for reading stored texts: in a catalog and a schema, with all privileges. */
   public PlanningContext ofDefinition(Catalog other, String otherSchema) {
     return new PlanningContext(
@@ -264,6 +283,18 @@ public record PlanningContext(
         rowSecurity,
         generatedKeys,
         other);
+  }
+
+  private record LocalStatistics(TableStatistics all) implements TableStatistics {
+    @Override
+    public double rows(long tableId) {
+      return all.rows(tableId);
+    }
+
+    @Override
+    public @Nullable ColumnStatistics column(long tableId, int columnId) {
+      return all.column(tableId, columnId);
+    }
   }
 
   private record StatisticsWithoutTable(TableStatistics others, long newTableId)

@@ -128,6 +128,10 @@ final class PostgresObjects {
       String unused = cursor.writtenName();
       return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
     }
+    if (cursor.take("ALTER", "SERVER")) {
+      String unused = cursor.writtenName();
+      return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
+    }
     String verb = cursor.takeAny("CREATE", "ALTER", "DROP", "COMMENT ON");
     return verb == null ? null : ofObject(verb);
   }
@@ -186,6 +190,10 @@ final class PostgresObjects {
           || BUILT_IN.contains(name.replace("\"", "").toLowerCase(Locale.ROOT))) {
         return noEffect(title, name + " is built in");
       }
+    } else if (kind.equals("FOREIGN DATA WRAPPER")
+        && name.equals("jdbc")
+        && (cursor.atEnd() || cursor.sees(";") || cursor.sees("OWNER", "TO"))) {
+      return noEffect(title, name + " is built in");
     } else if (verb.equals("DROP") && conditional) {
       return noEffect(title, "there is no " + kind.toLowerCase(Locale.ROOT) + " " + name);
     }

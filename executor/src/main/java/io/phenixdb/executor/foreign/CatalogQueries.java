@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param tables takes a schema, NULL for the default one, and a name, NULL for all tables; gives
  *     the schema, the name, an estimate of the rows, and whether rows have a physical address
  * @param columns takes a schema and a name; gives the name, the type, whether it is NOT NULL,
- *     whether the source fills it, whether it is compared plainly, and whether it is in the key
+ *     whether the source fills it, whether it is compared plainly, whether it is in the key, and
+ *     its collation
  */
 record CatalogQueries(String tables, String columns) {
   /**
@@ -35,7 +36,7 @@ record CatalogQueries(String tables, String columns) {
             a.attnotnull, a.atthasdef OR a.attidentity <> '' OR t.typdefault IS NOT NULL,
             a.attcollation = 0
               OR a.attcollation IN (100, 950) AND current_setting('server_encoding') = 'UTF8',
-            COALESCE(a.attnum = ANY (k.conkey), FALSE)
+            COALESCE(a.attnum = ANY (k.conkey), FALSE), ''
           FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
           JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid
           JOIN pg_catalog.pg_type t ON t.oid = a.atttypid
@@ -58,7 +59,7 @@ record CatalogQueries(String tables, String columns) {
             COALESCE(column_default, 'NULL') <> 'NULL' OR extra LIKE '%auto_increment%'
               OR extra LIKE '%GENERATED%',
             COALESCE(character_set_name, 'utf8mb4') = 'utf8mb4' AND data_type NOT IN ('bit', 'year'),
-            column_key = 'PRI'
+            column_key = 'PRI', COALESCE(collation_name, '')
           FROM information_schema.columns WHERE table_schema = ? AND table_name = ?
           ORDER BY ordinal_position\
           """);
@@ -75,7 +76,7 @@ record CatalogQueries(String tables, String columns) {
           """
           SELECT name, type, "notnull" OR alias, dflt_value IS NOT NULL OR hidden > 1 OR alias,
             alias OR is_strict AND hidden = 0 AND (SELECT encoding FROM pragma_encoding) = 'UTF-8',
-            alias OR pk > 0 AND wr
+            alias OR pk > 0 AND wr, ''
           FROM (SELECT c.*, t.strict AS is_strict, t.wr,
               c.pk = 1 AND NOT EXISTS (
                 SELECT 1 FROM pragma_index_list(t.name, t.schema) WHERE origin = 'pk') AS alias
@@ -101,7 +102,7 @@ record CatalogQueries(String tables, String columns) {
               JOIN INFORMATION_SCHEMA.TABLE_CONSTRAINTS K
                 ON K.CONSTRAINT_SCHEMA = U.CONSTRAINT_SCHEMA AND K.CONSTRAINT_NAME = U.CONSTRAINT_NAME
               WHERE K.CONSTRAINT_TYPE = 'PRIMARY KEY' AND U.TABLE_SCHEMA = C.TABLE_SCHEMA
-                AND U.TABLE_NAME = C.TABLE_NAME AND U.COLUMN_NAME = C.COLUMN_NAME)
+                AND U.TABLE_NAME = C.TABLE_NAME AND U.COLUMN_NAME = C.COLUMN_NAME), ''
           FROM INFORMATION_SCHEMA.COLUMNS C WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ?
           ORDER BY ORDINAL_POSITION\
           """);

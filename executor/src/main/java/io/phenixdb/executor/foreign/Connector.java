@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class Connector implements DataSource {
   private static final int H2_SNAPSHOT_ISOLATION = 6;
 
+  /** How long a pool that closes waits for an attempt to connect. */
+  private static final int CLOSE_WAIT_SECONDS = 2;
+
   /** SQLITE_OPEN_READWRITE and SQLITE_OPEN_URI: a file that does not exist is not created. */
   private static final int SQLITE_OPEN_EXISTING = 0x42;
 
@@ -81,7 +84,7 @@ final class Connector implements DataSource {
     if (login.mapping() instanceof ForeignServer.UserMapping mapping) {
       properties.putAll(mapping.options());
     }
-    Connection connection = driver(url).connect(url, properties);
+    Connection connection = driver(UrlSecrets.of(url).publicUrl()).connect(url, properties);
     try {
       configure(connection);
       return connection;
@@ -91,6 +94,7 @@ final class Connector implements DataSource {
     }
   }
 
+  /** All drivers are shown the URL, and some log it. */
   private static Driver driver(String url) throws SQLException {
     try {
       return DriverManager.getDriver(url);
@@ -179,7 +183,7 @@ final class Connector implements DataSource {
 
   @Override
   public int getLoginTimeout() {
-    return 1; // How long a pool that closes waits for an attempt.
+    return CLOSE_WAIT_SECONDS;
   }
 
   @Override

@@ -60,10 +60,26 @@ public final class ForeignServers implements ForeignSources, AutoCloseable {
   /** A connection, which the caller closes. */
   SourceConnection connect(ForeignLogin login, Runnable cancelled) {
     Pooled pooled = enter(login);
+    boolean connected = false;
     try {
-      return pooled.pool().connect(cancelled);
+      SourceConnection connection = pooled.pool().connect(cancelled);
+      connected = true;
+      return connection;
     } finally {
       pooled.waiting().decrementAndGet();
+      if (!connected) {
+        closeIfUnused(login); // A pool waits longer after each failure; a new one tries at once.
+      }
+    }
+  }
+
+  private synchronized void closeIfUnused(ForeignLogin login) {
+    if (pools.get(login) instanceof Pooled pooled
+        && pooled.waiting().get() == 0
+        && pooled.pool().inUse() == 0) {
+      pools.remove(login);
+      forget(login);
+      Thread.startVirtualThread(pooled.pool()::close);
     }
   }
 
@@ -84,7 +100,7 @@ public final class ForeignServers implements ForeignSources, AutoCloseable {
           new ScheduledThreadPoolExecutor(
               1, Thread.ofPlatform().name("phenix-foreign").daemon().factory());
       timer.setRemoveOnCancelPolicy(true);
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
     return timer;
@@ -93,16 +109,9 @@ public final class ForeignServers implements ForeignSources, AutoCloseable {
   /** Closes the unused pools of servers and user mappings that were altered or dropped. */
   private synchronized void sweep() {
     List<ForeignServer> servers = catalog.get().servers();
-    for (ForeignLogin login : List.copyOf(pools.keySet())) {
-      Pooled pooled = requireNonNull(pools.get(login));
-      if (!servers.contains(login.server())
-          && pooled.waiting().get() == 0
-          && pooled.pool().inUse() == 0) {
-        pools.remove(login);
-        forget(login);
-        Thread.startVirtualThread(pooled.pool()::close);
-      }
-    }
+    List.copyOf(pools.keySet()).stream()
+        .filter(login -> !servers.contains(login.server()))
+        .forEach(this::closeIfUnused);
   }
 
   /** Forgets the descriptions of a server's tables, because a statement has failed there. */

@@ -101,7 +101,7 @@ public final class ForeignWriter implements AutoCloseable {
                     + columns.stream()
                         .map(to.binder()::placeholder)
                         .collect(joining(", ", " VALUES (", ")")));
-    var unused =
+    var _ =
         execute(
             to,
             "insert into",
@@ -165,20 +165,31 @@ public final class ForeignWriter implements AutoCloseable {
             rowIds.length,
             (statement, row) -> bindKey(statement, to, keys.key(rowIds[row]), 0));
     for (int row = 0; row < counts.length; row++) {
-      // A cascade in the source may have deleted the row with an earlier one.
-      counts[row] =
-          counts[row] == 0
-                  && keys.key(rowIds[row]).stream().allMatch(part -> part.value() != null)
-                  && isOwnKey(to, keys)
-              ? 1
-              : counts[row];
+      if (counts[row] == 0 && isGone(to, keys, rowIds[row])) {
+        counts[row] = 1;
+      }
     }
     requireOneEach(keys, rowIds, counts);
   }
 
-  private static boolean isOwnKey(Target to, RowKeys.OfTable keys) {
-    return keys.scan().key().equals(to.source().key())
-        && keys.scan().key().stream().allMatch(SourceColumn::comparable);
+  /** Whether a cascade in the source has deleted a row together with an earlier one. */
+  private boolean isGone(Target to, RowKeys.OfTable keys, long rowId) {
+    List<SourceColumn> key = keys.scan().key();
+    // Only such a key is sure to find its row.
+    if (!key.equals(to.source().key()) || !key.stream().allMatch(SourceColumn::comparable)) {
+      return false;
+    }
+    return to.transaction()
+        .write(
+            "delete from foreign table " + table.name(),
+            context::checkCancelled,
+            connection -> {
+              try (PreparedStatement statement =
+                  connection.prepareStatement("SELECT 1 FROM " + to.name() + where(to, keys))) {
+                bindKey(statement, to, keys.key(rowId), 0);
+                return !statement.executeQuery().next();
+              }
+            });
   }
 
   private List<SourceColumn> columns(Target to, List<Integer> ordinals) {

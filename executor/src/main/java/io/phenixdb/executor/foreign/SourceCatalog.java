@@ -123,7 +123,8 @@ final class SourceCatalog {
                           row.getString(2),
                           row.getBoolean(3),
                           row.getBoolean(4),
-                          row.getBoolean(5));
+                          row.getBoolean(5),
+                          row.getString(7));
                   if (row.getBoolean(6)) {
                     key.add(column);
                   }
@@ -137,7 +138,12 @@ final class SourceCatalog {
   }
 
   private SourceColumn column(
-      String name, String typeText, boolean notNull, boolean filled, boolean plain) {
+      String name,
+      String typeText,
+      boolean notNull,
+      boolean filled,
+      boolean plain,
+      String collation) {
     DataType type = SourceTypes.of(dialect, typeText);
     String typeName = SourceTypes.Spelling.of(typeText).name();
     return new SourceColumn(
@@ -146,7 +152,8 @@ final class SourceCatalog {
         type,
         notNull,
         filled,
-        plain && (type.kind() != TypeKind.VARCHAR || TEXT_TYPES.contains(typeName)));
+        plain && (type.kind() != TypeKind.VARCHAR || TEXT_TYPES.contains(typeName)),
+        collation);
   }
 
   private List<SourceColumn> standardColumns(Listed table, List<SourceColumn> key)
@@ -168,7 +175,8 @@ final class SourceCatalog {
                   row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls,
                   row.getString("COLUMN_DEF") != null
                       || "YES".equals(row.getString("IS_AUTOINCREMENT")),
-                  false));
+                  false,
+                  ""));
         }
       }
     }
@@ -196,19 +204,20 @@ final class SourceCatalog {
   /** The pseudo-columns that identify a row of a table without a key, within a transaction. */
   private List<SourceColumn> address(List<SourceColumn> columns) {
     return switch (dialect) {
-      case POSTGRESQL ->
-          List.of(
-              column("tableoid", "oid", true, true, false),
-              column("ctid", "tid", true, true, false));
+      case POSTGRESQL -> List.of(pseudoColumn("tableoid", "oid"), pseudoColumn("ctid", "tid"));
       case SQLITE ->
           Stream.of("rowid", "_rowid_", "oid")
               .filter(name ->
                   columns.stream().noneMatch(column -> column.name().equalsIgnoreCase(name)))
               .limit(1)
-              .map(name -> column(name, "integer", true, true, true))
+              .map(name -> pseudoColumn(name, "integer"))
               .toList();
       case MYSQL, H2, PHENIXDB, OTHER -> List.of();
     };
+  }
+
+  private SourceColumn pseudoColumn(String name, String type) {
+    return column(name, type, true, true, true, "");
   }
 
   private double rows(Listed table) throws SQLException {

@@ -91,7 +91,7 @@ final class SourceConnection implements AutoCloseable {
 
   /** Runs a step as {@link #call} does. */
   void run(String action, Runnable cancelled, Step step) {
-    var unused =
+    var _ =
         call(
             action,
             cancelled,

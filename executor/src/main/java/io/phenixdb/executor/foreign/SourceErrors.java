@@ -77,7 +77,7 @@ final class SourceErrors {
                 url.secrets().stream()
                     .flatMap(each -> Stream.of(each.getValue(), decoded(each.getValue()))))
             .filter(secret -> !secret.isEmpty())
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
   }
 
@@ -92,17 +92,20 @@ final class SourceErrors {
 
   /** The message of a driver without the credentials that it may quote. */
   String message(Throwable failure) {
-    Throwable first =
-        failure instanceof BatchUpdateException batch && batch.getNextException() != null
-            ? batch.getNextException()
-            : failure;
-    String text =
-        Objects.requireNonNullElse(first.getMessage(), first.getClass().getSimpleName())
-            .replace(login.server().url(), url.publicUrl());
+    String text = withoutUrl(failure);
     for (String secret : secrets) {
       text = text.replace(secret, MASK);
     }
     return text;
+  }
+
+  private String withoutUrl(Throwable failure) {
+    Throwable first =
+        failure instanceof BatchUpdateException batch && batch.getNextException() != null
+            ? batch.getNextException()
+            : failure;
+    return Objects.requireNonNullElse(first.getMessage(), first.getClass().getSimpleName())
+        .replace(login.server().url(), url.publicUrl());
   }
 
   /** The error that there is no connection (HV00N). */
@@ -118,10 +121,12 @@ final class SourceErrors {
    * @param action such as {@code read foreign table main.t}
    */
   DatabaseException of(SQLException failure, String action) {
+    SqlState state = state(failure);
+    // Other errors quote the user's values. A mask there would confirm a guess of the password.
+    String reason =
+        state == SqlState.FOREIGN_CONNECTION_FAILURE ? message(failure) : withoutUrl(failure);
     return new DatabaseException(
-        state(failure),
-        "cannot %s on server \"%s\": %s"
-            .formatted(action, login.server().name(), message(failure)));
+        state, "cannot %s on server \"%s\": %s".formatted(action, login.server().name(), reason));
   }
 
   private SqlState state(SQLException failure) {

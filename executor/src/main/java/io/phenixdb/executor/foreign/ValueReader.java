@@ -240,7 +240,7 @@ final class ValueReader {
     if (as.is(ExtendedKind.NUMERIC)
         && as.precision() != DataType.UNBOUNDED
         && !text.equals("NaN")) {
-      var unused = exact(text, as, as.scale());
+      var _ = exact(text, as, as.scale());
     } else if ((as.is(ExtendedKind.INTERVAL) || as.is(ExtendedKind.TIMETZ))
         && fractionDigits(text) > MICROSECOND_DIGITS) {
       throw inexact(SqlState.DATETIME_FIELD_OVERFLOW, text, as);

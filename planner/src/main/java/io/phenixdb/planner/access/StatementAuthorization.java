@@ -271,8 +271,8 @@ public final class StatementAuthorization {
           references(alter.table(), before);
           // Another name reaches another table of the source.
           if (before.isForeign()
-              && !(ForeignOption.sourceName(before)
-                  .equals(ForeignOption.sourceName(alter.table())))) {
+              && !ForeignOption.sourceName(before)
+                  .equals(ForeignOption.sourceName(alter.table()))) {
             check.requireServer(catalog.serverOf(before));
           }
           if (!before.name().schema().equals(alter.table().name().schema())) {

@@ -208,13 +208,13 @@ final class CatalogRelations implements Relations {
   BoundQuery scan(TableDefinition table, QualifiedName name, ReadGuard guard, List<RelHint> hints) {
     guard.read(table);
     LogicalTableScan scan =
-        Scans.of(
-            cluster,
-            List.of(name.schema(), name.name()),
-            table.isForeign()
-                ? new ForeignRelation(table, context())
-                : new BaseTable(table, context().statistics()),
-            hints);
+        table.isForeign()
+            ? ForeignRelation.scan(cluster, table, context(), hints)
+            : Scans.of(
+                cluster,
+                List.of(name.schema(), name.name()),
+                new BaseTable(table, context().statistics()),
+                hints);
     return from(name, guard.visible(table, scan));
   }
 

@@ -143,6 +143,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -264,6 +265,12 @@ public final class CommandPlanner {
     };
   }
 
+  /** Whether a statement is CREATE, ALTER or DROP. The queries that those run are planned later. */
+  public static boolean onlyDefines(SqlNode node) {
+    return node instanceof Statement statement
+        && Stream.of("CREATE ", "ALTER ", "DROP ").anyMatch(statement.title()::startsWith);
+  }
+
   /** CREATE SCHEMA, then its elements with the new schema at the front of the search path. */
   private Command schema(CreateSchema statement, DdlScope scope) {
     Command create = SchemaPlanner.create(statement, scope);
@@ -310,12 +317,7 @@ public final class CommandPlanner {
         partitions.add(partition);
       } else {
         TableDefinition table = scope.names().filledByUsers((SqlIdentifier) node);
-        if (table.isForeign()) {
-          throw StatementErrors.unsupported(
-              node,
-              "TRUNCATE is not supported for the foreign table " + table.name(),
-              "write DELETE");
-        }
+        CatalogNames.requireLocal(table, node, "be truncated; write DELETE");
         (node instanceof OnlyName ? List.of(table) : new Inheritance(scope.catalog()).family(table))
             .forEach(each -> tables.put(each.id(), each));
       }

@@ -10,6 +10,8 @@ import io.phenixdb.storage.type.DataType;
  * @param filled whether the source gives it a value when an INSERT omits it
  * @param comparable whether the source can compare its values as {@code type} does; false for a
  *     case-insensitive or dynamically typed column, for example
+ * @param collation its name where the source refuses to compare columns of different ones; else
+ *     empty
  */
 public record SourceColumn(
     String name,
@@ -17,4 +19,5 @@ public record SourceColumn(
     DataType type,
     boolean notNull,
     boolean filled,
-    boolean comparable) {}
+    boolean comparable,
+    String collation) {}

@@ -40,7 +40,8 @@ public record SourceTable(
                     column.type(),
                     false,
                     false,
-                    false))
+                    false,
+                    ""))
             .toList(),
         List.of(),
         UNKNOWN_ROWS);

@@ -137,7 +137,20 @@ public final class CatalogNames {
           "the continuous aggregate " + table.name() + " cannot " + use,
           "a part of its rows is computed when it is read");
     }
+    requireLocal(table, name, use);
     return table;
+  }
+
+  /**
+   * Raises 0A000 for a foreign table.
+   *
+   * @param use what cannot be done with one
+   */
+  public static void requireLocal(TableDefinition table, SqlNode place, String use) {
+    if (table.isForeign()) {
+      throw StatementErrors.unsupported(
+          place, "the foreign table " + table.name() + " cannot " + use, null);
+    }
   }
 
   /** The foreign table of a name; 42809 for another table. */

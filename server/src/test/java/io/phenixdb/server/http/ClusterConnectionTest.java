@@ -151,6 +151,34 @@ class ClusterConnectionTest {
   }
 
   @Test
+  void theNextLeaderHasTheForeignTables() throws SQLException {
+    String sourceUrl = "jdbc:phenix:mem:source-of-a-cluster";
+    try (Connection source = DriverManager.getConnection(sourceUrl);
+        Statement inSource = source.createStatement()) {
+      inSource.execute("CREATE TABLE t (id INTEGER)");
+      int leader;
+      try (Connection connection = DriverManager.getConnection(url());
+          Statement statement = connection.createStatement()) {
+        statement.execute(
+            "CREATE SERVER s FOREIGN DATA WRAPPER jdbc OPTIONS (url '" + sourceUrl + "')");
+        statement.execute("IMPORT FOREIGN SCHEMA main FROM SERVER s INTO main");
+        statement.execute("INSERT INTO t VALUES (1)");
+        leader =
+            Integer.parseInt(
+                    value(connection, "SELECT node_id FROM sys.nodes WHERE this_node").substring(1))
+                - 1;
+      }
+      databases.get(leader).close();
+      try (Connection connection = DriverManager.getConnection(url());
+          Statement statement = connection.createStatement()) {
+        statement.execute("INSERT INTO t VALUES (2)");
+        assertEquals("3", value(connection, "SELECT SUM(id) FROM t"));
+      }
+      assertEquals("3", value(source, "SELECT SUM(id) FROM t"));
+    }
+  }
+
+  @Test
   void aSecondaryCanBeAskedFor() throws SQLException {
     try (Connection connection =
         DriverManager.getConnection(url() + "?targetServerType=secondary")) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecretMasking {
   private static final String MASK = "'...'";
   private static final String NAMES =
-      "passw(?:or)?d|passphrase|secret|credential|(?:api|access|private)_?key|(?<![a-z])token";
+      "passw(?:or)?d|passphrase|(?<![a-z])pwd|secret|credential|(?:api|access|private)_?key|(?<![a-z])token";
   private static final Pattern SECRET_NAME = Pattern.compile("(?i)(?:" + NAMES + ")s?(?![a-z])");
   private static final Pattern ASSIGNED_SECRET =
       Pattern.compile(

@@ -83,6 +83,15 @@ class MariaDbSourceTest extends SourceContract {
   }
 
   @Test
+  void textsOfDifferentCollationsAreJoined() throws SQLException {
+    source.run(
+        "CREATE TABLE other (name VARCHAR(9) COLLATE utf8mb4_unicode_ci)",
+        "INSERT INTO other VALUES ('A')");
+    items();
+    assertEquals("2", local.rows("SELECT id FROM item JOIN other USING (name)"));
+  }
+
+  @Test
   void integersOverflowAsTheyDoHere() throws SQLException {
     items();
     local.fails("22003", "SELECT id FROM item WHERE amount * 2000000000 > 0");

@@ -172,6 +172,13 @@ class PostgresSourceTest extends SourceContract {
   }
 
   @Test
+  void aRowThatTheSourceKeepsIsNotCountedAsDeleted() throws SQLException {
+    items();
+    source.run("CREATE RULE keep AS ON DELETE TO item DO INSTEAD NOTHING");
+    local.fails("21000", "DELETE FROM item WHERE id = 1", "id = 1", "0 rows");
+  }
+
+  @Test
   void aConcurrentUpdateIsNotLost() throws SQLException {
     items();
     local.run("BEGIN");

@@ -95,6 +95,8 @@ abstract class SourceContract {
     assertEquals("50, 1, 5 | 40, 1, 4", local.rows(grouped));
     assertFalse(local.rows("EXPLAIN " + grouped).contains("Aggregate"));
     assertEquals("3 | 5", local.rows("SELECT id FROM item ORDER BY amount DESC LIMIT 2"));
+    local.run("ALTER FOREIGN TABLE item ALTER amount TYPE INT");
+    local.plans("SELECT SUM(amount) FROM item", "SELECT SUM(");
     assertEquals("5 | 3", local.rows("SELECT id FROM item ORDER BY amount LIMIT ? OFFSET ?", 5, 3));
     assertEquals("2", local.rows("SELECT id FROM item WHERE amount = ? AND name = ?", 20, "A"));
     assertTrue(
@@ -302,6 +304,18 @@ abstract class SourceContract {
   }
 
   @Test
+  void rowsThatTheSourceDeletesByCascadeAreNoError() throws SQLException {
+    source.run(
+        "CREATE TABLE tree (id INTEGER PRIMARY KEY, parent INTEGER, FOREIGN KEY (parent) REFERENCES tree (id) ON DELETE CASCADE)"
+            + tableOptions(),
+        "INSERT INTO tree VALUES (1, NULL)",
+        "INSERT INTO tree VALUES (2, 1)");
+    importAll();
+    assertEquals(2, local.run("DELETE FROM tree"));
+    assertEquals("", source.rows("SELECT id FROM tree"));
+  }
+
+  @Test
   void theSourceFillsTheColumnsThatAnInsertOmits() throws SQLException {
     source.run("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER DEFAULT 7)" + tableOptions());
     importAll();
@@ -322,6 +336,7 @@ abstract class SourceContract {
         "CREATE ROLE bob",
         "CREATE USER MAPPING FOR ann SERVER s",
         "GRANT ALL ON item TO ann, bob",
+        "ALTER FOREIGN TABLE item ADD CHECK (id > 0)",
         "CREATE VIEW big AS SELECT id, amount FROM item WHERE amount > 30 WITH CHECK OPTION",
         "GRANT ALL ON big TO bob",
         "ALTER FOREIGN TABLE item ENABLE ROW LEVEL SECURITY",

@@ -64,6 +64,7 @@ final class ForeignObjects {
     refuse(table.lineage() != null, "inherit a table or be of a type");
     refuse(table.versioning() != null || table.validTime() != null, "have history or a period");
     refuse(table.tiering() != null, "have tiers");
+    refuse(table.query() != null, "be a materialized view");
     refuse(table.hasLinguisticColumns(), "have a column with a collation");
     refuse(
         table.columns().stream().anyMatch(ColumnDefinition::isGenerated),

@@ -41,7 +41,6 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -73,7 +72,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private ConstraintModes constraintModes = ConstraintModes.DECLARED;
   private boolean modesChanged;
   private RowRules rowRules = RowRules.NONE;
-  private volatile @Nullable Participant participant;
+  private final Participation participation = new Participation();
   private boolean ended;
 
   EngineTransaction(
@@ -249,7 +248,7 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void startAgain() {
-    endParticipant();
+    participation.end();
     rollbackTo(0);
     reads.clear();
     locks.unwritten().clear();
@@ -523,32 +522,18 @@ final class EngineTransaction implements Transaction, RowSource {
     writes.rollbackTo(position);
     readers.clear();
     privateIndexes.close();
-    if (participant instanceof Participant other) {
-      other.rollbackTo(position);
-    }
+    participation.rollbackTo(position);
   }
 
   @Override
-  public synchronized Participant participant(Supplier<Participant> first) {
+  public Participant participant(Supplier<Participant> first) {
     checkActive();
-    Participant known = participant;
-    if (known == null) {
-      known = first.get();
-      participant = known;
-    }
-    return known;
+    return participation.get(first);
   }
 
   @Override
   public void participantWrites() {
     writes.writtenElsewhere();
-  }
-
-  private void endParticipant() {
-    if (participant instanceof Participant other) {
-      participant = null;
-      other.end();
-    }
   }
 
   @Override
@@ -564,29 +549,14 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public long commit(CommitWait wait) {
     checkActive();
-    return participant instanceof Participant other ? commitAfter(other, wait) : commitOwn(wait);
-  }
-
-  /**
-   * A failure behind the participant's commit becomes HV000, so that nobody runs the work again.
-   */
-  private long commitAfter(Participant other, CommitWait wait) {
-    List<String> committed = List.of();
+    if (!participation.exists()) {
+      return commitOwn(wait);
+    }
     try {
       checkDeferred();
-      committed = other.commit();
-      return commitOwn(wait);
-    } catch (DatabaseException failure) {
+      return participation.commitBefore(() -> commitOwn(wait));
+    } finally {
       rollback();
-      throw committed.isEmpty()
-          ? failure
-          : new DatabaseException(
-              SqlState.FOREIGN_SERVER_ERROR,
-              "the changes on foreign server "
-                  + String.join(", ", committed)
-                  + " are committed, but the local commit failed: "
-                  + failure.getMessage(),
-              failure);
     }
   }
 
@@ -631,7 +601,7 @@ final class EngineTransaction implements Transaction, RowSource {
     privateIndexes.close();
     state.snapshots().unpin(pin);
     system.ids().end(id);
-    endParticipant();
+    participation.end();
   }
 
   @Override

@@ -24,8 +24,11 @@ record ForeignRows(CatalogObjects objects) {
     return objects.catalog().servers().stream().map(ForeignServer::withoutSecrets).toList();
   }
 
-  /** Its OID is that of a built-in object, so that pg_dump does not create it. */
+  /** The wrapper is listed only beside a server, or pg_dump would write it into every dump. */
   void wrappers(CatalogRows rows) {
+    if (objects.catalog().servers().isEmpty()) {
+      return;
+    }
     rows.add(
         "oid",
         WRAPPER_OID,

@@ -46,6 +46,10 @@ record Capabilities(SourceDialect dialect) {
     return isInteger(type) || type.kind() == TypeKind.DECIMAL;
   }
 
+  private static boolean isExactOrNumeric(DataType type) {
+    return isExact(type) || type.is(ExtendedKind.NUMERIC);
+  }
+
   private boolean isPostgresLike() {
     return dialect == SourceDialect.POSTGRESQL || dialect == SourceDialect.PHENIXDB;
   }
@@ -54,9 +58,7 @@ record Capabilities(SourceDialect dialect) {
   boolean compares(SourceColumn column, DataType declared) {
     DataType actual = column.type();
     boolean sameValues =
-        isExact(actual) || actual.is(ExtendedKind.NUMERIC)
-            ? isExact(declared) || declared.is(ExtendedKind.NUMERIC)
-            : actual.kind() == declared.kind();
+        isExactOrNumeric(actual) ? isExactOrNumeric(declared) : actual.kind() == declared.kind();
     return column.comparable() && sameValues && knows(declared);
   }
 

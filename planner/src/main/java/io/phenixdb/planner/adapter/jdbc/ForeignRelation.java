@@ -8,26 +8,38 @@ import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import org.apache.calcite.plan.RelOptAbstractTable;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.schema.Statistic;
-import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A foreign table as one user reads it. It has the row type of a base table. The source is asked
  * only when a plan needs it, so that definitions work while it is away. Confined to one planning.
  */
-public final class ForeignRelation extends AbstractTable {
+public final class ForeignRelation extends RelOptAbstractTable {
   private final TableDefinition table;
   private final PlanningContext context;
   private @Nullable SourceTable source;
 
-  /** The table for the user of a context. */
-  public ForeignRelation(TableDefinition table, PlanningContext context) {
+  private ForeignRelation(TableDefinition table, PlanningContext context, RelDataType rowType) {
+    super(null, table.name().name(), rowType);
     this.table = table;
     this.context = context;
+  }
+
+  /** A scan of a foreign table for the user of a context. */
+  public static LogicalTableScan scan(
+      RelOptCluster cluster, TableDefinition table, PlanningContext context, List<RelHint> hints) {
+    return LogicalTableScan.create(
+        cluster,
+        new ForeignRelation(table, context, rowType(table, cluster.getTypeFactory())),
+        hints);
   }
 
   /**
@@ -59,25 +71,24 @@ public final class ForeignRelation extends AbstractTable {
   }
 
   @Override
-  public RelDataType getRowType(RelDataTypeFactory factory) {
-    RelDataTypeFactory.Builder row = factory.builder();
-    for (RelDataTypeField field : new BaseTable(table, _ -> 0).getRowType(factory).getFieldList()) {
+  public List<String> getQualifiedName() {
+    return List.of(table.name().schema(), table.name().name());
+  }
+
+  @Override
+  public double getRowCount() {
+    return Math.max(1, source().rows());
+  }
+
+  private static RelDataType rowType(TableDefinition table, RelDataTypeFactory types) {
+    RelDataTypeFactory.Builder row = types.builder();
+    for (RelDataTypeField field : new BaseTable(table, _ -> 0).getRowType(types).getFieldList()) {
       boolean absent =
           field.getIndex() > table.columns().size(); // The tier and the times of a row.
       row.add(
           field.getName(),
-          absent ? factory.createTypeWithNullability(field.getType(), true) : field.getType());
+          absent ? types.createTypeWithNullability(field.getType(), true) : field.getType());
     }
     return row.build();
-  }
-
-  @Override
-  public Statistic getStatistic() {
-    return new Statistic() {
-      @Override
-      public Double getRowCount() {
-        return Math.max(1, source().rows());
-      }
-    };
   }
 }

@@ -128,15 +128,16 @@ public final class Pushdown {
     RemoteSql.Ordering ordering =
         select == null || !select.computes() ? null : ordering(sort, select);
     RelNode sorted = ordering == null ? null : sorted(input, needed, ordering);
-    if (sorted == null
-        || (sort.offset == null
-            && (sort.fetch == null
-                || sort.fetch instanceof RexLiteral literal
-                    && !literal.isNull()
-                    && RexLiteral.longValue(literal) >= 0))) {
+    if (sorted == null || (sort.offset == null && (sort.fetch == null || isCount(sort.fetch)))) {
       return sorted;
     }
     return LogicalSort.create(sorted, RelCollations.EMPTY, sort.offset, sort.fetch);
+  }
+
+  private static boolean isCount(RexNode limit) {
+    return limit instanceof RexLiteral literal
+        && !literal.isNull()
+        && RexLiteral.longValue(literal) >= 0;
   }
 
   private @Nullable RelNode sorted(

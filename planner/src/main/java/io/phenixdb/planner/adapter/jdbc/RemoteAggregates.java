@@ -1,5 +1,7 @@
 package io.phenixdb.planner.adapter.jdbc;
 
+import io.phenixdb.planner.expression.AggregateFunction;
+import io.phenixdb.planner.function.AggregateOperator;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -42,7 +44,11 @@ final class RemoteAggregates {
     }
     for (AggregateCall call : aggregate.getAggCallList()) {
       Term result =
-          call.hasFilter() || !call.getCollation().getKeys().isEmpty() ? null : result(call);
+          call.hasFilter()
+                  || call.getAggregation().getKind() == SqlKind.LITERAL_AGG
+                  || !call.getCollation().getKeys().isEmpty()
+              ? null
+              : result(call);
       if (result == null) {
         return null;
       }
@@ -53,8 +59,9 @@ final class RemoteAggregates {
 
   private @Nullable Term result(AggregateCall call) {
     DataType type = TypeMapping.expressionType(call.getType());
-    SqlKind kind = call.getAggregation().getKind();
-    if (kind == SqlKind.COUNT && call.getArgList().isEmpty()) {
+    AggregateFunction function =
+        AggregateOperator.functionOf(call.getAggregation(), call.getArgList().size());
+    if (function == AggregateFunction.COUNT_ROWS) {
       return new Term(call("COUNT(*)"), Term.Role.AGGREGATE, type, null, true, "a count of rows");
     }
     Term argument =
@@ -63,26 +70,26 @@ final class RemoteAggregates {
         || (argument.role() != Term.Role.COLUMN && argument.role() != Term.Role.COMPUTED)) {
       return null;
     }
-    String form = operand(kind, call.isDistinct(), argument);
+    String form = operand(function, call.isDistinct(), argument);
     if (form == null) {
       return null;
     }
     RexNode sql =
-        call(kind + "(" + (call.isDistinct() ? "DISTINCT " : "") + form + ")", argument.sql());
-    boolean extreme = kind == SqlKind.MIN || kind == SqlKind.MAX;
+        call(function + "(" + (call.isDistinct() ? "DISTINCT " : "") + form + ")", argument.sql());
+    boolean extreme = function == AggregateFunction.MIN || function == AggregateFunction.MAX;
     return new Term(
         sql,
         Term.Role.AGGREGATE,
         type,
         extreme ? argument.column() : null,
         true,
-        kind + " of " + argument.title());
+        function + " of " + argument.title());
   }
 
   /** The form of an aggregate's argument; null if the source may give another result. */
-  private @Nullable String operand(SqlKind function, boolean distinct, Term argument) {
+  private @Nullable String operand(AggregateFunction function, boolean distinct, Term argument) {
     DataType type = argument.type();
-    if (function == SqlKind.COUNT && !distinct) {
+    if (function == AggregateFunction.COUNT && !distinct) {
       return "%s";
     } else if (!argument.comparable() || !source.sortsWhole(argument)) {
       return null;

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteSelects {
   private final PlanLowering lowering;
   private final List<Expression> parameters;
-  private final Map<RelNode, Optional<RemoteSelect>> known = new IdentityHashMap<>();
+  private final IdentityHashMap<RelNode, Optional<RemoteSelect>> known = new IdentityHashMap<>();
 
   /**
    * A block with the conjuncts that its source tests.

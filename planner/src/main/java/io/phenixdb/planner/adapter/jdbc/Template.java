@@ -47,9 +47,9 @@ final class Template extends SqlSpecialOperator {
         writer.setNeedWhitespace(false);
       }
       if (i < call.operandCount()) {
-        boolean enclosed = part.endsWith("(");
-        call.operand(i)
-            .unparse(writer, enclosed ? 0 : getLeftPrec(), enclosed ? 0 : getRightPrec());
+        // Only an operand that is no template needs parentheses.
+        int precedence = part.endsWith("(") ? 0 : getLeftPrec() - 1;
+        call.operand(i).unparse(writer, precedence, precedence);
       }
     }
     writer.setNeedWhitespace(true);

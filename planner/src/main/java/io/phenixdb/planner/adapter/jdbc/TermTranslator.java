@@ -8,6 +8,7 @@ import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
+import io.phenixdb.planner.foreign.SourceColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
@@ -118,6 +119,11 @@ final class TermTranslator {
   private @Nullable RexNode comparison(
       SqlOperator operator, @Nullable Term left, @Nullable Term right) {
     if (left == null || right == null || !left.comparable() || !right.comparable()) {
+      return null;
+    }
+    if (left.column() instanceof SourceColumn one
+        && right.column() instanceof SourceColumn other
+        && !one.collation().equals(other.collation())) {
       return null;
     }
     boolean equality = operator.getKind() == SqlKind.EQUALS;

@@ -4,6 +4,7 @@ import io.phenixdb.planner.bind.scope.Clause;
 import io.phenixdb.planner.bind.scope.Column;
 import io.phenixdb.planner.bind.scope.NameRecorder;
 import io.phenixdb.planner.bind.scope.Namespace;
+import io.phenixdb.planner.bind.scope.Origin;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.scope.Source;
 import io.phenixdb.planner.bind.value.Call;
@@ -18,6 +19,7 @@ import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -112,11 +114,23 @@ public final class ColumnReferences {
     boolean tupleId =
         column.name().equals(HiddenColumns.ROW_ID)
             && name.names.getLast().equals(HiddenColumns.CTID);
+    if (tupleId && isOfForeignTable(column)) {
+      // Its row ids mean nothing to another statement.
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_COLUMN, "a foreign table has no column ctid");
+    }
     return tupleId
         ? new Column(
             HiddenColumns.CTID,
             functions.coercion().convert(column.value(), make.types().of(PostgresType.TID, false)))
         : column;
+  }
+
+  private boolean isOfForeignTable(Column column) {
+    return column.origin() instanceof Origin origin
+        && functions.context().catalog().table(new QualifiedName(origin.schema(), origin.table()))
+            instanceof TableDefinition table
+        && table.isForeign();
   }
 
   private Column simple(SqlIdentifier name, Scope scope) {

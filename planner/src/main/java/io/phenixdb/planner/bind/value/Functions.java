@@ -109,7 +109,8 @@ public final class Functions {
     return arithmetic;
   }
 
-  PlanningContext context() {
+  /** Where names are looked up at the moment. */
+  public PlanningContext context() {
     return context.get();
   }
 }

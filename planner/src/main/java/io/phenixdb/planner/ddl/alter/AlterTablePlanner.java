@@ -96,7 +96,7 @@ public final class AlterTablePlanner {
     TableDefinition table = scope.names().findTable(statement.table());
     if (statement.object() == SchemaObject.FOREIGN_TABLE
         && (table != null || !statement.ifExists())) {
-      var unused = scope.names().foreignTable(statement.table());
+      var _ = scope.names().foreignTable(statement.table());
     }
     ViewDefinition view =
         table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
@@ -127,6 +127,7 @@ public final class AlterTablePlanner {
           throw StatementErrors.unsupported(
               action, "SET TIER must be the only action", "write a statement of its own");
         }
+        CatalogNames.requireLocal(found, action, "have tiers");
         return setTier(found, setTier);
       }
     }

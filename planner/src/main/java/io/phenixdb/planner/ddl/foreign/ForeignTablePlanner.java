@@ -75,8 +75,11 @@ public final class ForeignTablePlanner {
 
   /** Plans IMPORT FOREIGN SCHEMA. The source is asked when the statement runs. */
   public Command importSchema(ImportForeignSchema statement) {
-    return scope.inStages(
-        statement.title(), List.of(now -> new ForeignTablePlanner(now).imported(statement)));
+    return new Command.Stages(
+        statement.title(),
+        List.of(now ->
+            new ForeignTablePlanner(DdlScope.of(now, scope.queries().in(now)))
+                .imported(statement)));
   }
 
   private Command imported(ImportForeignSchema statement) {

@@ -200,7 +200,7 @@ public final class DomainPlanner {
     List<String> updates = new ArrayList<>();
     for (TableDefinition table : scope.catalog().tables().values()) {
       for (ColumnDefinition column : table.columns()) {
-        if (satisfies(column.type(), column.domainId(), domain)) {
+        if (!table.isForeign() && satisfies(column.type(), column.domainId(), domain)) {
           String name = Identifiers.text(column.name());
           updates.add(
               "UPDATE "

@@ -171,6 +171,7 @@ public final class PartitionPlanner {
   /** The rows move into the table, and a view takes the place of the one that they were in. */
   private Command attach() {
     TableDefinition other = scope.names().filledByUsers(statement.name());
+    CatalogNames.requireLocal(other, statement, "be a partition");
     requireSameLifetime(other.name());
     AttachedTable attached = new AttachedTable(scope, other, parent);
     attached.requireFit(statement.name());

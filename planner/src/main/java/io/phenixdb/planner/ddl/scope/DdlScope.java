@@ -83,7 +83,8 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
   private Function<PlanningContext, Command> later(Function<DdlScope, Command> stage) {
     return now -> {
       try {
-        return stage.apply(of(now, queries.in(now)));
+        PlanningContext local = now.withoutForeignSources();
+        return stage.apply(of(local, queries.in(local)));
       } catch (RuntimeException e) {
         throw PlanningErrors.translate(e);
       }
