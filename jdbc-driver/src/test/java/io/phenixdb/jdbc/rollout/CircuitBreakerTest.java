@@ -11,7 +11,8 @@ class CircuitBreakerTest {
   void oneCallerTriesAgainAfterEachPause() {
     AtomicLong nanos = new AtomicLong();
     CircuitBreaker breaker = new CircuitBreaker(nanos::get);
-    assertTrue(breaker.admits(100) && breaker.admits(100));
+    assertTrue(breaker.admits(100));
+    assertTrue(breaker.admits(100));
     breaker.trip();
     assertFalse(breaker.admits(100));
     nanos.addAndGet(CircuitBreaker.PAUSE_NANOS);
