@@ -1,5 +1,6 @@
 package io.phenixdb.migration;
 
+import io.phenixdb.migration.destination.Target;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.source.ServerAddress;
 import io.phenixdb.migration.source.Source;
@@ -9,7 +10,6 @@ import io.phenixdb.migration.source.mysql.MySqlSource;
 import io.phenixdb.migration.source.postgres.PostgresSource;
 import io.phenixdb.migration.step.Options;
 import io.phenixdb.migration.step.Steps;
-import io.phenixdb.migration.target.Target;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,9 @@ package io.phenixdb.migration.step;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.migration.destination.ChangeApplier;
+import io.phenixdb.migration.destination.ChangeSink;
+import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.model.Cascade;
 import io.phenixdb.migration.model.Change;
 import io.phenixdb.migration.model.KeyRange;
@@ -9,9 +12,6 @@ import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
-import io.phenixdb.migration.target.ChangeApplier;
-import io.phenixdb.migration.target.ChangeSink;
-import io.phenixdb.migration.target.MigrationState;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,9 @@ package io.phenixdb.migration.step;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.migration.destination.BulkLoader;
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.Target;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
 import io.phenixdb.migration.model.KeyRange;
@@ -10,9 +13,6 @@ import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.Snapshot;
-import io.phenixdb.migration.target.BulkLoader;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.Target;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.Turn;
 import io.phenixdb.migration.model.MigrationException;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.Turn;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;

@@ -1,5 +1,7 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.Target;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
@@ -9,8 +11,6 @@ import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.ChangeLog;
 import io.phenixdb.migration.source.Source;
 import io.phenixdb.migration.source.Standby;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.Target;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;

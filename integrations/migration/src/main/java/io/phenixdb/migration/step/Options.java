@@ -1,6 +1,6 @@
 package io.phenixdb.migration.step;
 
-import io.phenixdb.migration.target.MigrationState;
+import io.phenixdb.migration.destination.MigrationState;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,5 +1,6 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.Target;
 import io.phenixdb.migration.model.Cascade;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
@@ -9,7 +10,6 @@ import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
-import io.phenixdb.migration.target.Target;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.ChangeApplier;
+import io.phenixdb.migration.destination.ChangeSink;
+import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.model.Change;
 import io.phenixdb.migration.model.LogEvent;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.source.ChangeLog;
-import io.phenixdb.migration.target.ChangeApplier;
-import io.phenixdb.migration.target.ChangeSink;
-import io.phenixdb.migration.target.MigrationState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

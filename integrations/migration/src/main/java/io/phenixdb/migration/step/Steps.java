@@ -1,12 +1,12 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.Target;
+import io.phenixdb.migration.destination.TargetFence;
+import io.phenixdb.migration.destination.Turn;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.source.Source;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.Target;
-import io.phenixdb.migration.target.TargetFence;
-import io.phenixdb.migration.target.Turn;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.TargetFeed;
+import io.phenixdb.migration.destination.TargetFence;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.Standby;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.TargetFeed;
-import io.phenixdb.migration.target.TargetFence;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

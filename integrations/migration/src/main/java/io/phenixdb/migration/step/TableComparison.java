@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.phenixdb.migration.destination.Target;
 import io.phenixdb.migration.model.KeyRange;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.Snapshot;
-import io.phenixdb.migration.target.Target;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.MigrationState;
+import io.phenixdb.migration.destination.TargetFeed;
+import io.phenixdb.migration.destination.Turn;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.Snapshot;
-import io.phenixdb.migration.target.MigrationState;
-import io.phenixdb.migration.target.TargetFeed;
-import io.phenixdb.migration.target.Turn;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.TargetFeed;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.Standby;
-import io.phenixdb.migration.target.TargetFeed;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
