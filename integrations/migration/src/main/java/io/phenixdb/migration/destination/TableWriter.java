@@ -215,8 +215,11 @@ final class TableWriter implements AutoCloseable {
         String.valueOf(failure.getSQLState()).startsWith("22") ? suspects : List.<Row>of()) {
       for (int i = 0; i < row.size(); i++) {
         Column column = table.columns().get(i);
+        if (row.get(i) != null && reason.contains("'" + row.get(i) + "' is no value")) {
+          return MigrationException.ofValue(table, column, row, reason);
+        }
         try {
-          session.execute("SELECT " + parameter(column), row.get(i));
+          session.rows("SELECT " + parameter(column), row.get(i));
         } catch (SQLException e) {
           return MigrationException.ofValue(table, column, row, MigrationException.reason(e));
         }

@@ -1,15 +1,22 @@
 package io.phenixdb.migration.destination;
 
+import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /** Makes the migrated tables of the target read-only, except for replica sessions. */
 public record TargetFence(SqlConnection session, List<Table> tables) {
   private static final String FUNCTION = MigrationState.SCHEMA + ".fence()";
   private static final String SERIALIZATION_FAILURE = "40001";
   private static final int ATTEMPTS = 100;
+  private static final int GRACE_POLLS = 30;
+  private static final Duration POLL = Duration.ofMillis(100);
 
   /** On return, no transaction that writes to the tables can commit. */
   public void raise() throws SQLException {
@@ -33,12 +40,27 @@ public record TargetFence(SqlConnection session, List<Table> tables) {
         session.execute(trigger.formatted("phenix_migration_truncate", "TRUNCATE", "STATEMENT"));
       }
     });
-    // Transactions with older snapshots do not see the triggers. They conflict with this lock.
+    endOlderTransactions();
+    // A writer that is about to commit conflicts with this lock.
     for (Table table : tables) {
       retry(() -> {
         session.execute("SELECT n FROM phenix_migration.marker"); // opens the transaction
         session.execute("LOCK TABLE " + table.target().sql() + " IN EXCLUSIVE MODE");
       });
+    }
+  }
+
+  /** Transactions with older snapshots do not see the triggers. They get a short time to end. */
+  private void endOlderTransactions() throws SQLException {
+    String open =
+        "SELECT session_id, transaction_started_at FROM sys.sessions WHERE in_transaction AND COALESCE(application_name, '') <> 'phenix migrate'";
+    Set<Row> older = new HashSet<>(session.rows(open));
+    for (int poll = 0; poll < GRACE_POLLS && !older.isEmpty(); poll++) {
+      LockSupport.parkNanos(POLL.toNanos());
+      older.retainAll(session.rows(open));
+    }
+    for (Row transaction : older) {
+      session.rows("SELECT pg_terminate_backend(" + transaction.number(0) + ")");
     }
   }
 
