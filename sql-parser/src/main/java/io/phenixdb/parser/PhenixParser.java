@@ -146,7 +146,7 @@ public final class PhenixParser {
   }
 
   private static void checkLength(String sql) {
-    if (utf8Length(sql) > MAX_LENGTH_BYTES) {
+    if (3L * sql.length() > MAX_LENGTH_BYTES && utf8Length(sql) > MAX_LENGTH_BYTES) {
       throw ParseError.of(
           ParseError.TOO_LONG,
           new ParseError.Place(1, 1),

@@ -67,10 +67,11 @@ public record TableDefinitions(Table table) {
   public Definition foreignKey(String name, TableName parent, List<Row> parts) {
     Row first = parts.getFirst();
     String referenced = columns(parts.stream().map(part -> part.text(1)).toList());
+    // Validating as an action of its own only reads the rows. A plain ADD rewrites them.
     return alter(
         "foreign key",
         name,
-        "ADD CONSTRAINT %s FOREIGN KEY (%s) REFERENCES %s %s ON UPDATE %s ON DELETE %s"
+        "ADD CONSTRAINT %s FOREIGN KEY (%s) REFERENCES %s %s ON UPDATE %s ON DELETE %s NOT VALID, VALIDATE CONSTRAINT %1$s"
             .formatted(
                 quoted(name),
                 columns(parts.stream().map(part -> part.text(0)).toList()),

@@ -164,10 +164,13 @@ final class PostgresDefinitions {
     this.schema = schema;
   }
 
+  /** A foreign key is validated by an action of its own, which does not rewrite the rows. */
   private static String constraints(String kind, String condition) {
     return """
     SELECT %s, nspname, relname, conname,
       format('ALTER TABLE %%s ADD CONSTRAINT %%I %%s', quoted, conname, pg_get_constraintdef(c.oid))
+        || CASE WHEN contype = 'f' AND convalidated
+          THEN format(' NOT VALID, VALIDATE CONSTRAINT %%I', conname) ELSE '' END
     FROM rel JOIN pg_constraint c ON conrelid = rel.oid
     WHERE conislocal AND conparentid = 0 AND relkind <> 'f' AND (%s)\
     """
