@@ -77,6 +77,13 @@ final class Checkpointer {
   private @Nullable JournalFeeder journal;
   private boolean closing;
   private Header header;
+
+  /**
+   * Freezes the rows that {@link #header} covers; set while some may still be in the delta. A
+   * manifest with that header but without these rows would lose them, as recovery skips their log.
+   */
+  private @Nullable Runnable unfinishedFreeze;
+
   private long generation;
   private Map<Long, Described> described = new HashMap<>();
   private Set<FileName> listed = new HashSet<>();
@@ -216,7 +223,7 @@ final class Checkpointer {
   /** Whether the log holds something that the manifest does not. */
   synchronized boolean isBehind() {
     long known = header.applied().index() + (log.isShared() ? PendingAlignments.PLACE_RECORDS : 0);
-    return directory != null && log.last().index() > known;
+    return directory != null && (unfinishedFreeze != null || log.last().index() > known);
   }
 
   /** Whether another machine has seen to it that there is something to freeze. */
@@ -298,6 +305,27 @@ final class Checkpointer {
 
   private void freeze(Cut cut, Predicate<TableStore> wanted, long oldest) {
     header = cut.header();
+    unfinishedFreeze = () -> freezeRows(cut, wanted, oldest);
+    finishFreeze();
+    if (!closing) { // These files end with the process.
+      state.tables().stream()
+          .sorted(
+              Comparator.comparingLong((TableStore store) -> store.keys().memoryBytes()).reversed())
+          .forEach(store -> store.keys().spill(this::betweenApplies));
+    }
+    state.hotBudget().frozen();
+    publish();
+  }
+
+  private void finishFreeze() {
+    if (unfinishedFreeze != null) {
+      unfinishedFreeze.run();
+      unfinishedFreeze = null;
+    }
+  }
+
+  /** Can be repeated after a failure: tables that are done have no such rows left. */
+  private void freezeRows(Cut cut, Predicate<TableStore> wanted, long oldest) {
     JournalFeeder feeder = journal;
     if (feeder != null) {
       // What the next manifest makes superfluous in the log must be in the journal.
@@ -311,14 +339,6 @@ final class Checkpointer {
         freeze(store, table, boundary, oldest);
       }
     }
-    if (!closing) { // These files end with the process.
-      state.tables().stream()
-          .sorted(
-              Comparator.comparingLong((TableStore store) -> store.keys().memoryBytes()).reversed())
-          .forEach(store -> store.keys().spill(this::betweenApplies));
-    }
-    state.hotBudget().frozen();
-    publish();
   }
 
   /** Sorts and merges the keys of all tables. It does not wait for a checkpoint. */
@@ -430,6 +450,7 @@ final class Checkpointer {
 
   /** Writes the manifest of what there is now, and lets go of what it no longer names. */
   private void publish() {
+    finishFreeze();
     // Before the sync: what an index has arranged must not outlive the log either.
     List<IndexFile> indexes = indexFiles == null ? List.of() : indexFiles.update(header.catalog());
     if (directory != null) {

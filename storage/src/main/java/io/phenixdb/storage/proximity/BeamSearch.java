@@ -1,5 +1,6 @@
 package io.phenixdb.storage.proximity;
 
+import io.phenixdb.storage.batch.Batch;
 import java.util.Arrays;
 
 /**
