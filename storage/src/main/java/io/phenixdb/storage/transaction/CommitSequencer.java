@@ -102,7 +102,7 @@ public final class CommitSequencer {
     final CompletableFuture<LogPosition> future;
 
     /** What keeps others from taking the memory that applying needs. */
-    byte[][] room;
+    final HeapRoom.Reservation room;
 
     /** Completed once the commit is applied, or never will be; after {@code failure} is set. */
     final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -117,7 +117,7 @@ public final class CommitSequencer {
         Consumer<LogPosition> effect,
         Durability durability,
         CompletableFuture<LogPosition> future,
-        byte[][] room) {
+        HeapRoom.Reservation room) {
       this.timestamp = timestamp;
       this.effect = effect;
       this.durability = durability;
@@ -218,7 +218,7 @@ public final class CommitSequencer {
     }
     boolean large = log.keepsRecords() && effects.isLarge();
     List<LogRecord> records = log.keepsRecords() && !large ? encode(effects) : List.of();
-    byte[][] room = heapRoom.require(effects, state::table);
+    HeapRoom.Reservation room = heapRoom.require(effects, state::table);
     recentLocks.add(transaction.locks().unwritten(), effects.commitTimestamp());
     transaction.locks().handDown(new Successors(transaction.writeSet(), effects));
     Durability durability = transaction.durability();
@@ -405,7 +405,7 @@ public final class CommitSequencer {
     InFlight head = inFlight.element();
     // A log that has failed refuses a later batch at once, while this one still waits.
     log.await(head.future, head.durability);
-    head.room = HeapRoom.NOTHING;
+    head.room.release();
     try {
       if (broken == null && !head.future.isCompletedExceptionally()) {
         head.effect.accept(head.future.join());

@@ -8,6 +8,8 @@ import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +35,33 @@ final class HeapRoom {
   private static final int PIECE_BYTES = 256 << 10;
 
   /** Held while there is plenty. */
-  static final byte[][] NOTHING = {};
+  static final Reservation NOTHING = new Reservation(List.of());
 
   /** Asked once: every commit pays for what {@link #freeBytes()} asks. */
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private final LongSupplier freeBytes;
   private int uncheckedCommits;
+
+  /** Memory that others cannot take until it is released. */
+  static final class Reservation {
+    private final List<byte[]> pieces;
+
+    private Reservation(List<byte[]> pieces) {
+      this.pieces = pieces;
+    }
+
+    long bytes() {
+      return (long) pieces.size() * PIECE_BYTES;
+    }
+
+    /** Frees the memory, even while a caller's stack frame still refers to this object. */
+    void release() {
+      if (!pieces.isEmpty()) {
+        pieces.clear();
+      }
+    }
+  }
 
   /** The room in this JVM. */
   HeapRoom() {
@@ -60,10 +82,10 @@ final class HeapRoom {
    * Returns when there is room for a commit.
    *
    * @param tables finds the table with an id, or null for one that the commit creates
-   * @return what to let go of just before the commit is applied
+   * @return what to release just before the commit is applied
    * @throws DatabaseException 53200 when there is none, not even after a collection of garbage
    */
-  byte[][] require(CommitEffects effects, LongFunction<@Nullable TableStore> tables) {
+  Reservation require(CommitEffects effects, LongFunction<@Nullable TableStore> tables) {
     long bytes = BESIDE_BYTES;
     for (TableEffects table : effects.tables()) {
       for (InsertedRows rows : table.inserted()) {
@@ -80,7 +102,7 @@ final class HeapRoom {
     return require(bytes);
   }
 
-  byte[][] require(long bytes) {
+  Reservation require(long bytes) {
     if (bytes < 2 * BESIDE_BYTES && uncheckedCommits > 0) {
       uncheckedCommits--;
       return NOTHING;
@@ -92,11 +114,7 @@ final class HeapRoom {
     }
     try {
       // Only an attempt tells how much of what is in use is garbage.
-      byte[][] pieces = new byte[Math.toIntExact(bytes / PIECE_BYTES + 1)][];
-      for (int i = 0; i < pieces.length; i++) {
-        pieces[i] = new byte[PIECE_BYTES];
-      }
-      return pieces;
+      return allocate(bytes);
     } catch (OutOfMemoryError e) {
       throw new DatabaseException(
           SqlState.OUT_OF_MEMORY,
@@ -105,5 +123,13 @@ final class HeapRoom {
               + " more bytes; commit in smaller transactions, or give the JVM a larger heap (-Xmx)",
           e);
     }
+  }
+
+  private static Reservation allocate(long bytes) {
+    List<byte[]> pieces = new ArrayList<>();
+    for (long held = 0; held <= bytes; held += PIECE_BYTES) {
+      pieces.add(new byte[PIECE_BYTES]);
+    }
+    return new Reservation(pieces);
   }
 }

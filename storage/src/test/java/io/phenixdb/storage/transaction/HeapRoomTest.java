@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +24,10 @@ class HeapRoomTest {
   @Test
   void holdsTheRoomWhereMemoryIsShort() {
     long bytes = 1 << 20;
-    byte[][] held = new HeapRoom(() -> 0).require(bytes);
-    assertTrue(Arrays.stream(held).mapToLong(piece -> piece.length).sum() >= bytes);
-    assertEquals(0, new HeapRoom(() -> Long.MAX_VALUE).require(bytes).length);
+    HeapRoom.Reservation held = new HeapRoom(() -> 0).require(bytes);
+    assertTrue(held.bytes() >= bytes);
+    held.release();
+    assertEquals(0, held.bytes());
+    assertEquals(0, new HeapRoom(() -> Long.MAX_VALUE).require(bytes).bytes());
   }
 }

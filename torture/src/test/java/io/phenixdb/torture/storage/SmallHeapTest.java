@@ -19,4 +19,12 @@ class SmallHeapTest {
     new SmallHeapCampaign().run(3, 8, folder, tally);
     assertEquals(List.of(), tally.failures());
   }
+
+  /** In memory and with 64 MiB, the seventh step reserves over half of the heap. */
+  @Test
+  void aCommitCanUseTheMemoryThatWasReservedForIt() throws Exception {
+    Tally tally = new Tally();
+    new SmallHeapCampaign().run(229_530_477_985_994L, 8, folder, tally);
+    assertEquals(List.of(), tally.failures());
+  }
 }
