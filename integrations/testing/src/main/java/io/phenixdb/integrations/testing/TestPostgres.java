@@ -43,9 +43,20 @@ public final class TestPostgres implements AutoCloseable {
     return Stream.of(
             Programs.directories("PHENIX_POSTGRES_BIN"), Programs.directories("PATH"), debian())
         .flatMap(directories -> directories)
-        .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+        .map(bin -> bin.resolve("initdb"))
+        .filter(Files::isExecutable)
         .findFirst()
-        .map(bin -> bin.resolve(name));
+        .map(initdb -> installed(initdb).resolveSibling(name))
+        .filter(Files::isExecutable);
+  }
+
+  /** A directory on the {@code PATH} may hold links to only some of the programs. */
+  private static Path installed(Path program) {
+    try {
+      return program.toRealPath();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Stream<Path> debian() {
