@@ -36,6 +36,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
+    <!-- The last release of Arrow Java on protobuf 3, which Avatica needs. -->
+    <arrow.version>18.2.0</arrow.version>
+    <netty.version>4.1.141.Final</netty.version>
     <archunit.version>1.5.0</archunit.version>
     <bouncycastle.version>1.82</bouncycastle.version>
     <awssdk.version>2.55.16</awssdk.version>
@@ -91,7 +94,7 @@
     <lz4.version>1.10.3</lz4.version>
 
     <!-- Flags of a test JVM: the Vector API, what Chronicle Queue needs, native libraries, assertions. -->
-    <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
+    <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
     <!-- Error Prone's warnings fail no build and take most of its time; -Dphenix.lint.warnings= shows them. -->
     <phenix.lint.warnings>-XepDisableAllWarnings</phenix.lint.warnings>
     <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->

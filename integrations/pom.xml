@@ -26,6 +26,8 @@
     <module>spring-boot</module>
     <module>s3</module>
     <module>migration</module>
+    <module>arrow</module>
+    <module>graphql</module>
   </modules>
 
   <properties>

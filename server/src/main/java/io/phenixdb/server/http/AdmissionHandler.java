@@ -3,6 +3,7 @@ package io.phenixdb.server.http;
 import io.phenixdb.server.limit.ClientRates;
 import io.phenixdb.server.limit.RequestMemory;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Semaphore;
@@ -90,6 +91,27 @@ final class AdmissionHandler extends HandlerWrapper {
       leave();
     }
     return inTime;
+  }
+
+  /**
+   * Admits a request of another port.
+   *
+   * @param control whether it may use the reserve
+   * @return gives the place back
+   * @throws DatabaseException 53400 when the client asks too often, 53300 when the server is full
+   */
+  Runnable admit(String clientAddress, boolean control) {
+    if (!rates.take(clientAddress, limits.get().clientRequestsPerSecond())) {
+      throw new DatabaseException(
+          SqlState.CONFIGURATION_LIMIT_EXCEEDED,
+          "too many requests from this client; try again in a second");
+    }
+    Runnable leave = enter(control ? 0 : Long.MAX_VALUE);
+    if (leave == null) {
+      throw new DatabaseException(
+          SqlState.TOO_MANY_CONNECTIONS, "the server is busy; try again in a second");
+    }
+    return leave;
   }
 
   private boolean takePlace() {

@@ -17,7 +17,9 @@ import io.phenixdb.server.monitoring.RequestObserver;
 import io.phenixdb.server.monitoring.Tracing;
 import io.phenixdb.server.postgres.PostgresServer;
 import io.phenixdb.server.rest.ApiDescription;
+import io.phenixdb.server.rest.GraphQlEndpoint;
 import io.phenixdb.server.rest.SqlEndpoint;
+import io.phenixdb.server.spi.HeaderLogin;
 import io.phenixdb.server.web.BrowserWatch;
 import io.phenixdb.server.web.ConsoleApi;
 import io.phenixdb.server.web.ConsoleFiles;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.calcite.avatica.Meta.ConnectionHandle;
 import org.apache.calcite.avatica.remote.LocalService;
 import org.eclipse.jetty.http.HttpVersion;
@@ -91,6 +94,9 @@ public final class PhenixServer implements AutoCloseable {
   private final @Nullable CertificateWatch certificates;
   private final ClientRates rates = new ClientRates(System::nanoTime);
   private final SslContextFactory.@Nullable Server tlsContext;
+  private final HeaderLogin login;
+  private final AdmissionHandler admission;
+  private final FlightPort flight;
   private volatile @Nullable PostgresServer postgres;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -101,6 +107,12 @@ public final class PhenixServer implements AutoCloseable {
     this.secure = options.tls() != null;
     LoginRule rule = options.isLocal() ? LoginRule.SERVER : LoginRule.NETWORK;
     this.meta = new PhenixMeta(database, rule, this::connectionLimits);
+    this.login = new HeaderLogin(database, meta.login());
+    this.flight =
+        new FlightPort(settings::options, () -> meta.connectionCount() + postgresConnections());
+    LongSupplier timeoutMillis = () -> settings.options().limits().statementMillis();
+    GraphQlEndpoint graphQl =
+        new GraphQlEndpoint(options.interfaces().graphQl(), login, timeoutMillis);
     this.prometheus = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     if (database.metrics() instanceof CompositeMeterRegistry composite) {
       composite.add(prometheus);
@@ -118,7 +130,7 @@ public final class PhenixServer implements AutoCloseable {
     SslContextFactory.Server context = tls == null ? null : tls.contextFactory();
     this.tlsContext = context;
     StatisticsHandler draining = new StatisticsHandler();
-    AdmissionHandler admission = new AdmissionHandler(() -> settings.options().limits(), rates);
+    this.admission = new AdmissionHandler(() -> settings.options().limits(), rates);
     FrameService frames = new FrameService(meta);
     CallerHandler caller = new CallerHandler();
     caller.setHandler(
@@ -130,8 +142,8 @@ public final class PhenixServer implements AutoCloseable {
                 rule,
                 () -> settings.options().idleConnection(),
                 PhenixServer::watchBrowser),
-            new SqlEndpoint(
-                database, meta.login(), () -> settings.options().limits().statementMillis()),
+            new SqlEndpoint(login, timeoutMillis),
+            graphQl,
             new AvaticaEndpoint(new LocalService(meta))));
     admission.setHandler(caller);
     HandlerList handlers =
@@ -187,6 +199,8 @@ public final class PhenixServer implements AutoCloseable {
     expiry.scheduleWithFixedDelay(
         lasting(this::checkPostgres), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
     expiry.scheduleWithFixedDelay(
+        lasting(flight::check), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
+    expiry.scheduleWithFixedDelay(
         lasting(clients::check), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
     ServerTls.Files files = tls == null ? null : tls.files();
     certificates = files == null || context == null ? null : new CertificateWatch(files, context);
@@ -200,7 +214,7 @@ public final class PhenixServer implements AutoCloseable {
   private ConnectionLimits connectionLimits() {
     ServerLimits limits = settings.options().limits();
     return new ConnectionLimits(
-        Math.max(0, limits.connections() - postgresConnections()),
+        Math.max(0, limits.connections() - postgresConnections() - flight.sessionCount()),
         limits.statements(),
         limits.statementMillis());
   }
@@ -221,9 +235,17 @@ public final class PhenixServer implements AutoCloseable {
     server.start();
     if (settings.options().postgresPort() != ServerOptions.NO_PORT) {
       postgres =
-          PostgresPort.open(database, meta, settings::options, tlsContext, rates, prometheus);
+          PostgresPort.open(
+              database,
+              meta.login(),
+              () -> meta.connectionCount() + flight.sessionCount(),
+              settings::options,
+              tlsContext,
+              rates,
+              prometheus);
       prometheus.gauge("phenix.postgres.connections", this, PhenixServer::postgresConnections);
     }
+    flight.listen(login, admission, tlsContext, prometheus);
   }
 
   /** Hands over what the web server keeps for itself. */
@@ -356,8 +378,7 @@ public final class PhenixServer implements AutoCloseable {
 
   /** The URL for the driver. */
   public String jdbcUrl() {
-    String shown = host.contains(":") ? "[" + host + "]" : host;
-    return "jdbc:phenix://" + shown + ":" + port() + (secure ? "?ssl=true" : "");
+    return "jdbc:phenix://" + hostInUrl() + ":" + port() + (secure ? "?ssl=true" : "");
   }
 
   /** The port for PostgreSQL's clients, or {@link ServerOptions#NO_PORT}. */
@@ -368,8 +389,26 @@ public final class PhenixServer implements AutoCloseable {
 
   /** Where PostgreSQL's clients connect to, as most of them take it. */
   String postgresUrl() {
-    String shown = host.contains(":") ? "[" + host + "]" : host;
-    return "postgresql://" + shown + ":" + postgresPort() + "/" + database.name();
+    return "postgresql://" + hostInUrl() + ":" + postgresPort() + "/" + database.name();
+  }
+
+  /** The port for Arrow Flight SQL, or {@link ServerOptions#NO_PORT}. */
+  public int flightPort() {
+    return flight.port();
+  }
+
+  /** The location for Flight SQL clients. */
+  public String flightUrl() {
+    return (secure ? "grpc+tls://" : "grpc://") + hostInUrl() + ":" + flightPort();
+  }
+
+  /** The URL of the main port, without a path. */
+  public String httpUrl() {
+    return (secure ? "https://" : "http://") + hostInUrl() + ":" + port();
+  }
+
+  private String hostInUrl() {
+    return host.contains(":") ? "[" + host + "]" : host;
   }
 
   /** Connections of the driver that are open. */
@@ -396,9 +435,11 @@ public final class PhenixServer implements AutoCloseable {
     settings.close();
     expiry.schedule(meta::closeAll, drainMillis(), TimeUnit.MILLISECONDS);
     Thread closing = Thread.ofVirtual().start(this::closePostgres);
+    Thread closingFlight = Thread.ofVirtual().start(flight::close);
     try {
       server.stop();
       closing.join();
+      closingFlight.join();
     } catch (TimeoutException e) {
       LOG.log(Level.WARNING, "requests were still running when the server stopped");
     } catch (Exception e) {

@@ -2,8 +2,8 @@ package io.phenixdb.server.http;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.phenixdb.executor.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.server.limit.ClientRates;
 import io.phenixdb.server.postgres.PostgresLimits;
@@ -12,6 +12,7 @@ import io.phenixdb.server.postgres.PostgresServer;
 import io.phenixdb.server.postgres.login.SocketTls;
 import io.phenixdb.server.postgres.session.SessionLimits;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +24,15 @@ final class PostgresPort {
   /**
    * Starts to listen.
    *
-   * @param meta whose connections count, and whose users may come
+   * @param otherConnections counts the connections of the other ports
    * @param options as they are at the time
    * @param tls where certificates are taken from, or null for none
    * @param meters where requests are counted, as {@code phenix.postgres.requests}
    */
   static PostgresServer open(
       Database database,
-      PhenixMeta meta,
+      Login login,
+      IntSupplier otherConnections,
       Supplier<ServerOptions> options,
       SslContextFactory.@Nullable Server tls,
       ClientRates rates,
@@ -42,12 +44,12 @@ final class PostgresPort {
             .register(meters);
     return PostgresServer.start(
         database,
-        meta.login(),
+        login,
         new PostgresOptions(
             first.host(),
             first.postgresPort(),
             tls == null ? null : new SocketTls(tls::getSslContext, tls.getNeedClientAuth()),
-            () -> limits(options.get(), meta.connectionCount()),
+            () -> limits(options.get(), otherConnections.getAsInt()),
             rates,
             () -> options.get().drain(),
             nanos -> requests.record(nanos, TimeUnit.NANOSECONDS)));

@@ -89,6 +89,15 @@ public final class ServerCommand implements Callable<Integer> {
   private @Nullable Integer postgresPort;
 
   @Option(
+      names = "--flight-port",
+      paramLabel = "PORT",
+      description = "port for Arrow Flight SQL, 0 for any free one; without it there is none")
+  private @Nullable Integer flightPort;
+
+  @Option(names = "--graphql", description = "serve GraphQL at /graphql")
+  private boolean graphQl;
+
+  @Option(
       names = "--max-request-mib",
       defaultValue = "64",
       description = "longest request in MiB (default: ${DEFAULT-VALUE})")
@@ -228,7 +237,9 @@ public final class ServerCommand implements Callable<Integer> {
                   maxRequests,
                   clientRequestsPerSecond,
                   statementSeconds * 1000L),
-              traceEndpoint);
+              traceEndpoint,
+              new OptionalInterfaces(
+                  flightPort == null ? ServerOptions.NO_PORT : flightPort, graphQl));
       serve(options, out);
       return 0;
     } catch (DatabaseException e) {
@@ -262,6 +273,12 @@ public final class ServerCommand implements Callable<Integer> {
       out.println("PhenixDB serves " + data + " at " + server.jdbcUrl());
       if (server.postgresPort() != ServerOptions.NO_PORT) {
         out.println("PostgreSQL's clients connect to " + server.postgresUrl());
+      }
+      if (server.flightPort() != ServerOptions.NO_PORT) {
+        out.println("Flight SQL clients connect to " + server.flightUrl());
+      }
+      if (graphQl) {
+        out.println("GraphQL is at " + server.httpUrl() + "/graphql");
       }
       out.flush();
       stop.await();

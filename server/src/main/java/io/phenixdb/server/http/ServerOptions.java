@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain HTTP
  * @param limits what clients may take together
  * @param traces where an OpenTelemetry collector takes spans, or null for none
+ * @param interfaces Flight SQL and GraphQL
  */
 public record ServerOptions(
     String host,
@@ -28,7 +29,8 @@ public record ServerOptions(
     Duration drain,
     @Nullable ServerTls tls,
     ServerLimits limits,
-    @Nullable URI traces) {
+    @Nullable URI traces,
+    OptionalInterfaces interfaces) {
   /** The port unless told otherwise. */
   public static final int DEFAULT_PORT = 8765;
 
@@ -48,7 +50,41 @@ public record ServerOptions(
       @Nullable ServerTls tls,
       ServerLimits limits,
       @Nullable URI traces) {
-    this(host, port, NO_PORT, maxRequestBytes, idleConnection, drain, tls, limits, traces);
+    this(
+        host,
+        port,
+        NO_PORT,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        traces,
+        OptionalInterfaces.NONE);
+  }
+
+  /** Options of a server without Flight SQL and GraphQL. */
+  public ServerOptions(
+      String host,
+      int port,
+      int postgresPort,
+      long maxRequestBytes,
+      Duration idleConnection,
+      Duration drain,
+      @Nullable ServerTls tls,
+      ServerLimits limits,
+      @Nullable URI traces) {
+    this(
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        traces,
+        OptionalInterfaces.NONE);
   }
 
   /** On the loopback address, with defaults for the rest. */
@@ -67,49 +103,118 @@ public record ServerOptions(
   /** The same with a port for PostgreSQL's clients, 0 for any free one. */
   public ServerOptions withPostgresPort(int wanted) {
     return new ServerOptions(
-        host, port, wanted, maxRequestBytes, idleConnection, drain, tls, limits, traces);
+        host,
+        port,
+        wanted,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        traces,
+        interfaces);
+  }
+
+  /** The same with Flight SQL or GraphQL. */
+  public ServerOptions withInterfaces(OptionalInterfaces wanted) {
+    return new ServerOptions(
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        traces,
+        wanted);
   }
 
   /** The same with TLS. */
   public ServerOptions withTls(ServerTls wanted) {
     return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, idleConnection, drain, wanted, limits, traces);
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        wanted,
+        limits,
+        traces,
+        interfaces);
   }
 
   /** The same with another longest request. */
   public ServerOptions withMaxRequestBytes(long wanted) {
     return new ServerOptions(
-        host, port, postgresPort, wanted, idleConnection, drain, tls, limits, traces);
+        host, port, postgresPort, wanted, idleConnection, drain, tls, limits, traces, interfaces);
   }
 
   /** The same with another time that connections may idle. */
   public ServerOptions withIdleConnection(Duration wanted) {
     return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, wanted, drain, tls, limits, traces);
+        host, port, postgresPort, maxRequestBytes, wanted, drain, tls, limits, traces, interfaces);
   }
 
   /** The same with another time to end running requests. */
   public ServerOptions withDrain(Duration wanted) {
     return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, idleConnection, wanted, tls, limits, traces);
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        wanted,
+        tls,
+        limits,
+        traces,
+        interfaces);
   }
 
   /** The same with other limits. */
   public ServerOptions withLimits(ServerLimits wanted) {
     return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, idleConnection, drain, tls, wanted, traces);
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        wanted,
+        traces,
+        interfaces);
   }
 
   /** The same on another address. */
   public ServerOptions withHost(String other) {
     return new ServerOptions(
-        other, port, postgresPort, maxRequestBytes, idleConnection, drain, tls, limits, traces);
+        other,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        traces,
+        interfaces);
   }
 
   /** The same with spans for a collector. */
   public ServerOptions withTraces(URI collector) {
     return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, idleConnection, drain, tls, limits, collector);
+        host,
+        port,
+        postgresPort,
+        maxRequestBytes,
+        idleConnection,
+        drain,
+        tls,
+        limits,
+        collector,
+        interfaces);
   }
 
   /**

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.handler.HandlerWrapper;
  * Times requests and gives each an id, which the log shows and the client gets back. Thread-safe.
  *
  * <p>Meter: {@code phenix.http.requests}, tags {@code endpoint} ({@code frames} is the driver,
- * {@code avatica} other clients of its protocol, {@code console} browsers, {@code monitoring} the
- * rest) and {@code status}. Refused requests are among them: 429, 503.
+ * {@code avatica} other clients of its protocol, {@code console} browsers, {@code graphql}, {@code
+ * monitoring} the rest) and {@code status}. Refused requests are among them: 429, 503.
  */
 public final class RequestObserver extends HandlerWrapper {
   private static final Duration[] BOUNDS = {
@@ -84,6 +84,9 @@ public final class RequestObserver extends HandlerWrapper {
   private static String endpoint(String target, HttpServletRequest request) {
     if (target.equals("/frames")) {
       return "frames";
+    }
+    if (target.equals("/graphql")) {
+      return "graphql";
     }
     if (target.startsWith("/console")) {
       return "console";

@@ -14,12 +14,8 @@ final class ErrorAnswer {
 
   static void send(DatabaseException error, HttpServletResponse response) throws IOException {
     String state = error.code();
-    int status = status(state);
     response.resetBuffer();
-    response.setStatus(status);
-    if (status == HttpServletResponse.SC_UNAUTHORIZED) {
-      response.setHeader("WWW-Authenticate", "Basic realm=\"PhenixDB\", charset=\"UTF-8\"");
-    }
+    setStatus(error, response);
     response.setContentType("application/json");
     try (JsonGenerator out = JSON.createGenerator(response.getOutputStream())) {
       out.writeStartObject();
@@ -35,6 +31,15 @@ final class ErrorAnswer {
       }
       out.writeEndObject();
       out.writeEndObject();
+    }
+  }
+
+  /** Sets the status that goes with an error. */
+  static void setStatus(DatabaseException error, HttpServletResponse response) {
+    int status = status(error.code());
+    response.setStatus(status);
+    if (status == HttpServletResponse.SC_UNAUTHORIZED) {
+      response.setHeader("WWW-Authenticate", "Basic realm=\"PhenixDB\", charset=\"UTF-8\"");
     }
   }
 

@@ -12,7 +12,9 @@ enum RowFormat {
   /** An object a line. */
   LINES("application/x-ndjson", "json"),
   /** Comma-separated values with a header. */
-  CSV("text/csv", "csv");
+  CSV("text/csv", "csv"),
+  /** Arrow's IPC streaming format, which is no format of COPY. */
+  ARROW("application/vnd.apache.arrow.stream", "");
 
   private final String contentType;
   private final String fileFormat;
@@ -53,6 +55,9 @@ enum RowFormat {
     }
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED,
-        "rows are sent as application/json, application/x-ndjson or text/csv, not as " + accept);
+        "rows are sent as application/json, application/x-ndjson, text/csv or "
+            + ARROW.contentType
+            + ", not as "
+            + accept);
   }
 }

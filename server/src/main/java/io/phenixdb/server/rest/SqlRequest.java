@@ -1,19 +1,12 @@
 package io.phenixdb.server.rest;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.phenixdb.server.limit.BoundedJson;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import javax.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param parameters values of the question marks: a Boolean, number, String, Object[] or null
  */
 record SqlRequest(String sql, List<@Nullable Object> parameters) {
-  private static final String JSON = "application/json";
-  private static final ObjectMapper MAPPER =
-      BoundedJson.mapper()
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
   SqlRequest {
     parameters = Collections.unmodifiableList(new ArrayList<>(parameters));
   }
@@ -41,38 +28,30 @@ record SqlRequest(String sql, List<@Nullable Object> parameters) {
    */
   static SqlRequest read(HttpServletRequest request) throws IOException {
     String type = request.getContentType();
-    String kind = type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     byte[] body = request.getInputStream().readAllBytes();
-    return switch (kind) {
-      case JSON -> ofJson(body);
+    return switch (JsonBody.mediaType(request)) {
+      case JsonBody.MEDIA_TYPE -> ofJson(body);
       case "application/sql" -> new SqlRequest(new String(body, StandardCharsets.UTF_8), List.of());
       // Forms of other sites can send plain text, but neither of these.
       default ->
-          throw malformed("send the statement as application/json or application/sql, not " + type);
+          throw JsonBody.malformed(
+              "send the statement as application/json or application/sql, not " + type);
     };
   }
 
   private static SqlRequest ofJson(byte[] body) throws IOException {
-    JsonNode message;
-    try {
-      message = MAPPER.readTree(body);
-    } catch (StreamConstraintsException e) {
-      throw new DatabaseException(
-          SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "the body exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
-    } catch (JsonProcessingException e) {
-      throw malformed("the body is no JSON: " + e.getOriginalMessage());
-    }
+    JsonNode message = JsonBody.parse(body);
     JsonNode sql = message.path("sql");
     JsonNode values = message.path("parameters");
     if (!sql.isTextual() || !(values.isArray() || values.isMissingNode())) {
-      throw malformed("the body is {\"sql\": \"SELECT ...\", \"parameters\": [...]}");
+      throw JsonBody.malformed("the body is {\"sql\": \"SELECT ...\", \"parameters\": [...]}");
     }
     message
         .fieldNames()
         .forEachRemaining(name -> {
           if (!name.equals("sql") && !name.equals("parameters")) {
-            throw malformed("there is no field \"" + name + "\"; write sql and parameters");
+            throw JsonBody.malformed(
+                "there is no field \"" + name + "\"; write sql and parameters");
           }
         });
     List<@Nullable Object> parameters = new ArrayList<>();
@@ -92,9 +71,5 @@ record SqlRequest(String sql, List<@Nullable Object> parameters) {
       // A vector and an array have the same text; an object is JSON.
       default -> value.toString();
     };
-  }
-
-  private static DatabaseException malformed(String sentence) {
-    return new DatabaseException(SqlState.PROTOCOL_VIOLATION, sentence);
   }
 }
