@@ -38,12 +38,14 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.DatabaseSettings;
 import io.phenixdb.executor.setting.SessionDefaults;
+import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
 import io.phenixdb.executor.system.SystemTableProvider;
 import io.phenixdb.executor.system.ViewColumns;
 import io.phenixdb.executor.time.BackgroundRefresh;
+import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.PlanningContext;
@@ -62,6 +64,7 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.schedule.Scheduler;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -168,6 +171,14 @@ public final class EmbeddedDatabase implements Database {
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
+    StatementStatistics statements =
+        new StatementStatistics(options.storage().clock(), StatementStatistics.CAPACITY);
+    settings.add(
+        SystemSetting.ofFlag(
+            "track_statements",
+            "Whether pg_stat_statements counts executions; off also discards what it has.",
+            statements::isEnabled,
+            statements::setEnabled));
     MemoryBudget memory =
         ofMain == null
             ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory)
@@ -190,6 +201,7 @@ public final class EmbeddedDatabase implements Database {
             new SystemTableProvider(
                 engine,
                 registry,
+                statements,
                 meters,
                 settings,
                 mirrors,
@@ -200,6 +212,7 @@ public final class EmbeddedDatabase implements Database {
             values,
             registry,
             new StatementMetrics(meters),
+            statements,
             WriterTurns.ofProcessors(),
             new ContentionQueue(),
             memory,
@@ -222,6 +235,13 @@ public final class EmbeddedDatabase implements Database {
     engine.answerCalls(channel -> new ForwardedSession(this, channel));
     if (options.storage().background()) {
       mirrors.start();
+      aggregates.schedule(
+          "cpu-clock",
+          Duration.ofSeconds(1),
+          hurried -> {
+            workers.cpuClock().start();
+            return null;
+          });
       if (TextEmbedder.isInstalled()) {
         embeddings.start();
       }

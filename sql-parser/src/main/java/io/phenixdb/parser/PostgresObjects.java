@@ -83,6 +83,7 @@ final class PostgresObjects {
           "btree_gist",
           "citext",
           "hstore",
+          "pg_stat_statements",
           "pg_trgm",
           "unaccent");
 

@@ -586,7 +586,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
       }
       channels.close();
       locks.releaseAll();
-      preparer.clear();
+      preparer.close();
       temporaryTables.drop();
     } finally {
       services.registry().remove(this);

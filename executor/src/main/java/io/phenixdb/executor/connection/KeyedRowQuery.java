@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.session.PointQuery;
+import io.phenixdb.executor.workload.SessionCounters;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,9 +68,18 @@ final class KeyedRowQuery implements PointQuery {
       session.unlock();
     }
     if (found != UNDECIDED) {
-      services.metrics().completed(StatementKind.QUERY, System.nanoTime() - start);
+      completed(System.nanoTime() - start, found != ABSENT);
     }
     return found;
+  }
+
+  private void completed(long nanos, boolean found) {
+    services.metrics().completed(StatementKind.QUERY, nanos);
+    PreparedPlan ran = Objects.requireNonNull(plan);
+    SessionCounters counters = ran.tracker().counters(ran.sql(), List.of());
+    if (counters != null) {
+      counters.addLookup(nanos, found ? reader : null);
+    }
   }
 
   private int find(@Nullable Object[] values, @Nullable ColumnVector[] columns) {

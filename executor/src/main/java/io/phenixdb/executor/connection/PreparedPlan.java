@@ -4,6 +4,7 @@ import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.session.CommandRunner;
+import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param literals values of the plan's parameters that the text holds, one each; empty when the
  *     parameters are the statement's own
  * @param confirmation when the plan was last known to be the planner's choice
+ * @param tracker where its executions are counted
  */
 record PreparedPlan(
     String sql,
@@ -42,7 +44,8 @@ record PreparedPlan(
     Body body,
     List<ResultColumn> columns,
     List<Object> literals,
-    Confirmation confirmation) {
+    Confirmation confirmation,
+    StatementTracker tracker) {
 
   /**
    * When the planner was last asked whether it would still choose this plan: a table that has grown
@@ -291,7 +294,8 @@ record PreparedPlan(
         body,
         columns,
         values,
-        confirmation);
+        confirmation,
+        tracker);
   }
 
   /** The parameters' values of a run, none yet. */

@@ -31,6 +31,7 @@ final class QueryResult implements Result, TransactionBound {
   private RowLimit limit;
   private final Deque<Batch> ahead = new ArrayDeque<>();
   private boolean effective;
+  private boolean materialized;
   private boolean ended;
   private boolean transactionEnded;
 
@@ -128,6 +129,9 @@ final class QueryResult implements Result, TransactionBound {
       return null;
     }
     Batch taken = limit.take(batch);
+    if (!materialized) {
+      statement.addRows(taken.size());
+    }
     statement.activity().tell(limit.taken(), -1);
     return taken;
   }
@@ -146,6 +150,7 @@ final class QueryResult implements Result, TransactionBound {
       }
       cursor.close();
       cursor = rows.read();
+      materialized = true;
       limit = new RowLimit(0);
     } catch (RuntimeException | Error broken) {
       failure = endFailed(broken);

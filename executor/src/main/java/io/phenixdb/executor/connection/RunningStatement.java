@@ -8,6 +8,7 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.workload.SessionCounters;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.FileReads;
@@ -15,6 +16,7 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ScanStatistics;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +49,10 @@ final class RunningStatement {
   private final DeferredTriggers deferred;
   private @Nullable RoutineRunner routines;
   private boolean ended;
+  private @Nullable SessionCounters counters;
+  private @Nullable ScanStatistics reads;
+  private int calls;
+  private long rows;
 
   RunningStatement(
       EmbeddedSession session,
@@ -71,6 +77,35 @@ final class RunningStatement {
 
   PreparedPlan plan() {
     return plan;
+  }
+
+  /**
+   * Has it counted in pg_stat_statements when it succeeds.
+   *
+   * @param executions 1, or the size of a batch
+   */
+  void track(List<? extends @Nullable Object> values, int executions) {
+    calls = executions;
+    counters = plan.tracker().counters(plan.sql(), values);
+    if (counters != null && counters.wantsCpuTime()) {
+      time.measureCpu(services.workers().cpuClock());
+    }
+  }
+
+  /** Counts rows that it has returned or changed. */
+  void addRows(long count) {
+    rows += count;
+  }
+
+  private void count(long elapsedNanos) {
+    SessionCounters own = counters;
+    if (own != null) {
+      long cpuNanos = time.endCpu();
+      own.add(calls, rows, elapsedNanos, cpuNanos < 0 ? -1 : cpuNanos + activity.helperCpuNanos());
+      if (reads != null) {
+        own.add(reads);
+      }
+    }
   }
 
   /** Who runs its functions and triggers. */
@@ -171,6 +206,10 @@ final class RunningStatement {
             resources,
             profile);
     context.setRoutines(routines());
+    if (counters != null) {
+      reads = reads == null ? new ScanStatistics() : reads;
+      context.countReadsIn(reads);
+    }
     return context;
   }
 
@@ -208,6 +247,7 @@ final class RunningStatement {
     end();
     long elapsedNanos = time.elapsedNanos();
     metrics().completed(plan.kind(), elapsedNanos);
+    count(elapsedNanos);
     recorder.completed(plan, start.toEpochMilli(), elapsedNanos);
   }
 

@@ -14,6 +14,7 @@ import io.phenixdb.executor.setting.SessionDefaults;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
+import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -25,6 +26,7 @@ import java.time.Clock;
  * @param statistics what the planner knows about the tables
  * @param durability how commits of this database are acknowledged
  * @param referentialUpdates the rules of tables for rows that foreign keys change
+ * @param statements the statistics of normalized statements
  * @param writerTurns the order of brief writing statements
  * @param contention where statements wait that others were quicker than
  * @param memory the budget of all statements together
@@ -49,6 +51,7 @@ public record SessionServices(
     ValueConversion values,
     SessionRegistry registry,
     StatementMetrics metrics,
+    StatementStatistics statements,
     WriterTurns writerTurns,
     ContentionQueue contention,
     MemoryBudget memory,

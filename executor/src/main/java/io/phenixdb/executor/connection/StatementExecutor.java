@@ -194,6 +194,7 @@ final class StatementExecutor {
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
       @Nullable Object[] parameters = parameters(plan, values);
+      statement.track(values, 1);
       if (plan.readsFiles() || plan.body() instanceof CommandBody) {
         statement.warnOfFiles(plan.planned());
       }
@@ -211,6 +212,7 @@ final class StatementExecutor {
         case ModificationBody modification -> {
           ModifyResult result =
               modification.modification().run(statement.context(parameters, null));
+          statement.addRows(Math.max(0, result.updateCount()));
           statement.succeeded(turn);
           yield new StoredResult(
               result.updateCount(),
@@ -249,6 +251,7 @@ final class StatementExecutor {
 
   private static Result stored(
       PreparedPlan plan, Outcome outcome, RunningStatement statement, Limits limits) {
+    statement.addRows(Math.max(0, outcome.updateCount()));
     statement.succeeded();
     return new StoredResult(
         outcome.updateCount(),
@@ -361,7 +364,11 @@ final class StatementExecutor {
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
       run = new BatchRun(plan, binder, statement, session.values(), this::parameters, valueLists);
+      if (!valueLists.isEmpty()) {
+        statement.track(valueLists.getFirst(), valueLists.size());
+      }
       run.run();
+      statement.addRows(Arrays.stream(run.counts()).sum());
       statement.succeeded();
       return run.counts();
     } catch (RuntimeException | Error failure) {

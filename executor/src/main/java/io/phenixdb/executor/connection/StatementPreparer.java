@@ -2,6 +2,9 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.executor.workload.SessionStatistics;
+import io.phenixdb.executor.workload.StatementOrigin;
+import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
@@ -52,6 +55,7 @@ final class StatementPreparer {
         }
       };
 
+  private final SessionStatistics statistics;
   private final TemplatePlans templates = new TemplatePlans();
   private final NamedStatements named = new NamedStatements();
   private final String temporarySchema;
@@ -86,6 +90,7 @@ final class StatementPreparer {
   StatementPreparer(
       SessionServices services, PlanningWatch watch, String user, String temporarySchema) {
     this.watch = watch;
+    this.statistics = new SessionStatistics(services.statements());
     this.services = services;
     this.user = user;
     this.temporarySchema = temporarySchema;
@@ -153,7 +158,29 @@ final class StatementPreparer {
         body(planned),
         columns(planned),
         List.of(),
-        new PreparedPlan.Confirmation(epoch));
+        new PreparedPlan.Confirmation(epoch),
+        tracker(key, planned, catalog, schema));
+  }
+
+  private StatementTracker tracker(
+      Key key, PlannedStatement planned, Catalog catalog, String schema) {
+    StatementOrigin origin =
+        new StatementOrigin(
+            user,
+            rightsOf(user, catalog),
+            schema,
+            laterSchemas,
+            postgresNames,
+            key.casts(),
+            catalog.version());
+    boolean utility = planned instanceof Command || planned instanceof PlannedStatement.Explain;
+    return new StatementTracker(statistics, origin, utility);
+  }
+
+  /** Forgets all plans, and hands the session's counters over to the database. */
+  void close() {
+    clear();
+    statistics.close();
   }
 
   /** A plan that fits the catalog, from the cache or made now. */

@@ -1,6 +1,8 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.parallel.CpuClock;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long a statement has worked: not the time in which its reader looks at rows that he has.
@@ -11,6 +13,10 @@ final class WorkingTime {
   private long startNanos;
   private long pausedSince;
   private boolean paused;
+  private @Nullable CpuClock cpuClock;
+  private @Nullable Thread cpuThread;
+  private long cpuSince;
+  private long cpuNanos;
 
   /** Begins now, by a clock such as {@link System#nanoTime}. */
   WorkingTime(LongSupplier nanoTime) {
@@ -23,6 +29,7 @@ final class WorkingTime {
     if (!paused) {
       paused = true;
       pausedSince = nanoTime.getAsLong();
+      endCpuInterval();
     }
   }
 
@@ -31,7 +38,37 @@ final class WorkingTime {
     if (paused) {
       paused = false;
       startNanos += nanoTime.getAsLong() - pausedSince;
+      startCpuInterval();
     }
+  }
+
+  /** Measures the CPU time too, from now on. */
+  void measureCpu(CpuClock clock) {
+    cpuClock = clock;
+    startCpuInterval();
+  }
+
+  private void startCpuInterval() {
+    if (cpuClock != null) {
+      cpuThread = Thread.currentThread();
+      cpuSince = cpuClock.nanos();
+    }
+  }
+
+  private void endCpuInterval() {
+    if (cpuClock != null && cpuSince >= 0 && Thread.currentThread().equals(cpuThread)) {
+      cpuNanos += cpuClock.nanos() - cpuSince;
+    } else {
+      cpuClock = null;
+    }
+  }
+
+  /** Ends the measurement of the CPU time and returns it; -1 if it is not known. */
+  long endCpu() {
+    if (!paused) {
+      endCpuInterval();
+    }
+    return cpuClock == null ? -1 : cpuNanos;
   }
 
   long elapsedNanos() {

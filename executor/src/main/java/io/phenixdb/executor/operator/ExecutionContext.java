@@ -8,6 +8,7 @@ import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.VectorIndexProbe;
+import io.phenixdb.executor.parallel.CpuClock;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.spill.SpillFile;
 import io.phenixdb.executor.text.TextQueries;
@@ -61,6 +62,7 @@ public final class ExecutionContext implements EvaluationContext {
   private final Map<String, MaterializedRows> workingTables;
   private final boolean forked;
   private boolean alone;
+  private @Nullable ScanStatistics reads;
 
   /** Shared with forks, but not with contexts that have other parameters. */
   private @Nullable Map<Evaluator, DictionaryMemo> memos;
@@ -189,6 +191,7 @@ public final class ExecutionContext implements EvaluationContext {
             profile);
     other.routines = routines;
     other.alone = alone;
+    other.reads = reads();
     other.triggers = triggers;
     return other;
   }
@@ -222,6 +225,10 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** Takes over what a fork has counted; its thread has ended its work. */
   public void joined(ExecutionContext fork) {
+    if (fork.reads != null) {
+      reads().add(fork.reads);
+      fork.reads.clear();
+    }
     if (profile != null && fork.profile != null) {
       profile.add(fork.profile);
     }
@@ -246,7 +253,17 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** Runs a task for each number below a count on several threads, and waits for all. */
   public void inParallel(int count, IntConsumer task) {
-    resources.workers().run(count, parallelism(), task);
+    Thread caller = Thread.currentThread();
+    CpuClock clock = resources.workers().cpuClock();
+    IntConsumer measured =
+        part -> {
+          long start = Thread.currentThread().equals(caller) ? -1 : clock.nanos();
+          task.accept(part);
+          if (start >= 0) {
+            progress.helped(clock.nanos() - start);
+          }
+        };
+    resources.workers().run(count, parallelism(), measured);
   }
 
   /** The transaction that the statement reads and writes under. */
@@ -321,8 +338,19 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** Where an operator's scans and fetches count. */
   public ScanStatistics statistics(PhysicalPlan plan) {
-    ScanStatistics counts = profile == null ? new ScanStatistics() : profile.of(plan).scan();
+    ScanStatistics counts = profile == null ? reads() : profile.of(plan).scan();
     return counts.checking(cancellation::check);
+  }
+
+  /** Sets where operators count their reads when there is no profile. */
+  public void countReadsIn(ScanStatistics counts) {
+    reads = counts;
+  }
+
+  private ScanStatistics reads() {
+    ScanStatistics counts = reads == null ? new ScanStatistics() : reads;
+    reads = counts;
+    return counts;
   }
 
   /** All parameters, in layout form. */

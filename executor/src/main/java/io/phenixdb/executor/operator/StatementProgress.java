@@ -13,6 +13,9 @@ public interface StatementProgress {
    */
   void tell(long done, long total);
 
+  /** Tells that a helping thread has spent CPU time on the statement. */
+  default void helped(long cpuNanos) {}
+
   /** Tells that a scan is about to read about so many rows. */
   default void scans(long rows) {}
 

@@ -18,6 +18,7 @@ import java.util.function.IntConsumer;
 public final class WorkerPool implements AutoCloseable {
   private final ForkJoinPool pool;
   private final int threads;
+  private final CpuClock cpuClock = new CpuClock();
 
   /** A pool; with one thread all work is done by its callers. */
   public WorkerPool(int threads) {
@@ -39,6 +40,11 @@ public final class WorkerPool implements AutoCloseable {
   /** A pool with a thread for each core. */
   public static WorkerPool forAllCores() {
     return new WorkerPool(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** The clock for the CPU time of these threads and their callers. */
+  public CpuClock cpuClock() {
+    return cpuClock;
   }
 
   /** How many threads work at the same time at most. */

@@ -14,6 +14,7 @@ public final class StatementActivity implements StatementProgress {
   private final long startedMillis;
   private final Cancellation cancellation;
   private volatile long rowsDone;
+  private volatile long helperCpuNanos;
   private volatile long rowsTotal = -1;
   private final LongAdder rowsToScan = new LongAdder();
   private final LongAdder rowsScanned = new LongAdder();
@@ -60,6 +61,16 @@ public final class StatementActivity implements StatementProgress {
   public void tell(long done, long total) {
     rowsDone = done;
     rowsTotal = total;
+  }
+
+  /** The CPU time that other threads have spent on it. */
+  public long helperCpuNanos() {
+    return helperCpuNanos;
+  }
+
+  @Override
+  public synchronized void helped(long cpuNanos) {
+    helperCpuNanos += cpuNanos;
   }
 
   @Override

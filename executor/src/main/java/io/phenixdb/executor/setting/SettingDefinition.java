@@ -404,7 +404,7 @@ public record SettingDefinition(
     return folded;
   }
 
-  private static UnaryOperator<String> bool(String name) {
+  static UnaryOperator<String> bool(String name) {
     return given ->
         switch (given.toLowerCase(Locale.ROOT)) {
           case "on", "true", "yes", "1" -> "on";

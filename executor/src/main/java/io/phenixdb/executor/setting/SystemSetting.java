@@ -2,6 +2,7 @@ package io.phenixdb.executor.setting;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -63,6 +64,20 @@ public record SystemSetting(
                   + " or in its configuration file");
         },
         value -> {});
+  }
+
+  /** One that is on or off, and that ALTER SYSTEM changes at once. */
+  public static SystemSetting ofFlag(
+      String name, String description, BooleanSupplier current, Consumer<Boolean> change) {
+    Supplier<String> text = () -> current.getAsBoolean() ? "on" : "off";
+    return new SystemSetting(
+        name,
+        description,
+        new Given(text.get(), text.get(), SettingSource.DEFAULT),
+        text,
+        Context.SYSTEM,
+        SettingDefinition.bool(name),
+        value -> change.accept(value.equals("on")));
   }
 
   boolean changesAtOnce() {

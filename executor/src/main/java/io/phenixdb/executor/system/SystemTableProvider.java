@@ -11,6 +11,7 @@ import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
 import io.phenixdb.executor.time.BackgroundRefresh;
+import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.batch.Batch;
@@ -38,6 +39,7 @@ public final class SystemTableProvider implements SystemTables {
   public SystemTableProvider(
       StorageEngine engine,
       SessionRegistry sessions,
+      StatementStatistics statements,
       MeterRegistry meters,
       SystemSettings settings,
       TierMirrors mirrors,
@@ -46,7 +48,7 @@ public final class SystemTableProvider implements SystemTables {
       ViewColumns columnsOfViews) {
     ViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
-    this.postgres = new PostgresCatalog(engine, sessions, viewColumns::of);
+    this.postgres = new PostgresCatalog(engine, sessions, statements, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));

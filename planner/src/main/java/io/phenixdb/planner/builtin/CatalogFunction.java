@@ -99,6 +99,9 @@ public enum CatalogFunction implements ScalarFunction {
   PG_CURRENT_XACT_ID(about(takes(), BIGINT).named("PG_CURRENT_XACT_ID", "TXID_CURRENT")),
   /** What became of a transaction; NULL when that is too long ago. */
   PG_XACT_STATUS(about(takes(BIGINT), VARCHAR).named("PG_XACT_STATUS", "TXID_STATUS")),
+  /** Arguments: [a role, a database, a query id], each 0 for any; an empty text. */
+  PG_STAT_STATEMENTS_RESET(
+      takes(BIGINT, BIGINT, BIGINT).requiring(0).gives(VARCHAR).varying(Stability.EFFECT)),
   PG_IS_IN_RECOVERY(about(takes(), BOOLEAN)),
   /** When the last commit that is visible here was made; NULL where a node leads. */
   PG_LAST_XACT_REPLAY_TIMESTAMP(about(takes(), TIMESTAMP_TZ));
@@ -112,6 +115,11 @@ public enum CatalogFunction implements ScalarFunction {
   /** What does not exist has no name, size or text: NULL. */
   private static Declaration about(Parameters parameters, DataType result) {
     return parameters.gives(result).nullable().varying(Stability.STATEMENT);
+  }
+
+  @Override
+  public boolean isVoid() {
+    return this == PG_STAT_STATEMENTS_RESET;
   }
 
   @Override

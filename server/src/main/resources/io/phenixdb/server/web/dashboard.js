@@ -25,6 +25,10 @@ const queries = {
     FROM sys.tier_moves ORDER BY moved_at DESC LIMIT 20`,
   statements: `SELECT session_id, user_name, statement_text, elapsed_millis, rows_done, rows_total
     FROM sys.statements WHERE statement_text NOT LIKE '%FROM sys.statements%' ORDER BY elapsed_millis DESC`,
+  top: `SELECT role_name, query, calls, total_exec_time, cpu_time, p50_exec_time, p99_exec_time,
+      hot_rows_read + warm_rows_read + cold_rows_read AS rows_read
+    FROM pg_catalog.pg_stat_statements WHERE query NOT LIKE '%FROM sys.%'
+      AND query NOT LIKE '%pg_stat_statements%' ORDER BY total_exec_time DESC LIMIT 10`,
   slow: `SELECT started_at, elapsed_micros, user_name, sql_state, message, statement_text, plan
     FROM sys.recent_statements ORDER BY started_at DESC LIMIT 50`,
   reads: `SELECT schema_name, table_name, TIMESTAMPDIFF(MINUTE, happened_at, LOCALTIMESTAMP) AS ago,
@@ -77,6 +81,7 @@ export class Dashboard {
   #heatMap = h('div', {class: 'panel-body'});
   #moves = h('div', {class: 'panel-body'});
   #running = h('div', {class: 'panel-body'});
+  #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
   #slowKey = '';
   #heat = new Map();
@@ -91,7 +96,8 @@ export class Dashboard {
       panel('Heat', this.#heatMap),
       panel('Rows that have moved', this.#moves),
       panel('Running statements', this.#running),
-      panel('Slow and failed statements', this.#slow));
+      panel('Slow and failed statements', this.#slow),
+      panel('Statements by total time', this.#top));
     document.addEventListener('visibilitychange', () => this.element.isConnected && this.start());
   }
 
@@ -110,6 +116,7 @@ export class Dashboard {
       [this.#moves, 'moves', rows => this.#drawMoves(rows)],
       [this.#running, 'statements', rows => this.#drawRunning(rows)],
       [this.#slow, 'slow', rows => this.#drawSlow(rows)],
+      [this.#top, 'top', rows => this.#drawTop(rows)],
     ];
     for (const [element, query, draw] of parts) {
       try {
@@ -221,6 +228,19 @@ export class Dashboard {
         h('code', {title: row.statement_text}, row.statement_text.slice(0, 300)),
         button('Cancel', () => call('cancel-session', {session: Number(row.session_id)}).catch(() => {}),
           {class: 'danger', 'aria-label': `Cancel the statement of session ${row.session_id}`}),
+      ])));
+  }
+
+  #drawTop(rows) {
+    const times = ['total_exec_time', 'cpu_time', 'p50_exec_time', 'p99_exec_time'];
+    this.#top.replaceChildren(rows.length === 0
+      ? h('p', {class: 'hint'}, 'No statement was counted yet.')
+      : table(['Role', 'Calls', 'Total', 'CPU', 'Median', 'p99', 'Rows read', 'Statement'], rows.map(row => [
+        row.role_name,
+        countText(row.calls),
+        ...times.map(name => timeText(Number(row[name]))),
+        countText(row.rows_read),
+        h('code', {title: row.query}, row.query.slice(0, 200)),
       ])));
   }
 

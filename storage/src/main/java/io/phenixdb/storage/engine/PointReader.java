@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.read.TableReader;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public interface PointReader {
 
   /** Whether the engine has opened its database anew, so that another reader is needed. */
   boolean isOutdated();
+
+  /** The tier of the row that the last read has found. */
+  Tier foundTier();
 
   /**
    * Finds the row with a key of one column of layout LONG.

@@ -49,6 +49,18 @@ public final class ScanStatistics {
     add(other.remote);
   }
 
+  /** The rows that were read in a tier. */
+  public long rows(Tier tier) {
+    long[] sums = counts.get(tier);
+    return sums == null ? 0 : sums[0];
+  }
+
+  /** The blocks that were scanned in a tier. */
+  public long blocks(Tier tier) {
+    long[] sums = counts.get(tier);
+    return sums == null ? 0 : sums[2];
+  }
+
   /** Forgets all counts. */
   public void clear() {
     counts.clear();

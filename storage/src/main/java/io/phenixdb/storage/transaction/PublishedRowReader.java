@@ -94,6 +94,11 @@ final class PublishedRowReader implements PointReader {
   }
 
   @Override
+  public Tier foundTier() {
+    return rows.foundTier();
+  }
+
+  @Override
   public boolean isOutdated() {
     return system.isRetired();
   }

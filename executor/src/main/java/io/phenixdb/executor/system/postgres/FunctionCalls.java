@@ -40,6 +40,7 @@ final class FunctionCalls implements CatalogCalls {
   private final Sizes sizes;
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
+  private final StatementRows statements;
 
   /**
    * Functions over the objects of a version of the catalog.
@@ -52,7 +53,9 @@ final class FunctionCalls implements CatalogCalls {
       Sizes sizes,
       ExecutionContext context,
       @Nullable Long followedMicros,
-      StorageEngine engine) {
+      StorageEngine engine,
+      StatementRows statements) {
+    this.statements = statements;
     this.followedMicros = followedMicros;
     this.engine = engine;
     this.transaction = context.transaction();
@@ -81,6 +84,7 @@ final class FunctionCalls implements CatalogCalls {
         boolean pretty = arguments.length > 1 && !Boolean.FALSE.equals(arguments[1]);
         yield view == null ? null : DefinitionTexts.view(view, objects, pretty, naming);
       }
+      case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
       case PG_GET_RULEDEF -> rule((Long) present(first));
       case PG_GET_FUNCTION_SQLBODY -> null;
       case PG_GET_EXPR -> PostgresText.expression((String) present(first), naming);

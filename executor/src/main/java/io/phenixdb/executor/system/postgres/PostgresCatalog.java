@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
+import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.batch.Batch;
@@ -74,6 +75,7 @@ public final class PostgresCatalog {
 
   private final StorageEngine engine;
   private final SessionRegistry sessions;
+  private final StatementStatistics statements;
   private final BiFunction<ViewDefinition, ExecutionContext, List<ResultColumn>> viewColumns;
 
   /** Most recently used first; guarded by itself. */
@@ -88,9 +90,11 @@ public final class PostgresCatalog {
   public PostgresCatalog(
       StorageEngine engine,
       SessionRegistry sessions,
+      StatementStatistics statements,
       BiFunction<ViewDefinition, ExecutionContext, List<ResultColumn>> viewColumns) {
     this.engine = engine;
     this.sessions = sessions;
+    this.statements = statements;
     this.viewColumns = viewColumns;
   }
 
@@ -143,7 +147,8 @@ public final class PostgresCatalog {
             ? null
             : Long.valueOf(
                 1000 * CommitTimestamp.millis(context.transaction().snapshotTimestamp())),
-        engine);
+        engine,
+        new StatementRows(version(context).objects(), statements, context));
   }
 
   /** All rows of a table with all its columns. */
@@ -174,6 +179,8 @@ public final class PostgresCatalog {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;
+      case "pg_stat_statements" -> new StatementRows(objects, statements, context)::statements;
+      case "pg_stat_statements_info" -> new StatementRows(objects, statements, context)::info;
       case "pg_stat_replication" -> new ReplicationRows(engine, context)::replication;
       case "pg_locks" -> new ActivityRows(objects, sessions, context)::locks;
       case "pg_stat_user_tables", "pg_stat_all_tables" -> rows::tableStatistics;

@@ -1,0 +1,20 @@
+package io.phenixdb.executor.workload;
+
+import io.phenixdb.planner.parameter.ParameterCasts;
+import java.util.List;
+
+/**
+ * What a plan was made with, besides its text.
+ *
+ * @param role the current role
+ * @param privilegesOf the user whose privileges that role has
+ * @param laterSchemas the search path after {@code schema}
+ */
+public record StatementOrigin(
+    String role,
+    String privilegesOf,
+    String schema,
+    List<String> laterSchemas,
+    boolean postgresNames,
+    ParameterCasts casts,
+    long catalogVersion) {}

@@ -1,0 +1,105 @@
+package io.phenixdb.executor.workload;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statistics of one normalized statement of one role. Thread-safe.
+ *
+ * <p>Each session counts in a {@link SessionCounters} of its own, and a reader adds them up.
+ */
+public final class TrackedStatement {
+  private final String role;
+  private final long queryId;
+  private final String text;
+  private final TimeHistogram times = new TimeHistogram();
+  private volatile @Nullable StatementSample sample;
+
+  // Guarded by this.
+  private final Set<SessionCounters> sessions = new HashSet<>();
+  private final Counters ended = new Counters();
+  private boolean removed;
+  private long callsAtAging;
+  private double usage;
+
+  TrackedStatement(String role, long queryId, String text) {
+    this.role = role;
+    this.queryId = queryId;
+    this.text = text;
+  }
+
+  /** The role that ran it. */
+  public String role() {
+    return role;
+  }
+
+  /** A hash of its text and its schema. */
+  public long queryId() {
+    return queryId;
+  }
+
+  /** Its text without values. */
+  public String text() {
+    return text;
+  }
+
+  /** One of its executions; null unless it is a query or a modification. */
+  public @Nullable StatementSample sample() {
+    return sample;
+  }
+
+  void setSample(@Nullable StatementSample latest) {
+    sample = latest;
+  }
+
+  TimeHistogram times() {
+    return times;
+  }
+
+  /** The time that a share of its executions did not exceed, to within an eighth. */
+  public double percentileNanos(double share) {
+    return times.nanos(share);
+  }
+
+  /** A copy of the sums of all sessions. */
+  public synchronized Counters totals() {
+    Counters totals = new Counters();
+    totals.add(ended);
+    sessions.forEach(session -> totals.add(session.counters()));
+    return totals;
+  }
+
+  synchronized SessionCounters attach() {
+    SessionCounters session = new SessionCounters(this);
+    if (removed) {
+      session.detach();
+    } else {
+      sessions.add(session);
+    }
+    return session;
+  }
+
+  /** Keeps the sums of a session that stops counting. */
+  synchronized void detach(SessionCounters session) {
+    if (sessions.remove(session)) {
+      ended.add(session.counters());
+    }
+    session.detach();
+  }
+
+  /** Makes all sessions look the statement up again. */
+  synchronized void remove() {
+    removed = true;
+    List.copyOf(sessions).forEach(this::detach);
+  }
+
+  /** Its calls, of which earlier ones count less each time that this is asked. */
+  synchronized double agedUsage(double decay) {
+    long calls = totals().calls();
+    usage = usage * decay + (double) (calls - callsAtAging);
+    callsAtAging = calls;
+    return usage;
+  }
+}
