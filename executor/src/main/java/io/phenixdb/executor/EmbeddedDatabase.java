@@ -43,8 +43,13 @@ import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
 import io.phenixdb.executor.system.SystemTableProvider;
+import io.phenixdb.executor.system.TuningRows;
 import io.phenixdb.executor.system.ViewColumns;
 import io.phenixdb.executor.time.BackgroundRefresh;
+import io.phenixdb.executor.tuning.Advisor;
+import io.phenixdb.executor.tuning.AutoTuner;
+import io.phenixdb.executor.tuning.HypotheticalPlans;
+import io.phenixdb.executor.tuning.Workload;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.GeneratedKeys;
@@ -64,7 +69,6 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.schedule.Scheduler;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -179,6 +183,12 @@ public final class EmbeddedDatabase implements Database {
             "Whether pg_stat_statements counts executions; off also discards what it has.",
             statements::isEnabled,
             statements::setEnabled));
+    Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
+    Workload workload = new Workload(new HypotheticalPlans(planner, statistics));
+    AutoTuner tuner =
+        new AutoTuner(engine, statements, workload, sessions, options.storage().clock());
+    settings.add(tuner.setting());
+    Advisor advisor = new Advisor(engine, statements, workload, options.storage().clock());
     MemoryBudget memory =
         ofMain == null
             ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory)
@@ -202,6 +212,7 @@ public final class EmbeddedDatabase implements Database {
                 engine,
                 registry,
                 statements,
+                new TuningRows(advisor, tuner.log()),
                 meters,
                 settings,
                 mirrors,
@@ -221,7 +232,6 @@ public final class EmbeddedDatabase implements Database {
             options.storage().clock(),
             settings,
             defaults);
-    Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
     TierPolicyRun policies = new TierPolicyRun(engine, sessions);
     this.aggregates = new Scheduler(countFailure);
     engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
@@ -236,11 +246,11 @@ public final class EmbeddedDatabase implements Database {
     if (options.storage().background()) {
       mirrors.start();
       aggregates.schedule(
-          "cpu-clock",
-          Duration.ofSeconds(1),
+          "tuning",
+          AutoTuner.PAUSE,
           hurried -> {
             workers.cpuClock().start();
-            return null;
+            return tuner.run(workers.cpuClock());
           });
       if (TextEmbedder.isInstalled()) {
         embeddings.start();

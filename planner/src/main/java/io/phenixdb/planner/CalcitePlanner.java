@@ -156,6 +156,12 @@ public final class CalcitePlanner implements StatementPlanner {
     return planned;
   }
 
+  @Override
+  public PlannedStatement planForValues(
+      String sql, PlanningContext context, ParameterCasts casts, List<Object> values) {
+    return planAnew(sql, context, casts, new SampleValues(values));
+  }
+
   private static @Nullable PhysicalPlan physicalPlan(PlannedStatement planned) {
     return switch (planned) {
       case PlannedStatement.Query query -> query.plan();

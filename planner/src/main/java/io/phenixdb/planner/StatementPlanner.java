@@ -11,6 +11,7 @@ import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.RowRules;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,14 @@ public interface StatementPlanner {
    * Plans a statement of a routine. Its results keep their own types, and its plan is not cached.
    */
   EmbeddedPlan plan(String sql, PlanningContext context, Variables variables);
+
+  /**
+   * Plans a statement without the cache.
+   *
+   * @param values of its parameters, as numbers and strings; only the estimates see them
+   */
+  PlannedStatement planForValues(
+      String sql, PlanningContext context, ParameterCasts casts, List<Object> values);
 
   /** The type that a routine declares by a text; see {@link RoutineTypes#of}. */
   DeclaredType declaredType(String text, PlanningContext context);

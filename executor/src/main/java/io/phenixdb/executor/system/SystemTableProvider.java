@@ -40,6 +40,7 @@ public final class SystemTableProvider implements SystemTables {
       StorageEngine engine,
       SessionRegistry sessions,
       StatementStatistics statements,
+      TuningRows tuning,
       MeterRegistry meters,
       SystemSettings settings,
       TierMirrors mirrors,
@@ -59,6 +60,8 @@ public final class SystemTableProvider implements SystemTables {
     own("replication", replication::replication);
     own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
     own("upkeep_failures", new UpkeepRows(engine)::failures);
+    own("advice", tuning::advice);
+    own("decisions", tuning::decisions);
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
   }

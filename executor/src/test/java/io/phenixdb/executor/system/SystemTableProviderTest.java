@@ -7,6 +7,7 @@ import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.time.BackgroundRefresh;
+import io.phenixdb.executor.tuning.DecisionLog;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -31,6 +32,7 @@ class SystemTableProviderTest {
               engine,
               new SessionRegistry(() -> {}),
               new StatementStatistics(Clock.systemUTC(), 1),
+              new TuningRows(null, new DecisionLog()),
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),
               new TierMirrors(engine, Clock.systemUTC(), false),

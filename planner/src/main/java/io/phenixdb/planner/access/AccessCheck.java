@@ -39,6 +39,8 @@ public final class AccessCheck {
           "sys.heat_map_segment",
           "sys.tier_moves",
           "sys.dump",
+          "sys.advice",
+          "sys.decisions",
           "sys.upkeep_failures",
           "sys.cache_use");
 

@@ -24,6 +24,7 @@ final class SysTables {
     tables.addAll(engine());
     tables.addAll(heat());
     tables.addAll(access());
+    tables.addAll(tuning());
     return tables;
   }
 
@@ -390,6 +391,27 @@ final class SysTables {
             text("table_name"),
             bigint("blocks_hit"),
             bigint("blocks_read")));
+  }
+
+  private static List<SystemTable> tuning() {
+    return List.of(
+        table(
+            "advice",
+            text("statement"),
+            text("reason"),
+            real("expected_saving"),
+            text("saving_unit"),
+            text("schema_name"),
+            text("table_name"),
+            flag("automatic")),
+        table(
+            "decisions",
+            time("decided_at"),
+            text("statement"),
+            text("outcome"),
+            text("reason"),
+            real("millis_without"),
+            real("millis_with")));
   }
 
   private static SystemTable table(String name, Column... columns) {

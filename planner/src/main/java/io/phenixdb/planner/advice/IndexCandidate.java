@@ -1,0 +1,56 @@
+package io.phenixdb.planner.advice;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.ddl.scope.Naming;
+import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+
+/**
+ * An index that a plan might profit from.
+ *
+ * @param definition what follows the table's name in the statement that creates it
+ */
+public record IndexCandidate(
+    TableDefinition table, Kind kind, List<Integer> columns, String definition) {
+
+  /** The kinds of index. */
+  public enum Kind {
+    ORDERED,
+    /** Over trigrams, JSON or an array. Building one rewrites the table. */
+    INVERTED,
+    TEXT,
+    /** For searches that state a target accuracy. Other searches stay exact. */
+    VECTOR,
+    /** Makes searches approximate that are exact without it. */
+    APPROXIMATE_VECTOR
+  }
+
+  /** Whether it can be built without rewriting rows and without changing any answer. */
+  public boolean isSafe() {
+    return kind != Kind.INVERTED && kind != Kind.APPROXIMATE_VECTOR;
+  }
+
+  /** A name that no index of the table's schema has. */
+  public String freeName(Catalog catalog) {
+    List<String> words = columns.stream().map(each -> table.columns().get(each).name()).toList();
+    return Naming.free(
+        Naming.joined(table.name().name(), words, "idx"),
+        name ->
+            catalog.tables().values().stream()
+                .filter(other -> other.name().schema().equals(table.name().schema()))
+                .anyMatch(other -> catalog.hasIndex(other, name)));
+  }
+
+  /** The statement that creates it. */
+  public String sql(String name) {
+    boolean vector = kind == Kind.VECTOR || kind == Kind.APPROXIMATE_VECTOR;
+    return "CREATE %sINDEX %s ON %s %s"
+        .formatted(
+            vector ? "VECTOR " : "",
+            Identifiers.text(name),
+            ObjectText.name(table.name()),
+            definition);
+  }
+}
