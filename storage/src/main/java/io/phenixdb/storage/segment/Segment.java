@@ -457,7 +457,13 @@ public final class Segment {
     cached.put(slot(block, 0), new LongColumn(DataType.BIGINT, rowIds, null, rowIds.length));
     cached.put(slot(block, 1), new LongColumn(DataType.BIGINT, begins, null, begins.length));
     for (int i = 0; i < columns.length; i++) {
-      cached.put(slot(block, 2 + i), columns[i]);
+      // Operators are several times faster on the dictionary that the file has.
+      boolean hasDictionary =
+          tier != Tier.COLD
+              && columns[i] instanceof BytesColumn texts
+              && texts.dictionary() == null
+              && footer.blocks().get(block).parts().get(2 + i).lengthBytes() < texts.byteCount();
+      cached.put(slot(block, 2 + i), hasDictionary ? reader.decode(block, 2 + i) : columns[i]);
     }
   }
 

@@ -24,15 +24,23 @@ class SingleRowsTest {
   private static final int ROWS = 4096;
   private static final int COLUMN = 9;
 
-  private static byte[] segment() throws IOException {
-    long[] ids = LongStream.rangeClosed(1, ROWS).toArray();
+  private static ColumnVector texts(int distinct) {
     ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, ROWS);
     for (int row = 0; row < ROWS; row++) {
-      texts.appendString("the text of row " + row);
+      texts.appendString("the text of row " + row % distinct);
     }
+    return texts.build();
+  }
+
+  private static byte[] segment() throws IOException {
+    return segment(texts(ROWS));
+  }
+
+  private static byte[] segment(ColumnVector texts) throws IOException {
+    long[] ids = LongStream.rangeClosed(1, ROWS).toArray();
     try (SegmentWriter writer =
         new SegmentWriter(1, new int[] {COLUMN}, new DataType[] {DataType.VARCHAR}, false, null)) {
-      writer.addBlock(ids, new long[ROWS], new ColumnVector[] {texts.build()});
+      writer.addBlock(ids, new long[ROWS], new ColumnVector[] {texts});
       return ((StoredImage.InMemory) writer.finish().image()).bytes();
     }
   }
@@ -64,6 +72,16 @@ class SingleRowsTest {
     }
     assertTrue(alone > 0);
     assertTrue(segment.isResident(0, column));
+  }
+
+  @Test
+  void textsThatStayInMemoryAfterWritingHaveTheDictionaryOfTheFile() throws IOException {
+    ColumnVector[] texts = {texts(5)};
+    Segment segment = open(segment(texts[0]));
+    segment.warm(0, LongStream.rangeClosed(1, ROWS).toArray(), new long[ROWS], texts);
+    BytesColumn cached = (BytesColumn) segment.residentColumn(0, COLUMN, DataType.VARCHAR);
+    assertEquals(5, cached.dictionary().size());
+    assertEquals("the text of row 2", cached.string(7));
   }
 
   @Test
