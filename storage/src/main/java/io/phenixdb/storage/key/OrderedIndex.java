@@ -45,6 +45,7 @@ public final class OrderedIndex {
   private final IndexedRows rows;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile State state = State.of(KeyRuns.NONE, List.of(), 1);
+  private volatile boolean read;
 
   /**
    * The runs at one moment.
@@ -71,16 +72,25 @@ public final class OrderedIndex {
 
   /** The runs of all rows that readers can see. The caller must hold a snapshot. */
   List<KeyRun> runs() {
-    long below = rows.below();
-    if (state.below < below) {
+    if (state.below < rows.below()) {
       sortNewRows();
     }
-    return state.all;
+    return sortedRuns();
   }
 
   /** The runs as they are, without the {@link #unsortedRows}. */
   List<KeyRun> sortedRuns() {
+    if (!read) {
+      read = true;
+    }
     return state.all;
+  }
+
+  /** Whether the runs were read since the last call. */
+  public boolean takeReadMark() {
+    boolean marked = read;
+    read = false;
+    return marked;
   }
 
   /** The number of row ids that the next reader has to sort. */

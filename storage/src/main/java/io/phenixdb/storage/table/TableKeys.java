@@ -34,6 +34,9 @@ public final class TableKeys {
   /** Fewer unsorted rows are left to the next reader. */
   private static final int MIN_SORTED_ROWS = 1_024;
 
+  /** While a table is written, an index that is not read sorts at least so many rows at a time. */
+  private static final int MIN_SORTED_UNREAD_ROWS = 1 << 17;
+
   /** A table that gains more rows between two rounds of maintenance is being loaded. */
   private static final int BULK_LOAD_ROWS = 100_000;
 
@@ -50,6 +53,7 @@ public final class TableKeys {
   private long liveRowsSeen;
   private long deadRowsSwept;
   private long commitMaintained = -1;
+  private boolean postponed;
 
   /** The columns of an index that a definition needs, and whether they are a unique key. */
   private record Needed(IndexColumns columns, boolean unique) {}
@@ -199,18 +203,25 @@ public final class TableKeys {
     long commit = store.lastCommitTimestamp();
     long deadRows = store.deadRows();
     boolean sweeps = deadRows - deadRowsSwept > Math.max(MIN_SORTED_ROWS, liveRows / 2);
-    if (loading || (commit == commitMaintained && !sweeps)) {
+    boolean written = commit != commitMaintained;
+    if (loading || !(written || sweeps || postponed)) {
       return;
     }
     commitMaintained = commit;
+    postponed = false;
     deadRowsSwept = sweeps ? deadRows : deadRowsSwept;
     for (StoredIndex index : indexes) {
       OrderedIndex ordered = index.index().ordered();
       KeyRuns files = ordered.files();
-      if (ordered.unsortedRows() >= MIN_SORTED_ROWS) {
-        ordered.sortNewRows();
+      long unsorted = ordered.unsortedRows();
+      if (written && !ordered.takeReadMark() && unsorted < MIN_SORTED_UNREAD_ROWS) {
+        postponed = true;
+      } else {
+        if (unsorted >= MIN_SORTED_ROWS) {
+          ordered.sortNewRows();
+        }
+        ordered.maintain();
       }
-      ordered.maintain();
       if (sweeps || files.below() != ordered.files().below()) {
         sweep(index, betweenApplies);
       }
