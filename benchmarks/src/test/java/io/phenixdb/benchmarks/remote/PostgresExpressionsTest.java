@@ -67,7 +67,7 @@ class PostgresExpressionsTest {
           "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
           "^TO_(DATE|TIMESTAMP)\\(.*( not 0001-.* BC|, CAST\\('it''s')",
           // A string beside a date that is no date, and the type of a NULL.
-          "^(CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(text\\), not",
+          "^(ARRAY|CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(_?text\\), not",
           "^PG_TYPEOF\\(CAST\\(NULL AS char",
           // The digits of a double, other texts as the format of a number, and a time's date.
           "^TO_CHAR\\(CAST\\('[^']*' AS (real|double)",

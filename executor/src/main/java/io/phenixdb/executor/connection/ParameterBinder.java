@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.conversion.JavaValueTypes;
+import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
 import io.phenixdb.storage.error.DatabaseException;
@@ -140,7 +141,37 @@ final class ParameterBinder {
         }
       }
     }
-    return new Bound(casts.isEmpty() ? plan : withCasts(plan, casts), read);
+    return new Bound(
+        withWholeIntervals(casts.isEmpty() ? plan : withCasts(plan, casts), read), read);
+  }
+
+  /**
+   * Keeps months, days and hours apart in operands that are given as text, so that {@code '25
+   * hours'} does not become a day and an hour. The columns of the result must keep their types.
+   */
+  private PreparedPlan withWholeIntervals(PreparedPlan plan, List<@Nullable Object> values) {
+    Map<Integer, DataType> casts = new HashMap<>();
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i) instanceof String text
+          && plan.parameters().get(i).kind() == TypeKind.INTERVAL_MICROS
+          && use(plan, i).isOperand()
+          && !isDayTime(text, i)) {
+        casts.put(i, DataType.INTERVAL);
+      }
+    }
+    if (casts.isEmpty()) {
+      return plan;
+    }
+    PreparedPlan whole = withCasts(plan, casts);
+    return whole.columns().equals(plan.columns()) ? whole : plan;
+  }
+
+  private static boolean isDayTime(String interval, int index) {
+    try {
+      return DatetimeInput.intervalFields(interval).isDayTime();
+    } catch (DatabaseException failure) {
+      throw failed(index, failure);
+    }
   }
 
   /** Whether a parameter is cast to a declared NUMERIC, which has the digits of each value. */

@@ -55,6 +55,11 @@ public record IntervalText(int months, long days, long micros) {
     return new DatetimeSyntaxException(Problem.INTERVAL_RANGE, "it is out of range");
   }
 
+  /** Whether the three fields follow from {@link #dayTimeMicros}. */
+  public boolean isDayTime() {
+    return months == 0 && Math.abs(micros) < MICROS_PER_DAY && Long.signum(days) * micros >= 0;
+  }
+
   /**
    * The days and the time together, with 24 hours to a day. The result can be negated.
    *

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -48,6 +49,28 @@ class ParameterValueTest extends BothUrls {
         connection.setAutoCommit(false);
         assertEquals(expected, String.join(" ", query(connection, sql, values)), sql + " " + url);
         connection.rollback();
+      }
+    }
+  }
+
+  @Test
+  void anIntervalAsTextKeepsItsMonthsDaysAndHours() throws SQLException {
+    for (String url : urls()) {
+      try (Connection connection = connect(url);
+          Statement statement = connection.createStatement()) {
+        statement.execute("SET TIME ZONE 'Europe/Oslo'");
+        for (String interval : List.of("25 hours", "1 day 1 hour", "1 month", "2 days -30 hours")) {
+          for (String sql :
+              List.of(
+                  "SELECT CAST(TIMESTAMPTZ '2023-10-29 00:30+00' + %s AS TEXT)",
+                  "SELECT CAST(TIMESTAMPTZ '2023-10-28 00:30+00' + %s AS TEXT)",
+                  "SELECT at + %s FROM item ORDER BY id")) {
+            assertEquals(
+                query(connection, sql.formatted("CAST(CAST(? AS TEXT) AS INTERVAL)"), interval),
+                query(connection, sql.formatted("?"), interval),
+                sql + " with " + interval);
+          }
+        }
       }
     }
   }

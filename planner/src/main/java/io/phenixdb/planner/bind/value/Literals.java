@@ -125,10 +125,7 @@ public final class Literals {
           .makeConstant((long) value.months(), make.type(DataType.INTERVAL_MONTH, false));
     }
     // One number of microseconds cannot tell a day from 24 hours.
-    boolean oneNumber =
-        (value.days() == 0 && !postgresTypes.getAsBoolean())
-            || (Math.abs(value.micros()) < MICROS_PER_DAY
-                && Long.signum(value.days()) * value.micros() >= 0);
+    boolean oneNumber = (value.days() == 0 && !postgresTypes.getAsBoolean()) || value.isDayTime();
     if (value.months() != 0
         || !oneNumber
         || Math.abs(value.days()) >= Long.MAX_VALUE / MICROS_PER_DAY

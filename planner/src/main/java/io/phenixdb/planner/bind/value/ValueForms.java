@@ -243,7 +243,7 @@ final class ValueForms {
             && call.type(1).kind() == TypeKind.VARCHAR;
     RexNode first = unpadded ? pair.left() : call.get(0);
     if (!Expressions.isFlexible(first)
-        && !pair.left().getType().equals(first.getType())
+        && !pair.left().equals(first)
         && RexUtil.isDeterministic(first)
         && RexUtil.SubQueryFinder.find(first) == null) {
       // A value may not survive its conversion to the type of the comparison and back.
