@@ -43,6 +43,10 @@ final class Terminal implements AutoCloseable {
     }
   }
 
+  Connection connection() {
+    return connection;
+  }
+
   /** Runs a transaction, and runs it again after a deadlock or a serialization failure. */
   void transaction(boolean writes, Work work) throws SQLException {
     for (int attempt = 1; ; attempt++) {

@@ -65,7 +65,7 @@ final class TpccLoader {
                       .mapToObj(district -> "s_dist_" + district + " CHAR(24)")
                       .collect(Collectors.joining(", "))));
 
-  private static final List<String> AFTER_LOADING =
+  static final List<String> AFTER_LOADING =
       List.of(
           "CREATE INDEX customer_name ON customer (c_w_id, c_d_id, c_last, c_first)",
           "CREATE INDEX orders_customer ON orders (o_w_id, o_d_id, o_c_id, o_id)",

@@ -13,6 +13,7 @@ import io.phenixdb.benchmarks.graph.TwoHopBenchmark;
 import io.phenixdb.benchmarks.graph.WalkCountBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
+import io.phenixdb.benchmarks.oltp.AutoTuneBenchmark;
 import io.phenixdb.benchmarks.oltp.InsertValuesBenchmark;
 import io.phenixdb.benchmarks.oltp.SysbenchBenchmark;
 import io.phenixdb.benchmarks.oltp.TpccBenchmark;
@@ -140,6 +141,10 @@ public final class BenchmarkSuites {
                 new GpuBenchmark(),
                 new GrowingIndexBenchmark(),
                 new MappedVectorsBenchmark())),
+        new BenchmarkSuite(
+            "tuning",
+            "automatic indexes against indexes chosen by hand; the cost of statement statistics",
+            AutoTuneBenchmark.all()),
         new BenchmarkSuite(
             "ycsb",
             "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",

@@ -65,6 +65,7 @@ public final class Demo {
           count(connection, "SELECT COUNT(*) FROM paper") == data.papers().size(),
           "ROLLBACK left a paper behind");
       new Question(question).ask(connection, checks, out);
+      new AdviceDemo(connection, checks, out).run();
     }
     reopen(data, answers, checks);
     return conclude(checks, start);

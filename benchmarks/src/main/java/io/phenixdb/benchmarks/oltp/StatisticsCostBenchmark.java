@@ -1,0 +1,67 @@
+package io.phenixdb.benchmarks.oltp;
+
+import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Goal;
+import io.phenixdb.benchmarks.measure.Measurement;
+import io.phenixdb.benchmarks.measure.Operation;
+import io.phenixdb.benchmarks.measure.Summary;
+import io.phenixdb.benchmarks.suite.Benchmark;
+import io.phenixdb.benchmarks.suite.Workbench;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+
+/** The throughput of embedded lookups by key, with {@code track_statements} on and off in turns. */
+final class StatisticsCostBenchmark implements Benchmark {
+  private static final int ROWS = 100_000;
+  private static final int LOOKUPS = 1_000;
+  private static final int WARM_UPS = 10;
+  private static final Duration ROUND = Duration.ofMillis(50);
+
+  @Override
+  public String name() {
+    return "statistics-cost";
+  }
+
+  @Override
+  public List<Measurement> run(Workbench bench) throws Exception {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:" + name());
+        java.sql.Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE t (id BIGINT PRIMARY KEY, v BIGINT)");
+      statement.execute("INSERT INTO t SELECT i, i FROM generate_series(1, " + ROWS + ") AS g (i)");
+      try (java.sql.PreparedStatement lookup =
+          connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {
+        Random random = new Random(1);
+        Operation lookups = () -> look(lookup, random);
+        double[] costs = new double[WARM_UPS + (bench.scale().isQuick() ? 3 : 101)];
+        for (int i = 0; i < costs.length; i++) {
+          statement.execute("ALTER SYSTEM SET track_statements = off");
+          double off = AutoTuneBenchmark.perSecond(lookups, ROUND);
+          statement.execute("ALTER SYSTEM SET track_statements = on");
+          costs[i] = 100 * (1 - AutoTuneBenchmark.perSecond(lookups, ROUND) / off);
+        }
+        Summary cost = Summary.of(Arrays.copyOfRange(costs, WARM_UPS, costs.length));
+        return List.of(
+            Measurement.of("point queries lost to statistics", SqlEngines.PHENIX, cost, "%")
+                .withGoal(Goal.atMost(2)));
+      }
+    }
+  }
+
+  private static void look(java.sql.PreparedStatement lookup, Random random) throws SQLException {
+    for (int i = 0; i < LOOKUPS; i++) {
+      long id = 1 + random.nextInt(ROWS);
+      lookup.setLong(1, id);
+      try (ResultSet row = lookup.executeQuery()) {
+        if (!row.next() || row.getLong(1) != id) {
+          throw new IllegalStateException("wrong row for key " + id);
+        }
+      }
+    }
+  }
+}
