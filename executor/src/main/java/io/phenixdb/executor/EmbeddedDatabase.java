@@ -1,5 +1,6 @@
 package io.phenixdb.executor;
 
+import io.phenixdb.executor.workload.PlanLearning;
 import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -188,6 +189,13 @@ public final class EmbeddedDatabase implements Database {
     AutoTuner tuner =
         new AutoTuner(engine, statements, workload, sessions, options.storage().clock());
     settings.add(tuner.setting());
+    PlanLearning learning =
+        new PlanLearning(
+            statements,
+            statistics,
+            (statement, verdict) ->
+                tuner.log().addPlan(options.storage().clock().millis(), statement, verdict));
+    settings.add(learning.setting());
     Advisor advisor = new Advisor(engine, statements, workload, options.storage().clock());
     MemoryBudget memory =
         ofMain == null
@@ -224,6 +232,7 @@ public final class EmbeddedDatabase implements Database {
             registry,
             new StatementMetrics(meters),
             statements,
+            learning,
             WriterTurns.ofProcessors(),
             new ContentionQueue(),
             memory,

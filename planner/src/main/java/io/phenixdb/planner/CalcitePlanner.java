@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.statistics.Corrections;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -99,6 +100,7 @@ public final class CalcitePlanner implements StatementPlanner {
       List<String> searchPath,
       long catalogVersion,
       long statisticsVersion,
+      Corrections corrections,
       boolean rewrites,
       boolean postgresNames,
       boolean externalAccess,
@@ -111,6 +113,7 @@ public final class CalcitePlanner implements StatementPlanner {
           context.searchPath(),
           context.catalog().version(),
           context.statistics().version(),
+          context.statistics().corrections(),
           context.rewrites(),
           context.postgresNames(),
           context.externalAccess(),

@@ -1,5 +1,7 @@
 package io.phenixdb.benchmarks.suite;
 
+import io.phenixdb.benchmarks.analytics.PlanLearningBenchmark;
+import java.util.stream.Stream;
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
@@ -143,8 +145,8 @@ public final class BenchmarkSuites {
                 new MappedVectorsBenchmark())),
         new BenchmarkSuite(
             "tuning",
-            "automatic indexes against indexes chosen by hand; the cost of statement statistics",
-            AutoTuneBenchmark.all()),
+            "automatic indexes against indexes chosen by hand; plans that learn; the cost of statistics",
+            Stream.concat(AutoTuneBenchmark.all().stream(), PlanLearningBenchmark.all().stream()).toList()),
         new BenchmarkSuite(
             "ycsb",
             "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     parameters are the statement's own
  * @param confirmation when the plan was last known to be the planner's choice
  * @param tracker where its executions are counted
+ * @param corrections of estimates, with which it was planned
  */
 record PreparedPlan(
     String sql,
@@ -45,7 +48,8 @@ record PreparedPlan(
     List<ResultColumn> columns,
     List<Object> literals,
     Confirmation confirmation,
-    StatementTracker tracker) {
+    StatementTracker tracker,
+    Corrections corrections) {
 
   /**
    * When the planner was last asked whether it would still choose this plan: a table that has grown
@@ -55,24 +59,32 @@ record PreparedPlan(
     private static final long VALID_NANOS = 1_000_000_000L;
     private long nanos = System.nanoTime();
     private Epoch epoch;
+    private long learned;
 
     Confirmation(Epoch epoch) {
       this.epoch = epoch;
+      this.learned = epoch.learning.version();
     }
 
     boolean recent() {
-      return !epoch.ended && System.nanoTime() - nanos < VALID_NANOS;
+      return !epoch.ended && learned == epoch.learning.version() && System.nanoTime() - nanos < VALID_NANOS;
     }
 
     void renew(Epoch current) {
       epoch = current;
+      learned = current.learning.version();
       nanos = System.nanoTime();
     }
   }
 
   /** A time in which the session's settings for planning stay the same. Confined to the session. */
   static final class Epoch {
+    private final PlanLearning learning;
     private boolean ended;
+
+    Epoch(PlanLearning learning) {
+      this.learning = learning;
+    }
 
     void end() {
       ended = true;
@@ -295,7 +307,8 @@ record PreparedPlan(
         columns,
         values,
         confirmation,
-        tracker);
+        tracker,
+        corrections);
   }
 
   /** The parameters' values of a run, none yet. */

@@ -126,6 +126,7 @@ final class QueryResult implements Result, TransactionBound {
     statement.activity().cancellation().check();
     Batch batch = cursor.next();
     if (batch == null) {
+      statement.exhausted();
       return null;
     }
     Batch taken = limit.take(batch);

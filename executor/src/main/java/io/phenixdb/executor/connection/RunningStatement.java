@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.executor.workload.PlanLearner;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -52,6 +54,8 @@ final class RunningStatement {
   private @Nullable SessionCounters counters;
   private @Nullable ScanStatistics reads;
   private int calls;
+  private @Nullable PlanWatch watch;
+  private boolean exhausted;
   private long rows;
 
   RunningStatement(
@@ -92,6 +96,19 @@ final class RunningStatement {
     }
   }
 
+  /** The profile that the learner of a query wants of this execution, or null. */
+  @Nullable QueryProfile profile(PhysicalPlan query, Corrections used) {
+    PlanLearner learner =
+        counters == null ? null : services.learning().watcher(counters, query, start.toEpochMilli());
+    watch = learner == null ? null : new PlanWatch(services, learner, query, used, new QueryProfile());
+    return watch == null ? null : watch.profile();
+  }
+
+  /** Notes that its result has no more rows. */
+  void exhausted() {
+    exhausted = true;
+  }
+
   /** Counts rows that it has returned or changed. */
   void addRows(long count) {
     rows += count;
@@ -104,6 +121,10 @@ final class RunningStatement {
       own.add(calls, rows, elapsedNanos, cpuNanos < 0 ? -1 : cpuNanos + activity.helperCpuNanos());
       if (reads != null) {
         own.add(reads);
+      }
+      if (watch != null) {
+        watch.profile().forEachScan(own::add);
+        watch.succeeded(elapsedNanos, exhausted);
       }
     }
   }
@@ -271,6 +292,9 @@ final class RunningStatement {
       }
       end();
       metrics().failed(translated.state());
+      if (watch != null) {
+        watch.failed(time.elapsedNanos());
+      }
       recorder.failed(
           plan.sql(), plan.planned(), start.toEpochMilli(), time.elapsedNanos(), translated);
     }

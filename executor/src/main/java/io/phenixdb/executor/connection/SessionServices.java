@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.MemoryBudget;
@@ -52,6 +53,7 @@ public record SessionServices(
     SessionRegistry registry,
     StatementMetrics metrics,
     StatementStatistics statements,
+    PlanLearning learning,
     WriterTurns writerTurns,
     ContentionQueue contention,
     MemoryBudget memory,

@@ -204,7 +204,7 @@ final class StatementExecutor {
               new QueryResult(
                   statement,
                   query.plan(),
-                  statement.context(parameters, null),
+                  statement.context(parameters, statement.profile(query.plan().plan(), plan.corrections())),
                   plan.columns(),
                   limits.maxRows());
           yield query.effective() ? rows.runAhead() : rows;

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.planner.statistics.Corrections;
+import java.util.function.Function;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.workload.SessionStatistics;
@@ -60,7 +62,7 @@ final class StatementPreparer {
   private final NamedStatements named = new NamedStatements();
   private final String temporarySchema;
   private List<String> laterSchemas = List.of();
-  private PreparedPlan.Epoch epoch = new PreparedPlan.Epoch();
+  private PreparedPlan.Epoch epoch;
   private boolean rewrites = true;
   private boolean postgresNames;
   private boolean externalAccess = true;
@@ -90,6 +92,7 @@ final class StatementPreparer {
   StatementPreparer(
       SessionServices services, PlanningWatch watch, String user, String temporarySchema) {
     this.watch = watch;
+    this.epoch = new PreparedPlan.Epoch(services.learning());
     this.statistics = new SessionStatistics(services.statements());
     this.services = services;
     this.user = user;
@@ -125,8 +128,8 @@ final class StatementPreparer {
     if (cached != null && cached.fits(catalog, user, schema)) {
       return cached;
     }
-    PlanningContext context =
-        context(GeneratedKeys.NONE, catalog, schema, this::newObjectId, false);
+    Key written = new Key(template.sql(), GeneratedKeys.NONE, ParameterCasts.NONE);
+    PlanningContext context = learnedContext(written, catalog, schema, this::newObjectId);
     TemplatePlan chosen =
         watch
             .watch(
@@ -141,12 +144,14 @@ final class StatementPreparer {
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PreparedPlan plan = compile(key, chosen.statement(), catalog, schema);
+    PreparedPlan plan = compile(key, chosen.statement(), context);
     templates.put(template, plan, chosen.estimates());
     return plan;
   }
 
-  private PreparedPlan compile(Key key, PlannedStatement planned, Catalog catalog, String schema) {
+  private PreparedPlan compile(Key key, PlannedStatement planned, PlanningContext context) {
+    Catalog catalog = context.catalog();
+    String schema = context.schema();
     return new PreparedPlan(
         key.sql(),
         key.generatedKeys(),
@@ -159,7 +164,8 @@ final class StatementPreparer {
         columns(planned),
         List.of(),
         new PreparedPlan.Confirmation(epoch),
-        tracker(key, planned, catalog, schema));
+        tracker(key, planned, catalog, schema),
+        context.statistics().corrections());
   }
 
   private StatementTracker tracker(
@@ -236,7 +242,10 @@ final class StatementPreparer {
     }
     String sql = key.sql();
     GeneratedKeys generatedKeys = key.generatedKeys();
-    PlannedStatement planned = plan(key, catalog, schema, transaction);
+    LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
+    PlanningContext context = learnedContext(key, catalog, schema, newId);
+    PlannedStatement planned =
+        watch.watch(sql, () -> services.planner().plan(sql, context, key.casts()));
     if (planned instanceof Command.ExecuteNamed execute) {
       return prepare(named.text(execute), generatedKeys, key.casts(), catalog, schema, transaction);
     }
@@ -244,7 +253,7 @@ final class StatementPreparer {
       cached.confirmation().renew(epoch);
       return cached;
     }
-    PreparedPlan plan = compile(key, planned, catalog, schema);
+    PreparedPlan plan = compile(key, planned, context);
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
       plans.put(key, plan);
     }
@@ -296,11 +305,20 @@ final class StatementPreparer {
         : name;
   }
 
-  private PlannedStatement plan(
-      Key key, Catalog catalog, String schema, @Nullable Transaction transaction) {
-    LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
-    PlanningContext context = context(key.generatedKeys(), catalog, schema, newId, false);
-    return watch.watch(key.sql(), () -> services.planner().plan(key.sql(), context, key.casts()));
+  /** The context of a statement, with what its executions have taught. */
+  private PlanningContext learnedContext(
+      Key key, Catalog catalog, String schema, LongSupplier newId) {
+    Function<Corrections, PlanningContext> contexts =
+        learned -> context(key.generatedKeys(), catalog, schema, newId, false, learned);
+    Function<Corrections, PlannedStatement> planning =
+        learned ->
+            watch.watch(
+                key.sql(),
+                () -> services.planner().plan(key.sql(), contexts.apply(learned), key.casts()));
+    return contexts.apply(
+        rewrites
+            ? services.learning().corrections(user, schema, key.sql(), planning)
+            : Corrections.NONE);
   }
 
   /** What the statements of a routine are planned with. */
@@ -320,13 +338,23 @@ final class StatementPreparer {
       String schema,
       LongSupplier newObjectId,
       boolean internal) {
+    return context(generatedKeys, catalog, schema, newObjectId, internal, Corrections.NONE);
+  }
+
+  private PlanningContext context(
+      GeneratedKeys generatedKeys,
+      Catalog catalog,
+      String schema,
+      LongSupplier newObjectId,
+      boolean internal,
+      Corrections learned) {
     return new PlanningContext(
         catalog,
         schema,
         laterSchemas,
         temporarySchema,
         rightsOf(user, catalog),
-        services.statistics(),
+        learned.over(services.statistics()),
         newObjectId,
         internal,
         rewrites,
@@ -407,7 +435,7 @@ final class StatementPreparer {
   /** Forgets all plans. */
   void clear() {
     epoch.end();
-    epoch = new PreparedPlan.Epoch();
+    epoch = new PreparedPlan.Epoch(services.learning());
     plans.clear();
     templates.clear();
   }

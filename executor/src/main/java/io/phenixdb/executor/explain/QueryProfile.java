@@ -1,5 +1,7 @@
 package io.phenixdb.executor.explain;
 
+import java.util.function.Consumer;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,11 @@ public final class QueryProfile {
   /** Adds what helping threads have counted in a profile of their own. */
   public void add(QueryProfile other) {
     other.operators.forEach((plan, counts) -> of(plan).add(counts));
+  }
+
+  /** Passes on what each operator has read. */
+  public void forEachScan(Consumer<ScanStatistics> reader) {
+    operators.values().forEach(counts -> reader.accept(counts.scan()));
   }
 
   /** Says that a compiled operator runs a part of the plan. */

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.tuning;
 
+import io.phenixdb.executor.workload.PlanLearner;
+import io.phenixdb.executor.workload.TrackedStatement;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,9 +16,9 @@ public final class DecisionLog {
   /**
    * Something that the tuner did.
    *
-   * @param outcome {@code trying}, {@code kept}, {@code rejected}, {@code dropped} or {@code
+   * @param outcome {@code trying}, {@code kept}, {@code rejected}, {@code dropped}, {@code reverted} or {@code
    *     failed}
-   * @param withoutMillis the time of the affected statements without the index, or null
+   * @param withoutMillis the time of the affected statements without the index or the new plan, or null
    * @param withMillis their time with it, or null
    */
   public record Decision(
@@ -26,6 +28,18 @@ public final class DecisionLog {
       String reason,
       @Nullable Double withoutMillis,
       @Nullable Double withMillis) {}
+
+  /** Notes the end of the trial of a statement's new plan. */
+  public void addPlan(long atMillis, TrackedStatement statement, PlanLearner.Verdict verdict) {
+    add(
+        new Decision(
+            atMillis,
+            statement.text(),
+            verdict.kept() ? "kept" : "reverted",
+            "planned again with the observed row counts",
+            verdict.oldNanos() / 1e6,
+            verdict.newNanos() / 1e6));
+  }
 
   synchronized void add(Decision decision) {
     if (decisions.size() == CAPACITY) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.workload;
 
+import org.jspecify.annotations.Nullable;
 import io.phenixdb.parser.text.NormalizedText;
 import java.time.Clock;
 import java.util.HashMap;
@@ -32,7 +33,11 @@ public final class StatementStatistics {
   /** Guarded by this. */
   private long evictions;
 
-  private record Key(String role, long queryId) {}
+  private record Key(String role, long queryId) {
+    static Key of(String role, String schema, NormalizedText text) {
+      return new Key(role, text.hash() * 31 + schema.hashCode());
+    }
+  }
 
   /** Statistics of at most {@code capacity} statements. */
   public StatementStatistics(Clock clock, int capacity) {
@@ -55,9 +60,13 @@ public final class StatementStatistics {
   }
 
   TrackedStatement statement(StatementOrigin origin, NormalizedText text) {
-    Key key = new Key(origin.role(), text.hash() * 31 + origin.schema().hashCode());
+    Key key = Key.of(origin.role(), origin.schema(), text);
     TrackedStatement known = statements.get(key);
     return known != null ? known : add(key, text.text());
+  }
+
+  @Nullable TrackedStatement find(String role, String schema, NormalizedText text) {
+    return statements.get(Key.of(role, schema, text));
   }
 
   private synchronized TrackedStatement add(Key key, String text) {

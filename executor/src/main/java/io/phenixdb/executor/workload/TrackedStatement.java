@@ -16,6 +16,7 @@ public final class TrackedStatement {
   private final String text;
   private final TimeHistogram times = new TimeHistogram();
   private volatile @Nullable StatementSample sample;
+  private volatile @Nullable PlanLearner learner;
 
   // Guarded by this.
   private final Set<SessionCounters> sessions = new HashSet<>();
@@ -52,6 +53,14 @@ public final class TrackedStatement {
 
   void setSample(@Nullable StatementSample latest) {
     sample = latest;
+  }
+
+  @Nullable PlanLearner learner() {
+    return learner;
+  }
+
+  void setLearner(PlanLearner first) {
+    learner = first;
   }
 
   TimeHistogram times() {

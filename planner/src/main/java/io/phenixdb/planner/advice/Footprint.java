@@ -50,7 +50,7 @@ public record Footprint(Set<Long> read, long written, Set<UsedIndex> indexes) {
   }
 
   /** All operators of a plan and of its subqueries, each before its inputs. */
-  static List<PhysicalPlan> operators(PhysicalPlan root) {
+  public static List<PhysicalPlan> operators(PhysicalPlan root) {
     List<PhysicalPlan> all = new ArrayList<>(List.of(root));
     for (int i = 0; i < all.size(); i++) {
       all.addAll(all.get(i).inputs());

@@ -34,10 +34,18 @@ public final class PlanCost {
   private static final double MATCHED_TEXTS = 0.01;
 
   private final TableStatistics statistics;
+  private final java.util.function.ToDoubleFunction<PhysicalPlan> output;
 
   /** Costs for tables of the given sizes. */
   public PlanCost(TableStatistics statistics) {
+    this(statistics, plan -> plan.notes().estimatedRows());
+  }
+
+  /** Costs for given numbers of rows that the operators return. */
+  public PlanCost(
+      TableStatistics statistics, java.util.function.ToDoubleFunction<PhysicalPlan> output) {
     this.statistics = statistics;
+    this.output = output;
   }
 
   /** The cost of an operator with its inputs and subqueries. */
@@ -66,7 +74,7 @@ public final class PlanCost {
           rows(join.right()) * HASH_A_ROW + rows(join.left()) * PASS_A_ROW;
       case PhysicalPlan.NestedLoopJoin join -> rows(join.left()) * rows(join.right());
       case PhysicalPlan.Sort sort -> rows(sort.input()) * HASH_A_ROW;
-      default -> plan.inputs().stream().mapToDouble(PlanCost::rows).sum() * PASS_A_ROW;
+      default -> plan.inputs().stream().mapToDouble(this::rows).sum() * PASS_A_ROW;
     };
   }
 
@@ -132,7 +140,7 @@ public final class PlanCost {
     return Math.max(1, statistics.rows(table.id()));
   }
 
-  private static double rows(PhysicalPlan plan) {
-    return Math.max(1, plan.notes().estimatedRows());
+  private double rows(PhysicalPlan plan) {
+    return Math.max(1, output.applyAsDouble(plan));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.catalog;
 
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.ColumnSource;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.planner.type.PhenixTypeFactory;
@@ -21,11 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class BaseTable extends AbstractTable {
   private final TableDefinition definition;
   private final double rows;
+  private final Corrections corrections;
   private final ColumnSource columns;
 
   /** A table. */
   public BaseTable(TableDefinition definition, TableStatistics statistics) {
     this.definition = definition;
+    this.corrections = statistics.corrections();
     this.rows = statistics.rows(definition.id());
     this.columns =
         ordinal -> statistics.column(definition.id(), definition.columns().get(ordinal).id());
@@ -68,6 +71,9 @@ public final class BaseTable extends AbstractTable {
   public <C> @Nullable C unwrap(Class<C> type) {
     if (type.isInstance(definition)) {
       return type.cast(definition);
+    }
+    if (type.isInstance(corrections)) {
+      return type.cast(corrections);
     }
     return type.isInstance(columns) ? type.cast(columns) : super.unwrap(type);
   }

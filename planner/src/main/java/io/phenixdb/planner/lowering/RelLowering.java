@@ -119,7 +119,8 @@ public final class RelLowering implements PlanLowering {
     RelMetadataQuery query = rel.getCluster().getMetadataQuery();
     Double rows = query.getRowCount(rel);
     double estimate = rows == null ? 1 : rows;
-    return new PlanNotes(estimate, estimate, List.of(remarks));
+    AccessPath path = AccessPath.of(rel);
+    return new PlanNotes(estimate, estimate, List.of(remarks), path == null ? 0 : path.signature());
   }
 
   @Override

@@ -13,6 +13,11 @@ public interface TableStatistics {
     return ForeignSources.NONE;
   }
 
+  /** What executions have taught about the statement that is planned. */
+  default Corrections corrections() {
+    return Corrections.NONE;
+  }
+
   /** Grows when statistics were gathered on demand, so that plans made before are made anew. */
   default long version() {
     return 0;

@@ -184,6 +184,16 @@ public record AccessPath(
     return fields;
   }
 
+  /**
+   * A hash of the table and the columns that the filter reads; 0 without a filter. Literals and
+   * parameters lead to different forms of one condition, so the operators do not count.
+   */
+  public long signature() {
+    return filter == null
+        ? 0
+        : (table.id() << Integer.SIZE) + RelOptUtil.InputFinder.bits(filter).asList().hashCode();
+  }
+
   /** The conjuncts of the filter. */
   public List<RexNode> conjuncts() {
     return filter == null ? List.of() : RelOptUtil.conjunctions(filter);

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.adapter.segment;
 
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.convention.PhenixConvention;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
@@ -54,9 +55,14 @@ public final class SegmentScan extends AbstractRelNode implements PhenixRel {
   @Override
   public double estimateRowCount(RelMetadataQuery query) {
     double rows = path.optTable().getRowCount();
-    return path.filter() == null
-        ? rows
-        : Math.max(1, rows * Selectivity.of(path, getCluster().getRexBuilder()));
+    if (path.filter() == null) {
+      return rows;
+    }
+    double estimate = Math.max(1, rows * Selectivity.of(path, getCluster().getRexBuilder()));
+    Corrections learned = path.optTable().unwrap(Corrections.class);
+    return learned == null || learned.factors().isEmpty()
+        ? estimate
+        : Math.max(1, Math.min(rows, estimate * learned.factor(path.signature())));
   }
 
   @Override

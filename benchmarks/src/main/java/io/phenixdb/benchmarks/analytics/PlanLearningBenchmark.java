@@ -1,0 +1,162 @@
+package io.phenixdb.benchmarks.analytics;
+
+import java.util.Arrays;
+import io.phenixdb.benchmarks.suite.Benchmark;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import io.phenixdb.benchmarks.measure.Goal;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.phenixdb.benchmarks.measure.Measurement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import io.phenixdb.benchmarks.engine.SqlEngines;
+import java.util.stream.Stream;
+import io.phenixdb.benchmarks.measure.Summary;
+import io.phenixdb.benchmarks.tpcds.TpcdsQueries;
+import io.phenixdb.benchmarks.tpcds.TpcdsTables;
+import io.phenixdb.benchmarks.suite.Workbench;
+import io.phenixdb.sqltests.tpch.TpchTables;
+import io.phenixdb.sqltests.tpch.TpchQueries;
+/** What {@code learn_plans} gains on correlated predicates, and whether it slows TPC queries. */
+public final class PlanLearningBenchmark implements Benchmark {
+  private static final int LEARNING_PASSES = 8;
+  private static final int MEASURED_PASSES = 5;
+
+  /** A query counts as slower only by more than this time. */
+  private static final double NOISE_SECONDS = 0.001;
+
+  private final String name;
+
+  private PlanLearningBenchmark(String name) {
+    this.name = name;
+  }
+
+  /** The benchmarks of correlated predicates, TPC-H and TPC-DS. */
+  public static List<Benchmark> all() {
+    return Stream.of("learn-correlated", "learn-tpch", "learn-tpcds")
+        .<Benchmark>map(PlanLearningBenchmark::new)
+        .toList();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public List<Measurement> run(Workbench bench) throws Exception {
+    double scale = bench.analytic().scaleFactor();
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:" + name)) {
+      switch (name) {
+        case "learn-tpch" -> {
+          for (String table : TpchTables.names()) {
+            seconds(connection, TpchTables.definition(table, "VARCHAR(200)"));
+            TpchTables.insert(connection, table, scale, false);
+          }
+          return slowdown(
+              connection,
+              IntStream.rangeClosed(1, TpchQueries.COUNT).mapToObj(TpchQueries::text).toList(),
+              bench);
+        }
+        case "learn-tpcds" -> {
+          var unused = pass(connection, TpcdsTables.generate(scale, bench.newDirectory(name)));
+          return slowdown(connection, List.copyOf(TpcdsQueries.all(scale).values()), bench);
+        }
+        default -> {
+          return correlated(connection, bench.scale().isQuick() ? 100_000 : 1_000_000);
+        }
+      }
+    }
+  }
+
+  /** The columns a to f are equal, so a filter on all of them passes a quarter of the rows. */
+  private static List<Measurement> correlated(Connection connection, int rows) throws SQLException {
+    String series = " FROM generate_series(1, %d) AS g (i)";
+    var unused =
+        pass(
+            connection,
+            List.of(
+                "CREATE TABLE sale AS SELECT i * 7919::BIGINT % 20000 + 1 AS item, i % 4 AS a,"
+                    + " i % 4 AS b, i % 4 AS c, i % 4 AS d, i % 4 AS e, i % 4 AS f"
+                    + series.formatted(rows),
+                "CREATE TABLE item (id BIGINT PRIMARY KEY, kind INT)",
+                "INSERT INTO item SELECT i, i % 100" + series.formatted(20_000)));
+    String from =
+        " FROM sale JOIN item ON id = item WHERE a = 1 AND b = 1 AND c = 1 AND d = 1 AND e = 1"
+            + " AND f = 1";
+    List<String> queries =
+        List.of(
+            "SELECT SUM(kind)" + from,
+            "SELECT COUNT(*)" + from + " AND kind < 50",
+            "SELECT kind, COUNT(*)" + from + " GROUP BY kind");
+    double[] changes = new double[LEARNING_PASSES];
+    for (int round = 0; round < changes.length; round++) {
+      seconds(connection, "ALTER SYSTEM SET learn_plans = on");
+      seconds(connection, "SELECT pg_stat_statements_reset()");
+      seconds(connection, "ANALYZE");
+      double[] totals = new double[3];
+      for (int execution = 0; execution < totals.length; execution++) {
+        totals[execution] = Arrays.stream(pass(connection, queries)).sum();
+      }
+      seconds(connection, "ALTER SYSTEM SET learn_plans = off");
+      changes[round] = 100 * (1 - totals[2] / Arrays.stream(best(connection, queries)).sum());
+    }
+    String label = "correlated predicates, time saved by the third execution";
+    return List.of(
+        Measurement.of(label, SqlEngines.PHENIX, Summary.of(changes), "%")
+            .withGoal(Goal.atLeast(30)));
+  }
+
+  /** Learning comes first, so the compiler's warm-up counts against it. */
+  private List<Measurement> slowdown(Connection connection, List<String> queries, Workbench bench)
+      throws SQLException {
+    seconds(connection, "ALTER SYSTEM SET learn_plans = on");
+    for (int i = 0; i < (bench.scale().isQuick() ? 1 : LEARNING_PASSES); i++) {
+      var unused = pass(connection, queries);
+    }
+    double[] on = best(connection, queries);
+    seconds(connection, "ALTER SYSTEM SET learn_plans = off");
+    double[] off = best(connection, queries);
+    int slower = 0;
+    for (int i = 0; i < on.length; i++) {
+      if (on[i] > 1.1 * off[i] && on[i] - off[i] > NOISE_SECONDS) {
+        bench.say("query " + (i + 1) + " takes " + on[i] + " s instead of " + off[i] + " s");
+        slower++;
+      }
+    }
+    return List.of(
+        Measurement.single(name + ", over 10% and 1 ms slower", SqlEngines.PHENIX, slower, "queries")
+            .withGoal(Goal.atMost(0)));
+  }
+
+  private static double[] best(Connection connection, List<String> queries) throws SQLException {
+    double[] best = pass(connection, queries);
+    for (int i = 1; i < MEASURED_PASSES; i++) {
+      double[] times = pass(connection, queries);
+      Arrays.setAll(best, query -> Math.min(best[query], times[query]));
+    }
+    return best;
+  }
+
+  private static double[] pass(Connection connection, List<String> statements) throws SQLException {
+    double[] times = new double[statements.size()];
+    for (int i = 0; i < times.length; i++) {
+      times[i] = seconds(connection, statements.get(i));
+    }
+    return times;
+  }
+
+  private static double seconds(Connection connection, String sql) throws SQLException {
+    long start = System.nanoTime();
+    try (java.sql.Statement statement = connection.createStatement()) {
+      if (statement.execute(sql)) {
+        ResultSet rows = statement.getResultSet();
+        while (rows.next()) {
+          var unused = rows.getObject(1);
+        }
+      }
+    }
+    return (System.nanoTime() - start) / 1e9;
+  }
+}
