@@ -1,6 +1,5 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.executor.workload.PlanLearning;
 import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +17,7 @@ import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
+import io.phenixdb.executor.cost.Costs;
 import io.phenixdb.executor.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.foreign.ForeignServers;
 import io.phenixdb.executor.forwarding.ForwardedSession;
@@ -51,6 +51,7 @@ import io.phenixdb.executor.tuning.Advisor;
 import io.phenixdb.executor.tuning.AutoTuner;
 import io.phenixdb.executor.tuning.HypotheticalPlans;
 import io.phenixdb.executor.tuning.Workload;
+import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.GeneratedKeys;
@@ -220,7 +221,10 @@ public final class EmbeddedDatabase implements Database {
                 engine,
                 registry,
                 statements,
-                new TuningRows(advisor, tuner.log()),
+                new TuningRows(
+                    advisor,
+                    tuner.log(),
+                    new Costs(engine, statements, settings, options.storage().clock())),
                 meters,
                 settings,
                 mirrors,

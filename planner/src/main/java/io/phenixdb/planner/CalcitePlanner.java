@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.statistics.Corrections;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -35,6 +34,7 @@ import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.routine.VariableBinder;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.selectivity.SampleValues;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;

@@ -1,23 +1,24 @@
 package io.phenixdb.benchmarks.analytics;
 
-import java.util.Arrays;
-import io.phenixdb.benchmarks.suite.Benchmark;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import io.phenixdb.benchmarks.measure.Goal;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.phenixdb.benchmarks.measure.Measurement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import io.phenixdb.benchmarks.engine.SqlEngines;
-import java.util.stream.Stream;
+import io.phenixdb.benchmarks.measure.Goal;
+import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Summary;
+import io.phenixdb.benchmarks.suite.Benchmark;
+import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.benchmarks.tpcds.TpcdsQueries;
 import io.phenixdb.benchmarks.tpcds.TpcdsTables;
-import io.phenixdb.benchmarks.suite.Workbench;
-import io.phenixdb.sqltests.tpch.TpchTables;
 import io.phenixdb.sqltests.tpch.TpchQueries;
+import io.phenixdb.sqltests.tpch.TpchTables;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** What {@code learn_plans} gains on correlated predicates, and whether it slows TPC queries. */
 public final class PlanLearningBenchmark implements Benchmark {
   private static final int LEARNING_PASSES = 8;
@@ -126,7 +127,8 @@ public final class PlanLearningBenchmark implements Benchmark {
       }
     }
     return List.of(
-        Measurement.single(name + ", over 10% and 1 ms slower", SqlEngines.PHENIX, slower, "queries")
+        Measurement.single(
+                name + ", over 10% and 1 ms slower", SqlEngines.PHENIX, slower, "queries")
             .withGoal(Goal.atMost(0)));
   }
 

@@ -1,10 +1,9 @@
 package io.phenixdb.benchmarks.suite;
 
-import io.phenixdb.benchmarks.analytics.PlanLearningBenchmark;
-import java.util.stream.Stream;
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
+import io.phenixdb.benchmarks.analytics.PlanLearningBenchmark;
 import io.phenixdb.benchmarks.analytics.PlanningBenchmark;
 import io.phenixdb.benchmarks.analytics.QuerySetBenchmark;
 import io.phenixdb.benchmarks.analytics.TpchBenchmark;
@@ -50,6 +49,7 @@ import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
 import io.phenixdb.benchmarks.storage.SustainedUpdateBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
 import io.phenixdb.benchmarks.vector.ChangingVectorsBenchmark;
+import io.phenixdb.benchmarks.vector.DriftBenchmark;
 import io.phenixdb.benchmarks.vector.EmbeddingsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
 import io.phenixdb.benchmarks.vector.GpuBenchmark;
@@ -60,6 +60,7 @@ import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
 import io.phenixdb.benchmarks.ycsb.YcsbBenchmark;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The suites that there are. */
 public final class BenchmarkSuites {
@@ -146,7 +147,12 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "tuning",
             "automatic indexes against indexes chosen by hand; plans that learn; the cost of statistics",
-            Stream.concat(AutoTuneBenchmark.all().stream(), PlanLearningBenchmark.all().stream()).toList()),
+            Stream.of(
+                    AutoTuneBenchmark.all(),
+                    PlanLearningBenchmark.all(),
+                    List.<Benchmark>of(new DriftBenchmark()))
+                .flatMap(List::stream)
+                .toList()),
         new BenchmarkSuite(
             "ycsb",
             "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",

@@ -80,7 +80,7 @@ record VectorData(String name, float[][] vectors, float[][] queries, NearestNeig
     return Optional.empty();
   }
 
-  private static float[][] images(Path file) throws IOException {
+  static float[][] images(Path file) throws IOException {
     try (DataInputStream in =
         new DataInputStream(new GZIPInputStream(Files.newInputStream(file)))) {
       int magic = in.readInt();

@@ -1,10 +1,11 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.statistics.Corrections;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.workload.PlanLearner;
 import io.phenixdb.executor.workload.PlanObservation;
-import io.phenixdb.executor.explain.QueryProfile;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.statistics.Corrections;
+
 /** The profile of one execution of a query, for its learner. Confined to the session. */
 record PlanWatch(
     SessionServices services,

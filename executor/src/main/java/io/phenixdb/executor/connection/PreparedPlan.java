@@ -1,11 +1,10 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.statistics.Corrections;
-import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.metrics.StatementKind;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.session.CommandRunner;
+import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.Command;
@@ -14,6 +13,7 @@ import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.FileReads;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -67,7 +67,9 @@ record PreparedPlan(
     }
 
     boolean recent() {
-      return !epoch.ended && learned == epoch.learning.version() && System.nanoTime() - nanos < VALID_NANOS;
+      return !epoch.ended
+          && learned == epoch.learning.version()
+          && System.nanoTime() - nanos < VALID_NANOS;
     }
 
     void renew(Epoch current) {

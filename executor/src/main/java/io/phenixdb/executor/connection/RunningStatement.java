@@ -1,7 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.statistics.Corrections;
-import io.phenixdb.executor.workload.PlanLearner;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -10,11 +8,13 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.workload.PlanLearner;
 import io.phenixdb.executor.workload.SessionCounters;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -99,8 +99,11 @@ final class RunningStatement {
   /** The profile that the learner of a query wants of this execution, or null. */
   @Nullable QueryProfile profile(PhysicalPlan query, Corrections used) {
     PlanLearner learner =
-        counters == null ? null : services.learning().watcher(counters, query, start.toEpochMilli());
-    watch = learner == null ? null : new PlanWatch(services, learner, query, used, new QueryProfile());
+        counters == null
+            ? null
+            : services.learning().watcher(counters, query, start.toEpochMilli());
+    watch =
+        learner == null ? null : new PlanWatch(services, learner, query, used, new QueryProfile());
     return watch == null ? null : watch.profile();
   }
 

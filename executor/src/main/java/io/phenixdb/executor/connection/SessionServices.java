@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.modify.ReferentialUpdates;
 import io.phenixdb.executor.operator.MemoryBudget;
@@ -15,6 +14,7 @@ import io.phenixdb.executor.setting.SessionDefaults;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
+import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.storage.engine.Durability;

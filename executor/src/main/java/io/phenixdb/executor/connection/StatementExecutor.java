@@ -204,7 +204,8 @@ final class StatementExecutor {
               new QueryResult(
                   statement,
                   query.plan(),
-                  statement.context(parameters, statement.profile(query.plan().plan(), plan.corrections())),
+                  statement.context(
+                      parameters, statement.profile(query.plan().plan(), plan.corrections())),
                   plan.columns(),
                   limits.maxRows());
           yield query.effective() ? rows.runAhead() : rows;

@@ -1,7 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.statistics.Corrections;
-import java.util.function.Function;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.workload.SessionStatistics;
@@ -16,6 +14,8 @@ import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
+import io.phenixdb.planner.physical.FileReads;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -179,7 +180,12 @@ final class StatementPreparer {
             postgresNames,
             key.casts(),
             catalog.version());
-    boolean utility = planned instanceof Command || planned instanceof PlannedStatement.Explain;
+    boolean utility =
+        switch (planned) {
+          case PlannedStatement.Query query -> FileReads.in(query.plan());
+          case PlannedStatement.Modification change -> FileReads.in(change.plan());
+          case PlannedStatement.Explain _, Command _ -> true;
+        };
     return new StatementTracker(statistics, origin, utility);
   }
 

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.explain;
 
-import java.util.function.Consumer;
-import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.read.ScanStatistics;
 import java.util.IdentityHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What each operator of a plan did in a run. Confined to the statement's thread. */

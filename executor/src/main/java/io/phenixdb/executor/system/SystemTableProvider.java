@@ -62,6 +62,8 @@ public final class SystemTableProvider implements SystemTables {
     own("upkeep_failures", new UpkeepRows(engine)::failures);
     own("advice", tuning::advice);
     own("decisions", tuning::decisions);
+    own("costs", tuning::costs);
+    own("vector_health", HealthRows::vectors);
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
   }

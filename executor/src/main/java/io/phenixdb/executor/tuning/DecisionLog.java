@@ -16,9 +16,10 @@ public final class DecisionLog {
   /**
    * Something that the tuner did.
    *
-   * @param outcome {@code trying}, {@code kept}, {@code rejected}, {@code dropped}, {@code reverted} or {@code
-   *     failed}
-   * @param withoutMillis the time of the affected statements without the index or the new plan, or null
+   * @param outcome {@code trying}, {@code kept}, {@code rejected}, {@code dropped}, {@code
+   *     reverted} or {@code failed}
+   * @param withoutMillis the time of the affected statements without the index or the new plan, or
+   *     null
    * @param withMillis their time with it, or null
    */
   public record Decision(

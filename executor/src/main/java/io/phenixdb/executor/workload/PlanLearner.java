@@ -1,11 +1,12 @@
 package io.phenixdb.executor.workload;
 
+import io.phenixdb.planner.statistics.Corrections;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.function.Consumer;
-import io.phenixdb.planner.statistics.Corrections;
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /**
  * Cardinality feedback for one statement, after LEO (Stillger et al., VLDB 2001). Thread-safe.
  *

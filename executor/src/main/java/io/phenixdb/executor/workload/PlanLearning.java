@@ -1,18 +1,19 @@
 package io.phenixdb.executor.workload;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import io.phenixdb.planner.statistics.Corrections;
-import java.util.function.Function;
+import io.phenixdb.executor.explain.QueryProfile;
+import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.parser.text.NormalizedText;
-import org.jspecify.annotations.Nullable;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.advice.PlanCost;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.executor.explain.QueryProfile;
-import io.phenixdb.parser.text.SqlTokens;
-import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.TableStatistics;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** Connects the {@link PlanLearner}s of a database's statements with its sessions. Thread-safe. */
 public final class PlanLearning {
   private final StatementStatistics statements;
@@ -86,7 +87,8 @@ public final class PlanLearning {
   }
 
   /** The learner that wants a profile of an execution that starts now, or null. */
-  public @Nullable PlanLearner watcher(SessionCounters counters, PhysicalPlan plan, long nowMillis) {
+  public @Nullable PlanLearner watcher(
+      SessionCounters counters, PhysicalPlan plan, long nowMillis) {
     if (!enabled) {
       return null;
     }

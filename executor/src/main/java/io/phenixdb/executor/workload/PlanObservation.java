@@ -1,16 +1,17 @@
 package io.phenixdb.executor.workload;
 
-import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.executor.explain.OperatorProfile;
+import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.planner.advice.Footprint;
+import io.phenixdb.planner.advice.PlanCost;
+import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.TableReads;
+import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.planner.statistics.TableStatistics;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.HashMap;
 import java.util.Map;
-import io.phenixdb.executor.explain.OperatorProfile;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.advice.PlanCost;
-import io.phenixdb.executor.explain.QueryProfile;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.planner.physical.TableReads;
-import io.phenixdb.planner.statistics.TableStatistics;
+
 /**
  * What a profiled execution has shown of a plan.
  *
@@ -75,7 +76,10 @@ public record PlanObservation(int shape, double cost, Corrections errors) {
         collect(join.left(), profile, false, errors);
         collect(join.right(), profile, true, errors);
       }
-      case PhysicalPlan.Project _, PhysicalPlan.Filter _, PhysicalPlan.Aggregate _, PhysicalPlan.Sort _ ->
+      case PhysicalPlan.Project _,
+          PhysicalPlan.Filter _,
+          PhysicalPlan.Aggregate _,
+          PhysicalPlan.Sort _ ->
           collect(plan.inputs().getFirst(), profile, complete, errors);
       default -> plan.inputs().forEach(input -> collect(input, profile, false, errors));
     }

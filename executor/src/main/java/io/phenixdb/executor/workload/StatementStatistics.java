@@ -1,6 +1,5 @@
 package io.phenixdb.executor.workload;
 
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.parser.text.NormalizedText;
 import java.time.Clock;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statistics of a database's statements. When there are too many, those with the fewest recent
@@ -62,18 +62,18 @@ public final class StatementStatistics {
   TrackedStatement statement(StatementOrigin origin, NormalizedText text) {
     Key key = Key.of(origin.role(), origin.schema(), text);
     TrackedStatement known = statements.get(key);
-    return known != null ? known : add(key, text.text());
+    return known != null ? known : add(key, origin.schema(), text.text());
   }
 
   @Nullable TrackedStatement find(String role, String schema, NormalizedText text) {
     return statements.get(Key.of(role, schema, text));
   }
 
-  private synchronized TrackedStatement add(Key key, String text) {
+  private synchronized TrackedStatement add(Key key, String schema, String text) {
     if (statements.size() >= capacity) {
       evict();
     }
-    TrackedStatement fresh = new TrackedStatement(key.role(), key.queryId(), text);
+    TrackedStatement fresh = new TrackedStatement(key.role(), schema, key.queryId(), text);
     if (!enabled) {
       fresh.remove();
       return fresh;

@@ -18,7 +18,7 @@ public final class StatementTracker {
   /**
    * The tracker of a plan.
    *
-   * @param utility whether the statement is neither a query nor a modification
+   * @param utility whether the statement is a command or reads files; the advisor ignores it
    */
   public StatementTracker(SessionStatistics session, StatementOrigin origin, boolean utility) {
     this.session = session;

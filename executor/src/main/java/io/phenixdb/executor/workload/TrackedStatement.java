@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrackedStatement {
   private final String role;
+  private final String schema;
   private final long queryId;
   private final String text;
   private final TimeHistogram times = new TimeHistogram();
@@ -25,7 +26,8 @@ public final class TrackedStatement {
   private long callsAtAging;
   private double usage;
 
-  TrackedStatement(String role, long queryId, String text) {
+  TrackedStatement(String role, String schema, long queryId, String text) {
+    this.schema = schema;
     this.role = role;
     this.queryId = queryId;
     this.text = text;
@@ -34,6 +36,11 @@ public final class TrackedStatement {
   /** The role that ran it. */
   public String role() {
     return role;
+  }
+
+  /** The current schema that it ran with. */
+  public String schema() {
+    return schema;
   }
 
   /** A hash of its text and its schema. */

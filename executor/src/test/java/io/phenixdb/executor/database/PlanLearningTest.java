@@ -1,16 +1,5 @@
 package io.phenixdb.executor.database;
 
-import java.util.ArrayList;
-import io.phenixdb.planner.statistics.Corrections;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
-import io.phenixdb.executor.EmbeddedDatabase;
-import java.util.List;
-import java.util.Map;
-import io.phenixdb.executor.workload.PlanLearner;
-import io.phenixdb.executor.workload.PlanObservation;
-import io.phenixdb.executor.session.Result;
-import io.phenixdb.executor.session.Session;
 import static io.phenixdb.executor.database.Sessions.drain;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
@@ -18,6 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Result;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.workload.PlanLearner;
+import io.phenixdb.executor.workload.PlanObservation;
+import io.phenixdb.planner.statistics.Corrections;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

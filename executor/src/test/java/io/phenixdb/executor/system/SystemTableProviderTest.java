@@ -32,7 +32,7 @@ class SystemTableProviderTest {
               engine,
               new SessionRegistry(() -> {}),
               new StatementStatistics(Clock.systemUTC(), 1),
-              new TuningRows(null, new DecisionLog()),
+              new TuningRows(null, new DecisionLog(), null),
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),
               new TierMirrors(engine, Clock.systemUTC(), false),

@@ -40,6 +40,8 @@ public final class AccessCheck {
           "sys.tier_moves",
           "sys.dump",
           "sys.advice",
+          "sys.costs",
+          "sys.vector_health",
           "sys.decisions",
           "sys.upkeep_failures",
           "sys.cache_use");

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.catalog;
 
-import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.ColumnSource;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.ColumnDefinition;

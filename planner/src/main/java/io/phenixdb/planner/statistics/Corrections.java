@@ -4,6 +4,7 @@ import io.phenixdb.planner.foreign.ForeignSources;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Factors by which executions have corrected the estimates of a statement.
  *

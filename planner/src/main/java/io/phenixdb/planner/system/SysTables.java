@@ -411,7 +411,28 @@ final class SysTables {
             text("outcome"),
             text("reason"),
             real("millis_without"),
-            real("millis_with")));
+            real("millis_with")),
+        table(
+            "costs",
+            text("schema_name"),
+            text("role_name"),
+            bigint("memory_bytes"),
+            bigint("disk_bytes"),
+            bigint("object_store_bytes"),
+            real("requests_per_hour"),
+            real("cpu_cores"),
+            real("hourly_cost")),
+        table(
+            "vector_health",
+            text("schema_name"),
+            text("table_name"),
+            text("column_name"),
+            text("index_name"),
+            real("drift"),
+            flag("drifted"),
+            real("recall"),
+            real("near_duplicates"),
+            text("warning")));
   }
 
   private static SystemTable table(String name, Column... columns) {

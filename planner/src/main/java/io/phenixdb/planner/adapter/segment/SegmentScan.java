@@ -1,10 +1,10 @@
 package io.phenixdb.planner.adapter.segment;
 
-import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.convention.PhenixConvention;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.read.ScanRequest;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;

@@ -1,0 +1,49 @@
+package io.phenixdb.executor.cost;
+
+import io.phenixdb.executor.setting.SettingSource;
+import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+
+/** A price that {@code ALTER SYSTEM} sets, in any currency; 0 until then. Thread-safe. */
+final class Price {
+  private static final BigDecimal LARGEST = new BigDecimal("1e12");
+  private static final int MAX_SCALE = 18;
+
+  private volatile String text = "0";
+
+  /** Adds the price to the settings. */
+  Price(SystemSettings settings, String name, String description) {
+    settings.add(
+        new SystemSetting(
+            name,
+            description,
+            new SystemSetting.Given(text, text, SettingSource.DEFAULT),
+            () -> text,
+            SystemSetting.Context.SYSTEM,
+            given -> canonical(name, given),
+            value -> text = value));
+  }
+
+  double value() {
+    return Double.parseDouble(text);
+  }
+
+  private static String canonical(String name, String given) {
+    try {
+      BigDecimal price = new BigDecimal(given.strip());
+      if (price.signum() >= 0
+          && price.compareTo(LARGEST) <= 0
+          && Math.abs(price.scale()) <= MAX_SCALE) {
+        return price.toPlainString();
+      }
+    } catch (NumberFormatException e) {
+      // The same error as for a number out of range.
+    }
+    throw new DatabaseException(
+        SqlState.INVALID_ARGUMENT,
+        "setting " + name + " cannot be '" + given + "'; allowed: a number from 0 to 1e12");
+  }
+}
