@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** What {@code learn_plans} gains on correlated predicates, and whether it slows TPC queries. */
 public final class PlanLearningBenchmark implements Benchmark {
   private static final int LEARNING_PASSES = 8;
-  private static final int MEASURED_PASSES = 5;
+  private static final int MEASURED_PASSES = 7;
 
   /** A query counts as slower only by more than this time. */
   private static final double NOISE_SECONDS = 0.001;
@@ -109,16 +109,22 @@ public final class PlanLearningBenchmark implements Benchmark {
             .withGoal(Goal.atLeast(30)));
   }
 
-  /** Learning comes first, so the compiler's warm-up counts against it. */
+  /** Learned and original plans take turns, so that the compiler's warm-up favours neither. */
   private List<Measurement> slowdown(Connection connection, List<String> queries, Workbench bench)
       throws SQLException {
     seconds(connection, "ALTER SYSTEM SET learn_plans = on");
     for (int i = 0; i < (bench.scale().isQuick() ? 1 : LEARNING_PASSES); i++) {
       var unused = pass(connection, queries);
     }
-    double[] on = best(connection, queries);
-    seconds(connection, "ALTER SYSTEM SET learn_plans = off");
-    double[] off = best(connection, queries);
+    double[] on = new double[queries.size()];
+    Arrays.fill(on, Double.POSITIVE_INFINITY);
+    double[] off = on.clone();
+    for (int i = 0; i < MEASURED_PASSES; i++) {
+      seconds(connection, "ALTER SYSTEM SET learn_plans = off");
+      lower(off, pass(connection, queries));
+      seconds(connection, "ALTER SYSTEM SET learn_plans = on");
+      lower(on, pass(connection, queries));
+    }
     int slower = 0;
     for (int i = 0; i < on.length; i++) {
       if (on[i] > 1.1 * off[i] && on[i] - off[i] > NOISE_SECONDS) {
@@ -135,10 +141,13 @@ public final class PlanLearningBenchmark implements Benchmark {
   private static double[] best(Connection connection, List<String> queries) throws SQLException {
     double[] best = pass(connection, queries);
     for (int i = 1; i < MEASURED_PASSES; i++) {
-      double[] times = pass(connection, queries);
-      Arrays.setAll(best, query -> Math.min(best[query], times[query]));
+      lower(best, pass(connection, queries));
     }
     return best;
+  }
+
+  private static void lower(double[] best, double[] times) {
+    Arrays.setAll(best, query -> Math.min(best[query], times[query]));
   }
 
   private static double[] pass(Connection connection, List<String> statements) throws SQLException {

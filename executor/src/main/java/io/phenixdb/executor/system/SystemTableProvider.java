@@ -21,6 +21,7 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class SystemTableProvider implements SystemTables {
     own("decisions", tuning::decisions);
     own("costs", tuning::costs);
     own("vector_health", HealthRows::vectors);
+    own("hardware", new HardwareRows(Path.of("/sys"))::hardware);
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
   }

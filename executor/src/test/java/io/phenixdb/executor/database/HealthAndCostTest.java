@@ -79,6 +79,17 @@ class HealthAndCostTest {
   }
 
   @Test
+  void theHardwareTableTellsTheCoresAndTheThreadsThatAreUsed() {
+    run(session, "SET max_parallel_workers = 1");
+    assertEquals(
+        List.of(
+            List.of(
+                Integer.toString(Runtime.getRuntime().availableProcessors()),
+                "a statement of this session uses up to 1 threads")),
+        rows(session, "SELECT \"value\", effect FROM sys.hardware WHERE name = 'cores'"));
+  }
+
+  @Test
   void costsAddUpToTheTotalComputedByHand() {
     SystemSettings settings = new SystemSettings(database.engine().settings());
     TurnedClock clock = new TurnedClock();

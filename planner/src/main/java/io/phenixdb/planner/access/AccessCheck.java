@@ -40,6 +40,7 @@ public final class AccessCheck {
           "sys.tier_moves",
           "sys.dump",
           "sys.advice",
+          "sys.hardware",
           "sys.costs",
           "sys.vector_health",
           "sys.decisions",

@@ -412,6 +412,7 @@ final class SysTables {
             text("reason"),
             real("millis_without"),
             real("millis_with")),
+        table("hardware", text("name"), text("value"), text("effect")),
         table(
             "costs",
             text("schema_name"),
