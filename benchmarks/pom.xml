@@ -16,6 +16,7 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId></dependency>
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-arrow</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <!-- The data generator of TPC-DS, and its query templates; never shipped. -->
     <dependency><groupId>io.trino.tpcds</groupId><artifactId>tpcds</artifactId></dependency>

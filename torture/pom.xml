@@ -16,6 +16,9 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope></dependency>
     <!-- The random queries, with H2 to compare them with. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId><version>${project.version}</version></dependency>
+    <!-- The tenant isolation test also runs through these ports. -->
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-arrow</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-graphql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- MPL-2.0, for tests alone. -->
     <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>

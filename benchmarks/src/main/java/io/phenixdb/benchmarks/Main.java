@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks;
 
 import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
+import io.phenixdb.benchmarks.arrow.ArrowCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.regress.RegressCommand;
@@ -29,6 +30,7 @@ public final class Main {
     return switch (name) {
       case "slt" -> new ConformanceCommand();
       case "adaptive" -> new AdaptiveCommand();
+      case "arrow" -> new ArrowCommand();
       case "forecast" -> new ForecastCommand();
       case "regress" -> new RegressCommand();
       case "series" -> new SeriesCommand();

@@ -47,6 +47,12 @@ public final class ServerCommand implements Callable<Integer> {
   /** It warns that /metrics misses what happened before the server started, as it should. */
   private static final Logger METERS = Logger.getLogger("io.micrometer.core.instrument.composite");
 
+  /** It announces its choice of allocator. */
+  private static final Logger ARROW = Logger.getLogger("org.apache.arrow.memory");
+
+  /** It warns of every stream that a client abandons. */
+  private static final Logger GRPC = Logger.getLogger("io.grpc.netty");
+
   private final Function<DatabaseOptions, Database> opener;
   private final CountDownLatch stop = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -220,6 +226,8 @@ public final class ServerCommand implements Callable<Integer> {
     JETTY.setLevel(Level.WARNING);
     RAFT.setLevel(Level.SEVERE);
     METERS.setLevel(Level.SEVERE);
+    ARROW.setLevel(Level.WARNING);
+    GRPC.setLevel(Level.SEVERE);
     log.begin();
     try {
       ServerOptions options =

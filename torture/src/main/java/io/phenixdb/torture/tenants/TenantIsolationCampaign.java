@@ -44,12 +44,26 @@ public final class TenantIsolationCampaign implements Campaign {
     run(TenantSchema.random(random), random, STEPS_A_CASE, tally);
   }
 
+  /** Repeats comparisons through other interfaces. */
+  interface Probe {
+    /** Receives the shared database and each tenant's own, once they are loaded. */
+    default void open(Database shared, Map<String, Database> alone) {}
+
+    /** Checks a query that a tenant has just run. */
+    void check(String tenant, String query);
+  }
+
   void run(TenantSchema schema, Random random, int steps, Tally tally) {
+    run(schema, random, steps, tally, (_, _) -> {});
+  }
+
+  void run(TenantSchema schema, Random random, int steps, Tally tally, Probe probe) {
     try (Case one = new Case(schema, random, tally)) {
       one.load();
+      probe.open(one.databases.getFirst(), one.own);
       long earlier = tally.failed();
       for (int step = 0; step < steps && tally.failed() == earlier; step++) {
-        one.step();
+        one.step(probe);
       }
     }
   }
@@ -62,6 +76,7 @@ public final class TenantIsolationCampaign implements Campaign {
     private final TenantStatements statements;
     private final List<Database> databases = new ArrayList<>();
     private final Map<String, Session> alone = new HashMap<>();
+    private final Map<String, Database> own = new HashMap<>();
     private final List<Session> sessions = new ArrayList<>();
     private final Session administrator;
 
@@ -87,7 +102,7 @@ public final class TenantIsolationCampaign implements Campaign {
       runAll(administrator, schema.security());
       Session session = sessions.getFirst();
       for (String tenant : TenantSchema.TENANTS) {
-        alone.put(tenant, open().connect(AccessControl.NO_USER));
+        alone.put(tenant, own.computeIfAbsent(tenant, _ -> open()).connect(AccessControl.NO_USER));
         runAll(alone(tenant), schema.objects());
         runAll(alone(tenant), schema.alone(tenant));
         become(session, tenant);
@@ -104,7 +119,7 @@ public final class TenantIsolationCampaign implements Campaign {
       }
     }
 
-    void step() {
+    void step(Probe probe) {
       Session session = sessions.get(random.nextInt(SESSIONS));
       String tenant = tenant();
       become(session, tenant);
@@ -117,6 +132,7 @@ public final class TenantIsolationCampaign implements Campaign {
         String next = tenant();
         become(session, next);
         compare(session, next, query);
+        probe.check(next, query);
         tally.count("queries");
       } else if (kind < 15) {
         compare(session, tenant, statements.change(tenant));

@@ -7,6 +7,7 @@ import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.tenants.TenantSchema.Form;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TenantIsolationTest {
@@ -18,6 +19,19 @@ class TenantIsolationTest {
   @Test
   void tenantsThatAreRolesSeeOnlyTheirRows() {
     run(new TenantSchema(true, Form.FUNCTION_WITH_TABLE, "HNSW", true, false, true));
+  }
+
+  @Test
+  @Tag("long")
+  void tenantsSeeOnlyTheirRowsThroughFlightSqlAndGraphQl() throws Exception {
+    TenantSchema schema = new TenantSchema(false, Form.FUNCTION, "RPI", true, true, false);
+    Tally tally = new Tally();
+    try (PortProbe ports = new PortProbe(schema)) {
+      new TenantIsolationCampaign()
+          .run(schema, new Random(Long.getLong("phenix.seed", 1)), 40, tally, ports);
+      assertTrue(ports.checks() >= 8);
+    }
+    assertEquals(List.of(), tally.failures());
   }
 
   private static void run(TenantSchema schema) {

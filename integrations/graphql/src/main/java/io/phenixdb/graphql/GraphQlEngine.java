@@ -1,0 +1,94 @@
+package io.phenixdb.graphql;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import graphql.ExecutionInput;
+import graphql.ExecutionResult;
+import graphql.GraphQL;
+import graphql.GraphQLError;
+import graphql.execution.DataFetcherExceptionHandlerParameters;
+import graphql.execution.DataFetcherExceptionHandlerResult;
+import graphql.validation.QueryComplexityLimits;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.server.spi.GraphQlService;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Executes GraphQL requests with graphql-java, each as one transaction. Thread-safe. */
+public final class GraphQlEngine implements GraphQlService {
+  /** Levels of fields, and of filters. The standard introspection query has 15. */
+  static final int MAX_DEPTH = 20;
+
+  private static final int MAX_FIELDS = 1_000;
+  private static final int CACHED_SCHEMAS = 64;
+  private static final System.Logger LOG = System.getLogger(GraphQlEngine.class.getName());
+  private static final QueryComplexityLimits LIMITS =
+      QueryComplexityLimits.newLimits().maxDepth(MAX_DEPTH).maxFieldsCount(MAX_FIELDS).build();
+
+  private final Cache<SchemaKey, GraphQL> schemas =
+      Caffeine.newBuilder().maximumSize(CACHED_SCHEMAS).build();
+
+  /** All that a schema depends on. */
+  private record SchemaKey(Database database, long catalogVersion, String role, String schema) {}
+
+  @Override
+  public Map<String, @Nullable Object> execute(
+      Request request, Database database, Session session) {
+    Catalog catalog = database.engine().catalog();
+    GraphQL graphQl =
+        schemas.get(
+            new SchemaKey(database, catalog.version(), session.role(), session.schema()),
+            _ ->
+                GraphQL.newGraphQL(SchemaBuilder.build(CatalogModel.read(catalog, session)))
+                    .defaultDataFetcherExceptionHandler(GraphQlEngine::report)
+                    .build());
+    ExecutionResult result =
+        graphQl.execute(
+            ExecutionInput.newExecutionInput(request.query())
+                .operationName(request.operationName())
+                .variables(new HashMap<>(request.variables()))
+                .graphQLContext(
+                    Map.of(
+                        Execution.class,
+                        new Execution(session, database.values(), request.timeoutMillis()),
+                        QueryComplexityLimits.KEY,
+                        LIMITS)));
+    Map<String, @Nullable Object> response = new LinkedHashMap<>(result.toSpecification());
+    if (result.getErrors().isEmpty()) {
+      session.commit();
+    } else {
+      session.rollback();
+      response.replace("data", null);
+    }
+    return response;
+  }
+
+  private static CompletableFuture<DataFetcherExceptionHandlerResult> report(
+      DataFetcherExceptionHandlerParameters failed) {
+    DatabaseException error;
+    if (failed.getException() instanceof DatabaseException known) {
+      error = known;
+    } else {
+      LOG.log(System.Logger.Level.WARNING, "a GraphQL field failed", failed.getException());
+      error =
+          new DatabaseException(
+              SqlState.INTERNAL_ERROR, "internal error: " + failed.getException());
+    }
+    return CompletableFuture.completedFuture(
+        DataFetcherExceptionHandlerResult.newResult(
+                GraphQLError.newError()
+                    .message("%s", error.getMessage())
+                    .path(failed.getPath())
+                    .location(failed.getSourceLocation())
+                    .extensions(Map.of("state", error.code()))
+                    .build())
+            .build());
+  }
+}

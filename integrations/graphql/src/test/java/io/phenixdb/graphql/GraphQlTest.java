@@ -1,0 +1,200 @@
+package io.phenixdb.graphql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.server.http.OptionalInterfaces;
+import io.phenixdb.server.http.PhenixServer;
+import io.phenixdb.server.http.ServerOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GraphQlTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  private Database database;
+  private PhenixServer server;
+
+  private static List<String> blocks(String language) throws IOException {
+    return Arrays.stream(
+            Files.readString(Path.of("../../docs/guides/graphql.md"))
+                .split("```" + language + "\n", -1))
+        .skip(1)
+        .map(rest -> rest.split("```", 2)[0])
+        .toList();
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+    server =
+        PhenixServer.start(
+            database,
+            ServerOptions.onLoopback(0)
+                .withInterfaces(new OptionalInterfaces(ServerOptions.NO_PORT, true)));
+    sql(blocks("sql").getFirst().strip().split(";\\s*", 0));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+    database.close();
+  }
+
+  private void sql(String... statements) {
+    try (Session session = database.connect("")) {
+      Arrays.stream(statements)
+          .forEach(sql -> session.prepare(sql).execute(List.of(), 0, 0).close());
+    }
+  }
+
+  private JsonNode post(String query, String... headers) throws Exception {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(server.httpUrl() + "/graphql"))
+            .header("Content-Type", "application/json")
+            .POST(
+                HttpRequest.BodyPublishers.ofString(
+                    JSON.writeValueAsString(Map.of("query", query))));
+    return JSON.readTree(
+        HTTP.send(
+                (headers.length == 0 ? request : request.headers(headers)).build(),
+                HttpResponse.BodyHandlers.ofString())
+            .body());
+  }
+
+  private void assertState(String state, String query) throws Exception {
+    JsonNode answer = post(query);
+    assertEquals(state, answer.at("/errors/0/extensions/state").asText(), answer.toString());
+  }
+
+  @Test
+  void theRequestsOfTheManualGetItsResponses() throws Exception {
+    List<String> requests = blocks("graphql");
+    assertEquals(5, requests.size());
+    for (int i = 0; i < requests.size(); i++) {
+      assertEquals(JSON.readTree(blocks("json").get(i)), post(requests.get(i)), requests.get(i));
+    }
+  }
+
+  @Test
+  void pagesReturnEachRowOnceInEveryOrder() throws Exception {
+    sql(
+        "INSERT INTO lamp (id, name, watts) SELECT x, 'n' || x % 2, NULLIF(x % 3, 0) FROM generate_series(10, 18) AS g(x)");
+    for (String order :
+        List.of(
+            "[]", "{watts: ASC}", "[{watts: DESC}, {name: ASC}]", "[{name: DESC}, {watts: ASC}]")) {
+      List<JsonNode> paged = new ArrayList<>();
+      for (String after = "null"; !after.isEmpty(); ) {
+        JsonNode page =
+            post("{ lamp(orderBy: " + order + ", first: 2, after: " + after + ") { id _cursor } }");
+        paged.addAll(page.findValues("id"));
+        after = page.at("/data/lamp/1/_cursor").toString();
+      }
+      assertEquals(12, paged.size(), order);
+      assertEquals(post("{ lamp(orderBy: " + order + ") { id } }").findValues("id"), paged);
+    }
+  }
+
+  @Test
+  void aFailedMutationUndoesTheWholeRequest() throws Exception {
+    assertState(
+        "23505",
+        "mutation { delete_wire(where: {}) { count } insert_room(rows: [{id: 1, name: \"x\"}]) { count } }");
+    assertEquals(2, post("{ wire_count }").at("/data/wire_count").asInt());
+  }
+
+  @Test
+  void valuesOfManyTypesComeBackAsTheyWereSent() throws Exception {
+    sql(
+        "CREATE TABLE \"odd name\" (id BIGINT PRIMARY KEY, n NUMERIC, t TIMESTAMP, j JSONB, a INT[], v VECTOR(2), i INTERVAL, x TEXT)");
+    assertEquals(
+        """
+        {"data":{"insert_odd_name":{"rows":[{"id":"9007199254740993","n":"1.50","t":"2026-01-02T03:04:00","j":{"a":[1]},"a":[1,null],"v":[1.0,2.5],"i":"2 00:00:00","x":null}]}}}\
+        """,
+        post("""
+        mutation { insert_odd_name(rows: {id: "9007199254740993", n: "1.50", t: "2026-01-02T03:04:00", j: {a: [1]},
+          a: [1, null], v: [1, 2.5], i: "2 days"}) { rows { id n t j a v i x } } }\
+        """)
+            .toString());
+  }
+
+  @Test
+  void limitsAndBadInputGiveErrors() throws Exception {
+    assertState("22023", "{ lamp(after: \"nonsense\") { id } }");
+    assertState("22023", "mutation { delete_lamp(where: {id: {eq: null}}) { count } }");
+    assertTrue(post("{ lamp {").has("errors"));
+    assertTrue(
+        post("{ lamp { " + "room { lamp { ".repeat(10) + "id" + " } }".repeat(11))
+            .at("/errors/0/message")
+            .asText()
+            .contains("depth"));
+    sql(
+        "INSERT INTO lamp (id, name, room_id) SELECT x, 'n', 1 FROM generate_series(10, 400) AS g(x)");
+    assertState("54000", "{ lamp { room { lamp { id } } } }");
+  }
+
+  @Test
+  void theSchemaFollowsPrivileges() throws Exception {
+    sql("CREATE USER ann PASSWORD 'a long password'", "GRANT SELECT ON lamp TO ann");
+    assertState("28000", "{ lamp { id } }");
+    String login =
+        "Basic "
+            + Base64.getEncoder()
+                .encodeToString("ann:a long password".getBytes(StandardCharsets.UTF_8));
+    JsonNode schema =
+        post(
+            "{ __schema { queryType { fields { name } } mutationType { name } } }",
+            "Authorization",
+            login);
+    assertEquals(
+        Set.of("_role", "lamp", "lamp_by_key", "lamp_count"),
+        Set.copyOf(schema.findValuesAsText("name")));
+  }
+
+  @Test
+  void graphqlJsAcceptsTheIntrospectedSchema() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "node -e \"require('graphql')\"").start().waitFor() == 0,
+        "npm install graphql");
+    Process node =
+        new ProcessBuilder(
+                "node",
+                "-e",
+                """
+                const g = require('graphql');
+                fetch(process.argv[1], {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({query: g.getIntrospectionQuery()})})
+                  .then(answer => answer.json()).then(answer => {
+                    const schema = g.buildClientSchema(answer.data);
+                    console.log(g.validateSchema(schema).join(), g.validate(schema, g.parse('{ lamp { name } }')).join(), 'valid');
+                  });\
+                """,
+                server.httpUrl() + "/graphql")
+            .redirectErrorStream(true)
+            .start();
+    assertEquals(
+        "valid", new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+  }
+}
