@@ -40,8 +40,7 @@ public final class StatementTracker {
   }
 
   private SessionCounters attach(String sql, List<? extends @Nullable Object> values) {
-    // A password need not be written as a string.
-    NormalizedText text = NormalizedText.of(utility ? SecretMasking.of(sql) : sql);
+    NormalizedText text = NormalizedText.of(utility ? maskedStart(sql) : sql);
     SessionCounters found = session.countersOf(origin, text);
     counters = found;
     StatementSample sample = found.statement().sample();
@@ -49,5 +48,11 @@ public final class StatementTracker {
       found.statement().setSample(StatementSample.of(sql, values, origin));
     }
     return found;
+  }
+
+  /** A password need not be written as a string. The rest may be megabytes of rows for COPY. */
+  private static String maskedStart(String sql) {
+    return SecretMasking.of(
+        sql.substring(0, Math.min(sql.length(), NormalizedText.MAX_CHARACTERS)));
   }
 }

@@ -58,6 +58,17 @@ class StatementStatisticsTest {
   }
 
   @Test
+  void onlyTheStartOfALongStatementIsCompared() {
+    run(session, "CREATE TABLE loaded (v INT)");
+    for (int rows : new int[] {9_000, 9_001}) {
+      run(session, "INSERT INTO loaded VALUES (1)" + ", (1)".repeat(rows - 1));
+    }
+    assertEquals(
+        List.of(List.of(2L, 18_001L)),
+        rows(session, "SELECT calls, rows FROM pg_stat_statements WHERE query LIKE 'INSERT%'"));
+  }
+
+  @Test
   void lookupsByKeyAndBatchesAreCounted() {
     PointQuery lookup = session.prepare("SELECT v FROM t WHERE id = ?").pointQuery();
     for (long id = 1; id <= 150; id++) {

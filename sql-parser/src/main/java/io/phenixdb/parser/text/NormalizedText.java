@@ -8,11 +8,15 @@ import java.util.Set;
  * Statements that differ only in values, spacing and the case of keywords have the same hash.
  *
  * @param text at most {@value #MAX_CHARACTERS} characters
- * @param hash of the whole statement, stable across processes
+ * @param hash of the tokens in the first {@value #MAX_HASHED_CHARACTERS} characters, stable across
+ *     processes
  */
 public record NormalizedText(String text, long hash) {
   /** A longer text is truncated. */
   public static final int MAX_CHARACTERS = 4_096;
+
+  /** Bounds the work for statements that load many rows. */
+  private static final int MAX_HASHED_CHARACTERS = 32_768;
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
@@ -29,7 +33,7 @@ public record NormalizedText(String text, long hash) {
     int values = 0;
     int end = 0;
     String previous = "";
-    while (tokens.nextSignificant() && !tokens.is(';')) {
+    while (end < MAX_HASHED_CHARACTERS && tokens.nextSignificant() && !tokens.is(';')) {
       boolean spaced = tokens.start() > end && !text.isEmpty();
       if (tokens.is('-') && BEFORE_VALUE.contains(previous) && precedesNumber(tokens)) {
         var unused = tokens.nextSignificant();
