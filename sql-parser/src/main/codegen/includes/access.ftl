@@ -39,6 +39,46 @@ void AddRoleOption(Map<RoleOption, Boolean> options) :
     }
 }
 
+Statement CreateTokenStatement() :
+{
+    final Span s;
+    SqlIdentifier name = null;
+    SqlIdentifier role = null;
+    SqlNodeList tables = SqlNodeList.EMPTY;
+    SqlNodeList actions = SqlNodeList.EMPTY;
+    final List<SqlNode> settings = new ArrayList<SqlNode>();
+    final List<SqlNode> values = new ArrayList<SqlNode>();
+    SqlNode rate = null;
+    SqlNode lifetime = null;
+}
+{
+    <CREATE> { s = span(); } SimpleIdentifier()
+    [
+        LOOKAHEAD(SimpleIdentifier(), { getToken(1).kind != SET && getToken(1).kind != FOR && getToken(1).kind != ON
+            && !wordAhead("ALLOW") && !wordAhead("RATE") && !wordAhead("EXPIRES") })
+        name = SimpleIdentifier()
+    ]
+    [ <FOR> ( <ROLE> | <USER> ) role = SimpleIdentifier() ]
+    [ <ON> tables = NameList() ]
+    [ LOOKAHEAD({ wordAhead("ALLOW") }) { getNextToken(); } actions = GrantItems() ]
+    [ <SET> AddTokenSetting(settings, values) ( <COMMA> AddTokenSetting(settings, values) )* ]
+    [ LOOKAHEAD({ wordAhead("RATE") }) SimpleIdentifier() rate = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
+    [ LOOKAHEAD({ wordAhead("EXPIRES") }) SimpleIdentifier() <IN> lifetime = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
+    {
+        return new CreateToken(s.end(this), new CreateToken.Clauses(name, role, tables, actions,
+            new SqlNodeList(settings, s.pos()), new SqlNodeList(values, s.pos()), rate, lifetime));
+    }
+}
+
+void AddTokenSetting(List<SqlNode> settings, List<SqlNode> values) :
+{
+    final SqlIdentifier name;
+}
+{
+    name = CompoundIdentifier() { settings.add(name); }
+    <EQ> AddExpression(values, ExprContext.ACCEPT_SUB_QUERY)
+}
+
 Statement GrantStatement() :
 {
     final Span s;

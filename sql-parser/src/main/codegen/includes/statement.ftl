@@ -22,6 +22,14 @@ SqlNode SqlStmt() :
         LOOKAHEAD({ foreignStatementAhead() })
         statement = ForeignStatement()
     |
+        LOOKAHEAD({ getToken(1).kind == CREATE && getToken(2).image.equalsIgnoreCase("TOKEN") })
+        statement = CreateTokenStatement()
+    |
+        LOOKAHEAD({ getToken(1).kind == REVOKE && getToken(2).image.equalsIgnoreCase("TOKEN")
+            && getToken(3).kind != FROM && getToken(3).kind != COMMA })
+        <REVOKE> { s = span(); } SimpleIdentifier() statement = SimpleIdentifier()
+        { statement = new RevokeToken(s.end(this), (SqlIdentifier) statement); }
+    |
         statement = CreateStatement()
     |
         LOOKAHEAD(2)

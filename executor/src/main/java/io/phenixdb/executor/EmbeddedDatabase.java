@@ -33,6 +33,7 @@ import io.phenixdb.executor.server.DatabaseGroup;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.SessionRegistry;
@@ -71,6 +72,7 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.schedule.Scheduler;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -348,12 +350,22 @@ public final class EmbeddedDatabase implements Database {
   }
 
   @Override
+  public InstantSource clock() {
+    return services.clock();
+  }
+
+  @Override
   public Session connect(String user) {
+    return connect(Identity.of(user));
+  }
+
+  @Override
+  public Session connect(Identity identity) {
     if (closed.get()) {
       throw new DatabaseException(
           SqlState.CONNECTION_DOES_NOT_EXIST, "database \"" + name + "\" is closed");
     }
-    return new EmbeddedSession(services, user, () -> {});
+    return new EmbeddedSession(services, identity, () -> {});
   }
 
   @Override

@@ -35,6 +35,7 @@ import io.phenixdb.planner.routine.VariableBinder;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
@@ -105,6 +106,7 @@ public final class CalcitePlanner implements StatementPlanner {
       boolean postgresNames,
       boolean externalAccess,
       boolean rowSecurity,
+      List<Object> token,
       GeneratedKeys generatedKeys) {
     Key(Object statement, PlanningContext context) {
       this(
@@ -118,6 +120,10 @@ public final class CalcitePlanner implements StatementPlanner {
           context.postgresNames(),
           context.externalAccess(),
           context.rowSecurity(),
+          // Tokens that differ only in their tenant share plans.
+          context.token() instanceof TokenLimits token
+              ? List.of(token.tables(), token.actions(), token.isNarrowed())
+              : List.of(),
           context.generatedKeys());
     }
   }

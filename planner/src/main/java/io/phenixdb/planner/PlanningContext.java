@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param generatedKeys what a Modification without RETURNING returns: see {@link GeneratedKeys}
  * @param definition the stored definition that is being planned, which takes the place of the
  *     search path; null for the statement's own text
+ * @param token the limits of the session's token; null if it has logged in without one
  */
 public record PlanningContext(
     Catalog catalog,
@@ -53,7 +55,8 @@ public record PlanningContext(
     boolean externalAccess,
     boolean rowSecurity,
     GeneratedKeys generatedKeys,
-    @Nullable DefinitionScope definition) {
+    @Nullable DefinitionScope definition,
+    @Nullable TokenLimits token) {
 
   /** What PostgreSQL calls the default schema. */
   public static final String POSTGRES_DEFAULT_SCHEMA = "public";
@@ -86,6 +89,7 @@ public record PlanningContext(
         true,
         true,
         generatedKeys,
+        null,
         null);
   }
 
@@ -172,7 +176,8 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
-        definition);
+        definition,
+        token);
   }
 
   /** The same for plans that only verify a definition: they do not ask foreign servers. */
@@ -191,7 +196,8 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
-        definition);
+        definition,
+        token);
   }
 
   /** The same for reading stored texts: in a catalog and a schema, with all privileges. */
@@ -210,6 +216,7 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
+        null,
         null);
   }
 
@@ -229,7 +236,8 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
-        definition);
+        definition,
+        token);
   }
 
   /** The same for another user, such as the owner of a view. */
@@ -248,7 +256,28 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
-        definition);
+        definition,
+        token);
+  }
+
+  /** The same with the limits of a token, or without any for null. */
+  public PlanningContext withToken(@Nullable TokenLimits other) {
+    return new PlanningContext(
+        catalog,
+        schema,
+        laterSchemas,
+        temporarySchema,
+        user,
+        statistics,
+        newObjectId,
+        internal,
+        rewrites,
+        postgresNames,
+        externalAccess,
+        rowSecurity,
+        generatedKeys,
+        definition,
+        other);
   }
 
   /** The same inside a view, or inside a policy or a constraint of a table. */
@@ -282,7 +311,8 @@ public record PlanningContext(
         externalAccess,
         rowSecurity,
         generatedKeys,
-        other);
+        other,
+        token);
   }
 
   private record LocalStatistics(TableStatistics all) implements TableStatistics {

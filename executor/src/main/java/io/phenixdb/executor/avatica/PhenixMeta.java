@@ -1,6 +1,7 @@
 package io.phenixdb.executor.avatica;
 
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
@@ -71,7 +72,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     this.limits = limits;
     this.onConnectionClosed = onConnectionClosed;
     this.nanoClock = nanoClock;
-    this.login = new Login(() -> database.engine().catalog().access(), rule);
+    this.login = new Login(database, rule);
   }
 
   /** Connections that are open. */
@@ -162,9 +163,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   @Override
   public void openConnection(ConnectionHandle handle, @Nullable Map<String, String> info) {
     try {
-      String user = info == null ? "" : info.getOrDefault("user", "");
       requirePlace();
-      open(handle, user, admit(user, info == null ? Map.of() : info));
+      open(handle, admit(info == null ? Map.of() : info));
     } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     } catch (RuntimeException e) {
@@ -177,10 +177,12 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
    *
    * @throws SQLException 53300 when there are as many connections as there may be
    */
-  public void openChecked(ConnectionHandle handle, String user) throws SQLException {
+  public void openChecked(ConnectionHandle handle, Identity identity) throws SQLException {
     try {
       requirePlace();
-      open(handle, user, database);
+      open(
+          handle,
+          new MetaConnection(database.connect(identity), database.name(), limits, nanoClock));
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     }
@@ -196,20 +198,22 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     }
   }
 
-  private void open(ConnectionHandle handle, String user, Database chosen) throws SQLException {
-    MetaConnection connection =
-        new MetaConnection(chosen.connect(user), chosen.name(), limits, nanoClock);
+  private void open(ConnectionHandle handle, MetaConnection connection) throws SQLException {
     if (connections.putIfAbsent(handle.id, connection) != null) {
       connection.close();
       throw SqlErrors.of("08002", "connection '" + handle.id + "' is open already");
     }
   }
 
-  /** The database that a client names, once it has logged in. */
-  private Database admit(String user, Map<String, String> info) {
+  /** Logs a client in to the database that it names. */
+  private MetaConnection admit(Map<String, String> info) {
     try {
-      login.check(user, info.getOrDefault("password", ""));
-      return database.sibling(info.getOrDefault("database", ""));
+      String name = info.getOrDefault("database", "");
+      Identity identity =
+          login.authenticate(
+              info.getOrDefault("user", ""), info.getOrDefault("password", ""), name);
+      Database chosen = database.sibling(name);
+      return new MetaConnection(chosen.connect(identity), chosen.name(), limits, nanoClock);
     } catch (DatabaseException refused) {
       onConnectionClosed.run();
       throw refused;

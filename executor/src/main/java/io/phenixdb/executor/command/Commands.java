@@ -28,6 +28,7 @@ public final class Commands implements CommandRunner {
   private final MaintenanceCommands maintenance;
   private final BackupCommands backups = new BackupCommands();
   private final AdministrativeCalls calls;
+  private final TokenCommands tokens;
   private final Explanations explanations;
   private final FileImport imports;
   private final FileExport exports;
@@ -39,6 +40,7 @@ public final class Commands implements CommandRunner {
   public Commands(PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors) {
     this.definitions = new DefinitionCommands(runner, mirrors);
     this.maintenance = new MaintenanceCommands(runner, statistics, mirrors);
+    this.tokens = new TokenCommands(runner);
     this.calls = new AdministrativeCalls(runner);
     this.explanations = new Explanations(runner);
     this.imports = new FileImport(runner);
@@ -53,6 +55,7 @@ public final class Commands implements CommandRunner {
       case Command.CheckDatabase ignored -> MaintenanceCommands.CHECK_COLUMNS;
       case Command.AnalyzeCompression ignored -> CompressionRows.COLUMNS;
       case Command.Call call -> AdministrativeCalls.columns(call);
+      case Command.CreateToken ignored -> TokenCommands.COLUMNS;
       case Command.RunProcedure call -> call.columns();
       default -> List.of();
     };
@@ -72,6 +75,7 @@ public final class Commands implements CommandRunner {
       case Command.SetFinalBefore ignored -> Placement.WRITING;
       case Command.Truncate ignored -> Placement.WRITING;
       case Command.RestartSequence ignored -> Placement.WRITING;
+      case Command.CreateToken _, Command.RevokeToken _ -> Placement.WRITING;
       case Command.CopyFrom ignored -> Placement.WRITING;
       case Command.CopyTo ignored -> Placement.READING;
       case Command.SetTier ignored -> Placement.READING;
@@ -193,6 +197,8 @@ public final class Commands implements CommandRunner {
         yield Outcome.DONE;
       }
       case Command.SetTier move -> maintenance.setTier(move, parameters, context);
+      case Command.CreateToken create -> tokens.create(create, parameters, context);
+      case Command.RevokeToken revoke -> TokenCommands.revoke(revoke.name(), context);
       case Command.CopyFrom copy -> imports.run(copy, context);
       case Command.CopyTo copy -> Outcome.count(exports.run(copy, parameters, context));
       case Command.Checkpoint ignored -> maintenance.checkpoint(context);

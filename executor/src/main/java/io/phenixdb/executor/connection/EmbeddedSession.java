@@ -8,15 +8,15 @@ import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.routine.RoutineCache;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -41,9 +41,10 @@ import org.jspecify.annotations.Nullable;
  * from changing threads; fetching rows takes no lock. What other threads may see is volatile or
  * concurrent.
  */
-public final class EmbeddedSession implements Session, SessionInfo {
+public final class EmbeddedSession implements PreparingSession, SessionInfo {
   private final long id;
   private final String user;
+  private final SessionToken token;
   private final SessionRole role;
   private final SessionSchemas schemas;
   private final LeaderRequirement leader;
@@ -90,11 +91,12 @@ public final class EmbeddedSession implements Session, SessionInfo {
    *
    * @param onClose called once, when the session has ended
    */
-  public EmbeddedSession(SessionServices services, String user, Runnable onClose) {
+  public EmbeddedSession(SessionServices services, Identity identity, Runnable onClose) {
+    this.token = new SessionToken(identity, services, this);
     this.services = services;
-    this.settings = new SessionSettings(services.defaults());
+    this.settings = new SessionSettings(services.defaults(), identity.limits().settings());
     this.limits = new StatementLimits(services, settings, requestCancel);
-    this.user = user;
+    this.user = identity.user();
     this.leader = new LeaderRequirement(services.engine());
     this.onClose = onClose;
     this.id = services.registry().newId();
@@ -112,8 +114,8 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
     this.values = services.values().in(settings.datetimeInput(services.clock()));
-    this.preparer = new StatementPreparer(services, planning, user, temporaryTables.schema());
-    this.role = new SessionRole(user, preparer, this::catalog, this::renewView);
+    this.preparer = new StatementPreparer(services, planning, identity, temporaryTables.schema());
+    this.role = new SessionRole(identity, preparer, this::catalog, this::renewView);
     this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
     this.localSettings = new LocalSettings(this, effects, services.engine());
     this.options = new SessionOptions(this, services, settings, transactions, preparer);
@@ -122,6 +124,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
     this.executor = new StatementExecutor(this, services, transactions, preparer);
     options.begin();
     services.registry().add(this);
+    token.watch();
   }
 
   private void renewView() {
@@ -143,6 +146,15 @@ public final class EmbeddedSession implements Session, SessionInfo {
   }
 
   // What statements need of their session.
+
+  SessionToken token() {
+    return token;
+  }
+
+  @Override
+  public Identity identity() {
+    return token.identity();
+  }
 
   SessionRole roles() {
     return role;
@@ -226,6 +238,9 @@ public final class EmbeddedSession implements Session, SessionInfo {
 
   /** Runs a call under the lock of an open session, and shows its effects to other threads. */
   <T> T locked(Supplier<T> call) {
+    if (token.lapse() instanceof String reason && !closed && !lock.isHeldByCurrentThread()) {
+      end(reason);
+    }
     lock.lock();
     try {
       if (closed) {
@@ -249,6 +264,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
   boolean lockForRead() {
     lock.lock();
     if (closed
+        || !token.isUnchecked()
         || leader.isBroken()
         || transactions.seesLatest()
         || (!transactions.autoCommit() && !transactions.isOpen())) {
@@ -294,21 +310,6 @@ public final class EmbeddedSession implements Session, SessionInfo {
   Catalog catalog() {
     Transaction transaction = transactions.open();
     return transaction == null ? services.engine().catalog() : transaction.catalog();
-  }
-
-  @Override
-  public PreparedStatement prepare(String sql) {
-    return prepare(sql, GeneratedKeys.NONE);
-  }
-
-  @Override
-  public PreparedStatement prepareOnce(String sql) {
-    return prepare(sql, Preparation.once(0));
-  }
-
-  @Override
-  public PreparedStatement prepare(String sql, GeneratedKeys generatedKeys) {
-    return prepare(sql, Preparation.repeated(generatedKeys, 0));
   }
 
   @Override
@@ -590,6 +591,7 @@ public final class EmbeddedSession implements Session, SessionInfo {
       temporaryTables.drop();
     } finally {
       services.registry().remove(this);
+      token.close();
       lock.unlock();
     }
     onClose.run();

@@ -81,6 +81,7 @@ final class EmbeddedStatement implements PreparedStatement {
           "limits must not be negative: " + maxRows + " rows, " + timeoutMillis + " ms");
     }
     return session.locked(() -> {
+      session.token().count(plan);
       renew(timeoutMillis);
       ParameterBinder.Bound bound = binder.bind(plan, parameters);
       return executor.execute(bound.plan(), bound.values(), new Limits(maxRows, timeoutMillis));
@@ -90,6 +91,7 @@ final class EmbeddedStatement implements PreparedStatement {
   @Override
   public long[] executeBatch(List<? extends List<? extends @Nullable Object>> parameterLists) {
     return session.locked(() -> {
+      session.token().count(plan);
       renew(0);
       if (!plan.literals().isEmpty()) {
         // The plan of a template has parameters of its own; a batch takes the statement's.

@@ -32,6 +32,11 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public boolean isNarrowed() {
+    return session.identity().limits().isNarrowed();
+  }
+
+  @Override
   public boolean cancel(long sessionId) {
     SessionInfo other = allowed(sessionId);
     if (other != null) {
@@ -63,6 +68,11 @@ final class OtherSessions implements SessionControl {
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
+    if (isNarrowed() && sessionId != session.id()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a narrowed token cannot cancel or end other sessions");
+    }
     SessionInfo other =
         registry.ofDatabases().values().stream()
             .map(each -> each.session(sessionId))

@@ -275,6 +275,7 @@ record PreparedPlan(
       case Command.SetSchema ignored -> StatementKind.OTHER;
       case Command.SetRole ignored -> StatementKind.OTHER;
       case Command.SetTier ignored -> StatementKind.OTHER;
+      case Command.CreateToken _, Command.RevokeToken _ -> StatementKind.DEFINITION;
       case Command.Checkpoint ignored -> StatementKind.OTHER;
       case Command.RotateEncryptionKey ignored -> StatementKind.OTHER;
       case Command.ChangeNodes ignored -> StatementKind.OTHER;

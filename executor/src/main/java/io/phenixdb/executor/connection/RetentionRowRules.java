@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.batch.Batch;
@@ -27,7 +28,8 @@ public final class RetentionRowRules implements RowRules {
     Instant now = services.clock().instant();
     StatementActivity activity =
         new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
-    try (EmbeddedSession session = new EmbeddedSession(services, AccessControl.NO_USER, () -> {});
+    try (EmbeddedSession session =
+            new EmbeddedSession(services, Identity.of(AccessControl.NO_USER), () -> {});
         StatementResources resources = session.limits().newResources()) {
       ExecutionContext context =
           new ExecutionContext(

@@ -259,7 +259,8 @@ final class SessionOptions {
       case SettingDefinition.REPLICATION_ROLE ->
           session.locked(() -> {
             boolean unchecked = value.equals(SettingDefinition.REPLICA);
-            if (unchecked && !session.roles().isSuperuser()) {
+            if (unchecked
+                && (!session.roles().isSuperuser() || session.identity().limits().isNarrowed())) {
               throw new DatabaseException(
                   SqlState.INSUFFICIENT_PRIVILEGE,
                   "only a superuser may leave foreign keys unchecked");

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionRole {
   private final String user;
+  private final boolean hasToken;
   private final StatementPreparer preparer;
   private final Supplier<Catalog> catalog;
   private final Runnable onChange;
@@ -22,8 +24,9 @@ final class SessionRole {
   private boolean acting;
 
   SessionRole(
-      String user, StatementPreparer preparer, Supplier<Catalog> catalog, Runnable onChange) {
-    this.user = user;
+      Identity identity, StatementPreparer preparer, Supplier<Catalog> catalog, Runnable onChange) {
+    this.user = identity.user();
+    this.hasToken = identity.token() != null;
     this.current = user;
     this.preparer = preparer;
     this.catalog = catalog;
@@ -52,6 +55,11 @@ final class SessionRole {
           "permission denied: a SECURITY DEFINER function cannot set the role");
     }
     String wanted = name == null ? user : name;
+    if (hasToken && !wanted.equals(user)) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a session with a token cannot change its role");
+    }
     AccessControl access = catalog.get().access();
     if (name != null && access.role(name) == null) {
       throw new DatabaseException(

@@ -7,6 +7,8 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Map;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionSettings {
   private final SessionDefaults defaults;
+
+  /** The application settings that the session's token fixes. */
+  private final Map<String, String> pinned;
+
   private final TreeMap<String, String> own = new TreeMap<>();
 
   /** The changes of the defaults that the values below follow. */
@@ -33,7 +39,9 @@ final class SessionSettings {
   private int threads;
   private long temporaryFileLimitBytes;
 
-  SessionSettings(SessionDefaults defaults) {
+  SessionSettings(SessionDefaults defaults, Map<String, String> pinned) {
+    this.pinned = pinned;
+    own.putAll(pinned);
     this.defaults = defaults;
     readAll();
   }
@@ -46,6 +54,7 @@ final class SessionSettings {
 
   void forgetThoseOfApplications() {
     own.keySet().removeIf(SettingDefinition::isOfApplication);
+    own.putAll(pinned);
   }
 
   /** A copy of all that the session has SET. */
@@ -64,7 +73,13 @@ final class SessionSettings {
    * @param canonicalValue null for the default
    */
   void set(SettingDefinition setting, @Nullable String canonicalValue) {
-    if (canonicalValue == null) {
+    if (pinned.get(setting.name()) instanceof String value) {
+      if (canonicalValue != null && !canonicalValue.equals(value)) {
+        throw new DatabaseException(
+            SqlState.INSUFFICIENT_PRIVILEGE,
+            "permission denied: the token fixes the value of " + setting.name());
+      }
+    } else if (canonicalValue == null) {
       own.remove(setting.name());
     } else {
       own.put(setting.name(), canonicalValue);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.workload.SessionStatistics;
@@ -18,6 +19,7 @@ import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -43,6 +45,7 @@ final class StatementPreparer {
 
   private final SessionServices services;
   private final PlanningWatch watch;
+  private final @Nullable TokenLimits token;
   private String user;
 
   /** The session's user if the session created the first role; else null. */
@@ -91,12 +94,13 @@ final class StatementPreparer {
    * @param temporarySchema where the session's temporary tables stand
    */
   StatementPreparer(
-      SessionServices services, PlanningWatch watch, String user, String temporarySchema) {
+      SessionServices services, PlanningWatch watch, Identity identity, String temporarySchema) {
     this.watch = watch;
     this.epoch = new PreparedPlan.Epoch(services.learning());
     this.statistics = new SessionStatistics(services.statements());
     this.services = services;
-    this.user = user;
+    this.user = identity.user();
+    this.token = identity.token() == null ? null : identity.limits();
     this.temporarySchema = temporarySchema;
   }
 
@@ -286,7 +290,7 @@ final class StatementPreparer {
         context(GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, true);
     return services
         .planner()
-        .plan(sql, unlimited ? context.withUser(AccessControl.NO_USER) : context);
+        .plan(sql, unlimited ? context.withUser(AccessControl.NO_USER).withToken(null) : context);
   }
 
   /** Plans the statement that fills a materialized view. */
@@ -368,7 +372,8 @@ final class StatementPreparer {
         externalAccess,
         rowSecurity,
         generatedKeys,
-        null);
+        null,
+        token);
   }
 
   private long newObjectId() {

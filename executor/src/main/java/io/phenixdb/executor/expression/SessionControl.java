@@ -11,6 +11,13 @@ public interface SessionControl {
   long ownId();
 
   /**
+   * Whether the session has a narrowed token, so that other sessions of its user are not its own.
+   */
+  default boolean isNarrowed() {
+    return false;
+  }
+
+  /**
    * Cancels what a session runs.
    *
    * @return false when there is no such session

@@ -6,6 +6,7 @@ import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.notification.Notification;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.storage.batch.Batch;
@@ -214,7 +215,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
   }
 
   private Reply.Answer open(Request.Open call) {
-    if (call.version() != Request.VERSION) {
+    if (call.version() != Request.VERSION && call.version() != Request.TOKEN_VERSION) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "the leader forwards writes by version "
@@ -222,7 +223,8 @@ public final class ForwardedSession implements NodeChannel.Receiver {
               + " of the protocol, this node by "
               + call.version());
     }
-    EmbeddedSession opened = (EmbeddedSession) database.connect(call.user());
+    EmbeddedSession opened =
+        (EmbeddedSession) database.connect(new Identity(call.user(), call.token()));
     session = opened;
     if (call.sendsCopyRows()) {
       opened.setCopySource(new ForwardedCopy(this::askForRows));

@@ -3,11 +3,13 @@ package io.phenixdb.executor.forwarding;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.storage.engine.StorageEngine;
+import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
@@ -19,7 +21,17 @@ import java.util.function.Consumer;
 public record ForwardingDatabase(Database node) implements Database {
   @Override
   public Session connect(String user) {
-    return new ForwardingSession(node, user);
+    return connect(Identity.of(user));
+  }
+
+  @Override
+  public Session connect(Identity identity) {
+    return new ForwardingSession(node, identity);
+  }
+
+  @Override
+  public InstantSource clock() {
+    return node.clock();
   }
 
   @Override

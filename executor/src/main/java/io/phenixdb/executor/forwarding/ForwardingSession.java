@@ -7,15 +7,15 @@ import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * where it is. On the leader it is the local session. A lock makes every call wait for the one
  * before.
  */
-final class ForwardingSession implements Session {
+final class ForwardingSession implements PreparingSession {
   private final EmbeddedSession local;
   private final ValueConversion values;
   private final Route route;
@@ -50,8 +50,8 @@ final class ForwardingSession implements Session {
   private @Nullable SessionState optionsState;
   private Reply.@Nullable Status optionsStatus;
 
-  ForwardingSession(Database database, String user) {
-    this.local = (EmbeddedSession) database.connect(user);
+  ForwardingSession(Database database, Identity identity) {
+    this.local = (EmbeddedSession) database.connect(identity);
     this.values = database.values();
     this.route = new Route(database.engine(), local);
   }
@@ -95,21 +95,6 @@ final class ForwardingSession implements Session {
   /** A number for a statement or a result on the leader. */
   long newId() {
     return lastId.incrementAndGet();
-  }
-
-  @Override
-  public PreparedStatement prepare(String sql) {
-    return prepare(sql, GeneratedKeys.NONE);
-  }
-
-  @Override
-  public PreparedStatement prepareOnce(String sql) {
-    return prepare(sql, Preparation.once(0));
-  }
-
-  @Override
-  public PreparedStatement prepare(String sql, GeneratedKeys generatedKeys) {
-    return prepare(sql, Preparation.repeated(generatedKeys, 0));
   }
 
   @Override
@@ -270,6 +255,11 @@ final class ForwardingSession implements Session {
   @Override
   public String role() {
     return route.pendingState() instanceof SessionState state ? state.role() : local.role();
+  }
+
+  @Override
+  public Identity identity() {
+    return local.identity();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.forwarding;
 
 import io.phenixdb.executor.connection.SessionState;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
@@ -24,6 +25,9 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
   /** Of the protocol. */
   static final int VERSION = 1;
 
+  /** Of a session with a token, so that a leader that would ignore its limits refuses it. */
+  static final int TOKEN_VERSION = 2;
+
   /** A request that is a call alone. */
   Request(Call call) {
     this(call, null, List.of());
@@ -38,13 +42,15 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
    * @param takesNotifications whether they are sent as they arrive
    * @param sendsCopyRows whether its client can send rows while COPY runs
    * @param posixOffsets as {@link Session#usePosixOffsets}
+   * @param token that the user has logged in with, or null
    */
   record Open(
       int version,
       String user,
       boolean takesNotifications,
       boolean sendsCopyRows,
-      boolean posixOffsets)
+      boolean posixOffsets,
+      Identity.@Nullable Token token)
       implements Call {}
 
   /** Prepares a statement under a number of the follower's choice; see {@link Preparation}. */

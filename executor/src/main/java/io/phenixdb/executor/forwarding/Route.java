@@ -3,6 +3,7 @@ package io.phenixdb.executor.forwarding;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
@@ -264,9 +265,15 @@ final class Route implements AutoCloseable {
     if (opened == null) {
       return null;
     }
+    Identity.Token token = local.identity().token();
     Request.Open call =
         new Request.Open(
-            Request.VERSION, local.user(), takesNotifications, copySource != null, posixOffsets);
+            token == null ? Request.VERSION : Request.TOKEN_VERSION,
+            local.user(),
+            takesNotifications,
+            copySource != null,
+            posixOffsets,
+            token);
     Reply.Answer answer = opened.call(call, new ByteWriter(0), null, null).head().answer();
     if (answer instanceof Reply.Failed failed) {
       disconnect();

@@ -198,6 +198,12 @@ public final class DatabaseGroup implements Databases {
           Open created = start(name, folders == null ? null : folders.of(name));
           open.put(name, created);
           others.add(name);
+          // A copy of a template's token would survive the revocation of the original.
+          SharedRoles.commit(
+              created.database().engine(),
+              created.database().engine().catalog().access().tokens().stream()
+                  .<CatalogChange>map(token -> new CatalogChange.DropToken(token.name()))
+                  .toList());
           if (owner != null) {
             SharedRoles.commit(
                 created.database().engine(),

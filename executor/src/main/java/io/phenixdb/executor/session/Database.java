@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
@@ -35,6 +36,16 @@ public interface Database extends AutoCloseable {
 
   /** A new session. */
   Session connect(String user);
+
+  /**
+   * A new session that has the limits of a login's token.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 28000 if the token is no longer valid
+   */
+  Session connect(Identity identity);
+
+  /** The clock by which tokens expire. */
+  InstantSource clock();
 
   /** The storage engine behind it. */
   StorageEngine engine();

@@ -1,16 +1,23 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.executor.token.SignedTokens;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.PasswordVerifier;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.ScramVerifier;
+import io.phenixdb.storage.access.TokenDefinition;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,34 +34,146 @@ public final class Login {
   private static final long LONGEST_WAIT_SECONDS = 5;
   private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private final Supplier<AccessControl> access;
+  private static final ScopedValue<String> BEARER = ScopedValue.newInstance();
+
+  private final Database main;
   private final LoginRule rule;
   private final Semaphore checks = new Semaphore(CONCURRENT_CHECKS, true);
   private final UnknownUsers nobody = new UnknownUsers(new SecureRandom());
+  private volatile @Nullable IdentityProvider provider;
 
   /**
-   * Logins of a database.
+   * Logins of a database and its siblings.
    *
-   * @param access the roles as they are now
    * @param rule whose sessions begin without a user
    */
-  public Login(Supplier<AccessControl> access, LoginRule rule) {
-    this.access = access;
+  public Login(Database main, LoginRule rule) {
+    this.main = main;
     this.rule = rule;
   }
 
+  /** Accepts the tokens of an identity provider from now on. */
+  public void trust(IdentityProvider trusted) {
+    provider = trusted;
+  }
+
+  /** Serves an HTTP request, whose bearer token stands in for an empty password. */
+  public static <T, X extends Throwable> T withHeader(
+      @Nullable String authorization, ScopedValue.CallableOp<T, X> call) throws X {
+    return ScopedValue.where(BEARER, credentials(authorization, "Bearer ")).call(call);
+  }
+
+  private static String credentials(@Nullable String authorization, String scheme) {
+    return authorization != null && authorization.regionMatches(true, 0, scheme, 0, scheme.length())
+        ? authorization.substring(scheme.length()).strip()
+        : "";
+  }
+
   /**
-   * Lets a session begin, or refuses it.
-   *
-   * @param user empty for none
-   * @throws DatabaseException 28000 without a user where one is needed, or for a role that may not
-   *     log in; 28P01 for a wrong user or password; 53300 when too many logins are waiting
+   * Authenticates by the value of an HTTP Authorization header, Basic or Bearer, or without one.
    */
-  public void check(String user, String password) {
-    if (needsPassword(user)) {
-      admit(
-          user, role -> PasswordVerifier.matches(password, role == null ? null : role.password()));
+  public Identity authenticateHeader(@Nullable String authorization, String database) {
+    String bearer = credentials(authorization, "Bearer ");
+    if (authorization == null || !bearer.isEmpty()) {
+      return authenticate("", bearer, database);
     }
+    String basic;
+    try {
+      basic =
+          new String(
+              Base64.getDecoder().decode(credentials(authorization, "Basic ")),
+              StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      basic = "";
+    }
+    int colon = basic.indexOf(':');
+    if (colon < 0) {
+      throw new DatabaseException(
+          SqlState.INVALID_AUTHORIZATION,
+          "log in by HTTP Basic, with user and password, or with a Bearer token");
+    }
+    return authenticate(basic.substring(0, colon), basic.substring(colon + 1), database);
+  }
+
+  /** Authenticates for the main database. */
+  public Identity authenticate(String user, String password) {
+    return authenticate(user, password, "");
+  }
+
+  /**
+   * Authenticates by a password or a token.
+   *
+   * @param user empty for none; a token names its role itself
+   * @param database whose tokens count; empty for the main one
+   * @throws DatabaseException 28000 without a user where one is needed, for a role that may not log
+   *     in or an expired token; 28P01 for a wrong user, password or token; 53300 when too many
+   *     logins are waiting
+   */
+  public Identity authenticate(String user, String password, String database) {
+    String secret = password.isEmpty() ? BEARER.orElse("") : password;
+    if (SignedTokens.isJwt(secret) && !roles().isOpen()) {
+      try {
+        return mayLogIn(ofToken(user, secret, accessOf(database)));
+      } catch (DatabaseException refused) {
+        // A password may have the form of a token.
+        if (SignedTokens.isOwn(secret) || user.isEmpty()) {
+          throw refused;
+        }
+        return admit(() -> ofPassword(user, secret), () -> refused);
+      }
+    }
+    return needsPassword(user)
+        ? admit(() -> ofPassword(user, secret), () -> wrongPassword(user))
+        : Identity.of(user);
+  }
+
+  private @Nullable Identity ofPassword(String user, String password) {
+    RoleDefinition role = roles().role(user);
+    return PasswordVerifier.matches(password, role == null ? null : role.password())
+        ? Identity.of(user)
+        : null;
+  }
+
+  private Identity ofToken(String user, String jwt, AccessControl access) {
+    if (!SignedTokens.isOwn(jwt) && provider instanceof IdentityProvider trusted) {
+      return ofClaims(user, trusted.verify(jwt));
+    }
+    TokenDefinition token = SignedTokens.verify(jwt, access);
+    if (token == null || !(user.isEmpty() || user.equals(token.role()))) {
+      throw new DatabaseException(
+          SqlState.INVALID_PASSWORD,
+          "the token is not valid for this user and database, or was revoked");
+    }
+    return Identity.of(token);
+  }
+
+  private Identity ofClaims(String user, IdentityProvider.Claims claims) {
+    List<String> named =
+        claims.roles().stream()
+            .distinct()
+            .filter(name -> roles().role(name) != null && (user.isEmpty() || user.equals(name)))
+            .toList();
+    if (named.size() != 1) {
+      throw new DatabaseException(
+          SqlState.INVALID_AUTHORIZATION,
+          named.isEmpty()
+              ? "the token names no role that it could log in as"
+              : "the token names the roles " + named + "; give one of them as the user");
+    }
+    TokenLimits limits = new TokenLimits(List.of(), List.of(), claims.settings(), 0);
+    return new Identity(
+        named.getFirst(), new Identity.Token("", "", claims.expiresMillis(), limits));
+  }
+
+  private AccessControl roles() {
+    return main.engine().catalog().access();
+  }
+
+  /** A login does not tell whether a database exists. */
+  private AccessControl accessOf(String database) {
+    return !database.isEmpty() && main.databases().names().contains(database)
+        ? main.sibling(database).engine().catalog().access()
+        : roles();
   }
 
   /**
@@ -64,7 +183,7 @@ public final class Login {
    * @throws DatabaseException 28000 without a user where one is needed
    */
   public boolean needsPassword(String user) {
-    AccessControl roles = access.get();
+    AccessControl roles = roles();
     if (roles.isOpen() && rule == LoginRule.NETWORK) {
       throw new DatabaseException(
           SqlState.INVALID_AUTHORIZATION,
@@ -86,42 +205,75 @@ public final class Login {
    * What a user's password is checked with by clients that do not send it. A user that does not
    * exist has one too, always the same, which no password fits.
    *
-   * @return null for a password that was set by a release that kept no such verifier: it has to be
-   *     sent
+   * @return null if the password has to be sent: a release that kept no such verifier has set it,
+   *     its salt is not that of the user's tokens, or it can only be an identity provider's token
    */
-  public @Nullable ScramVerifier scram(String user) {
-    RoleDefinition role = access.get().role(user);
-    String verifier = role == null ? null : role.password();
-    return verifier == null ? nobody.verifier(user) : PasswordVerifier.scram(verifier);
+  public @Nullable ScramVerifier scram(String user, String database) {
+    RoleDefinition role = roles().role(user);
+    String password = role == null ? null : role.password();
+    if (password == null ? provider != null : PasswordVerifier.scram(password) == null) {
+      return null;
+    }
+    List<ScramVerifier> all = accessOf(database).scramVerifiers(user);
+    ScramVerifier first = all.isEmpty() ? nobody.verifier(user) : all.getFirst();
+    return all.stream().allMatch(each -> Arrays.equals(each.salt(), first.salt())) ? first : null;
   }
 
   /**
-   * Lets a session begin whose client has shown its password by {@link #scram}, or refuses it.
+   * Authenticates a client that has answered the challenge of {@link #scram}.
    *
-   * @param shown whether the proof was right
-   * @throws DatabaseException as {@link #check}
+   * @param fits whether the client's proof fits a verifier
+   * @throws DatabaseException as {@link #authenticate}
    */
-  public void checkProof(String user, BooleanSupplier shown) {
-    admit(user, role -> role != null && shown.getAsBoolean());
+  public Identity authenticateProof(String user, String database, Predicate<ScramVerifier> fits) {
+    return admit(
+        () -> {
+          if (roles().role(user) instanceof RoleDefinition role
+              && role.password() instanceof String password
+              && PasswordVerifier.scram(password) instanceof ScramVerifier verifier
+              && fits.test(verifier)) {
+            return Identity.of(user);
+          }
+          return accessOf(database).tokensOf(user).stream()
+              .filter(token -> fits.test(token.scramVerifier()))
+              .findAny()
+              .map(Identity::of)
+              .orElse(null);
+        },
+        () -> wrongPassword(user));
   }
 
-  private void admit(String user, Predicate<@Nullable RoleDefinition> proof) {
+  private Identity admit(Supplier<@Nullable Identity> proof, Supplier<DatabaseException> refusal) {
     acquire();
     try {
-      RoleDefinition role = access.get().role(user);
-      if (!proof.test(role)) {
+      Identity identity = proof.get();
+      if (identity == null) {
         LockSupport.parkNanos(DELAY_NANOS);
-        throw new DatabaseException(
-            SqlState.INVALID_PASSWORD, "wrong user or password for \"" + user + "\"");
+        throw refusal.get();
       }
-      if (role == null || !role.login()) {
-        throw new DatabaseException(
-            SqlState.INVALID_AUTHORIZATION,
-            "role " + user + " may not log in; a superuser can ALTER ROLE it to LOGIN");
-      }
+      return mayLogIn(identity);
     } finally {
       checks.release();
     }
+  }
+
+  private Identity mayLogIn(Identity identity) {
+    if (identity.token() instanceof Identity.Token token
+        && main.clock().millis() >= token.expiresMillis()) {
+      throw new DatabaseException(SqlState.INVALID_AUTHORIZATION, "the token has expired");
+    }
+    if (!(roles().role(identity.user()) instanceof RoleDefinition role && role.login())) {
+      throw new DatabaseException(
+          SqlState.INVALID_AUTHORIZATION,
+          "role " + identity.user() + " may not log in; a superuser can ALTER ROLE it to LOGIN");
+    }
+    return identity;
+  }
+
+  private static DatabaseException wrongPassword(String user) {
+    return new DatabaseException(
+        SqlState.INVALID_PASSWORD,
+        "wrong user or password for \"" + SecretMasking.ofText(user) + "\"");
   }
 
   private void acquire() {

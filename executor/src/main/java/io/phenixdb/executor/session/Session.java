@@ -96,6 +96,11 @@ public interface Session extends AutoCloseable {
   /** Who connected. */
   String user();
 
+  /** Who connected, and with which token. */
+  default Identity identity() {
+    return Identity.of(user());
+  }
+
   /** In whose name statements run: the user, or what SET ROLE has said. */
   String role();
 

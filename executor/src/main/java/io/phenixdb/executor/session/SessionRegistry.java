@@ -2,6 +2,7 @@ package io.phenixdb.executor.session;
 
 import io.phenixdb.executor.lock.AdvisoryLocks;
 import io.phenixdb.executor.notification.Channels;
+import io.phenixdb.executor.token.TokenSessions;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class SessionRegistry {
   private final Map<String, SessionRegistry> databases;
 
   private final IdleTransactions idleTransactions;
+  private final TokenSessions tokens;
 
   /**
    * A registry whose sessions are numbered from 1.
@@ -39,6 +41,7 @@ public final class SessionRegistry {
     this.lastId = lastId;
     this.databases = databases;
     this.idleTransactions = new IdleTransactions(this, new Scheduler(onFailure));
+    this.tokens = new TokenSessions(new Scheduler(onFailure));
   }
 
   /**
@@ -84,6 +87,11 @@ public final class SessionRegistry {
   /** The advisory locks of all sessions. */
   public AdvisoryLocks locks() {
     return locks;
+  }
+
+  /** What the sessions with tokens share. */
+  public TokenSessions tokens() {
+    return tokens;
   }
 
   /** What sessions tell each other. */

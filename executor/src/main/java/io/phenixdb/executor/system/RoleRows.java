@@ -6,10 +6,16 @@ import io.phenixdb.storage.access.RoleDefinition.Membership;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.access.TokenDefinition;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Rows about roles and privileges; no password verifier is among them. Stateless. */
 final class RoleRows {
@@ -25,6 +31,27 @@ final class RoleRows {
           role.password() != null,
           role.memberOf().stream().map(Membership::role).sorted().collect(Collectors.joining(",")));
     }
+  }
+
+  static void tokens(SystemRows.Reading reading, RowSink sink) {
+    for (TokenDefinition token : reading.catalog().access().tokens()) {
+      TokenLimits limits = token.limits();
+      sink.add(
+          token.name(),
+          token.role(),
+          token.parent().isEmpty() ? null : token.parent(),
+          Instant.ofEpochMilli(token.expiresMillis()).toString(),
+          listed(limits.tables()),
+          listed(limits.actions()),
+          listed(new TreeMap<>(limits.settings()).entrySet()),
+          limits.rate() == 0 ? null : Integer.valueOf(limits.rate()));
+    }
+  }
+
+  private static @Nullable String listed(Collection<?> items) {
+    return items.isEmpty()
+        ? null
+        : items.stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
   static void privileges(SystemRows.Reading reading, RowSink sink) {

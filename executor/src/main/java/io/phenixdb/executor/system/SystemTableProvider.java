@@ -113,6 +113,7 @@ public final class SystemTableProvider implements SystemTables {
     own("type_info", ReferenceRows::types);
     own("enum_labels", ReferenceRows::labels);
     own("roles", RoleRows::roles);
+    own("tokens", RoleRows::tokens);
     own("privileges", RoleRows::privileges);
     own("policies", RoleRows::policies);
     own("row_security", RoleRows::rowSecurity);

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -31,6 +32,7 @@ public final class AccessCheck {
           "sys.recent_statements",
           "sys.sessions",
           "sys.audit",
+          "sys.tokens",
           "sys.access_events",
           "sys.learned_edges",
           "sys.segments",
@@ -51,6 +53,7 @@ public final class AccessCheck {
   private final AccessControl access;
   private final String user;
   private final boolean externalAccess;
+  private final TokenRules token;
 
   /** Checks for the user of a context. */
   public AccessCheck(PlanningContext context) {
@@ -58,10 +61,12 @@ public final class AccessCheck {
     this.access = catalog.access();
     this.user = context.user();
     this.externalAccess = context.externalAccess();
+    this.token = new TokenRules(context);
   }
 
   /** Refuses who is no superuser. */
   public void requireSuperuser(String what) {
+    token.requireUnlimited(what);
     if (!access.isSuperuser(user)) {
       throw refused("only a superuser may " + what);
     }
@@ -84,6 +89,9 @@ public final class AccessCheck {
 
   /** Refuses who lacks a privilege on an object, or USAGE of its schema. */
   public void require(Privilege privilege, SecuredObject object, String schema, Object name) {
+    if (name instanceof QualifiedName qualified) {
+      token.require(privilege, object.kind(), qualified);
+    }
     requireUsage(schema);
     if (!access.has(user, privilege, object)) {
       String words = object.kind().words() + " " + name;

@@ -64,6 +64,7 @@ public final class StatementAuthorization {
    */
   public static PlannedStatement authorize(
       PlannedStatement statement, PlanningContext context, Predicate<ModifyPlan> authorized) {
+    new TokenRules(context).require(statement);
     if (statement instanceof Command.Stages all) {
       return new Command.Stages(
           all.tag(),
@@ -82,7 +83,9 @@ public final class StatementAuthorization {
                   .toList());
     }
     StatementAuthorization authorization = new StatementAuthorization(context, authorized);
-    if (!context.catalog().access().isSuperuser(context.user()) || !context.externalAccess()) {
+    if (!context.catalog().access().isSuperuser(context.user())
+        || !context.externalAccess()
+        || context.token() != null) {
       authorization.require(statement);
     }
     return authorization.owned(statement);
@@ -186,6 +189,7 @@ public final class StatementAuthorization {
                   check.require(
                       lock.strength() == null ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
+      case Command.CreateToken _, Command.RevokeToken _ -> {} // checked against the session's token
       case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");
       case Command.DropDatabase ignored -> check.requireExternalAccess("drop databases");
       case Command.Stages ignored -> {} // each is authorized when it is planned
@@ -345,6 +349,7 @@ public final class StatementAuthorization {
       // RolePlanner and GrantPlanner make these after checks of their own.
       case CatalogChange.PutRole ignored -> {}
       case CatalogChange.DropRole ignored -> {}
+      case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}
       case CatalogChange.RevokePrivilege ignored -> {}
       case CatalogChange.SetOwner ignored -> {}

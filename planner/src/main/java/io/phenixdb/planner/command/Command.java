@@ -5,6 +5,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -282,6 +283,30 @@ public sealed interface Command extends PlannedStatement {
 
   /** DROP DATABASE; with {@code force} it ends the sessions of the database. */
   record DropDatabase(String name, boolean ifExists, boolean force) implements Command {}
+
+  /**
+   * CREATE TOKEN.
+   *
+   * @param name null for a random one
+   * @param role null for the current one
+   * @param values a query for one row: the lifetime, the rate, and a text for each of the settings
+   */
+  record CreateToken(
+      @Nullable String name,
+      @Nullable String role,
+      List<QualifiedName> tables,
+      List<Privilege> actions,
+      List<String> settings,
+      PlannedStatement.Query values)
+      implements Command {
+    @Override
+    public List<DataType> parameters() {
+      return values.parameters();
+    }
+  }
+
+  /** REVOKE TOKEN. */
+  record RevokeToken(String name) implements Command {}
 
   record Checkpoint() implements Command {}
 

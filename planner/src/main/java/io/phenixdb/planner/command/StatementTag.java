@@ -102,6 +102,8 @@ public final class StatementTag {
       case Command.SetSchema ignored -> SET;
       case Command.SetRole ignored -> SET;
       case Command.SetTier ignored -> "ALTER TABLE";
+      case Command.CreateToken ignored -> "CREATE TOKEN";
+      case Command.RevokeToken ignored -> "REVOKE TOKEN";
       case Command.Checkpoint ignored -> "CHECKPOINT";
       case Command.RotateEncryptionKey ignored -> "ALTER DATABASE";
       case Command.ChangeNodes ignored -> "ALTER DATABASE";

@@ -85,7 +85,9 @@ final class ViewReader {
           "change the tables that it reads");
     }
     PlanningContext owner =
-        view.invoker() ? user : user.withUser(user.catalog().access().owner(object));
+        view.invoker()
+            ? user
+            : user.withUser(user.catalog().access().owner(object)).withToken(null);
     boolean own = checked || view.check() != null;
     boolean below = checked || view.check() == ViewDefinition.CheckOption.CASCADED;
     ViewRows rows = select(query, view.columnNames(), owner, own, below);

@@ -159,7 +159,7 @@ final class AccessText {
             statements.add(
                 "REVOKE EXECUTE ON FUNCTION " + RoutineText.signature(each) + " FROM PUBLIC"));
     while (!open.isEmpty()) {
-      AccessControl soFar = new AccessControl(access.roles(), given, access.owners());
+      AccessControl soFar = new AccessControl(access.roles(), given, access.owners(), List.of());
       Map<Boolean, List<PrivilegeGrant>> possible =
           open.stream()
               .collect(

@@ -99,6 +99,16 @@ final class SysTables {
             flag("has_password"),
             text("member_of")),
         table(
+            "tokens",
+            text("token_name"),
+            text("role_name"),
+            text("parent_name"),
+            text("expires_at"),
+            text("table_names"),
+            text("actions"),
+            text("settings"),
+            integer("rate")),
+        table(
             "privileges",
             text("grantor"),
             text("grantee"),

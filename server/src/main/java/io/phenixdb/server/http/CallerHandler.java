@@ -1,6 +1,7 @@
 package io.phenixdb.server.http;
 
 import io.phenixdb.executor.session.Caller;
+import io.phenixdb.executor.session.Login;
 import io.phenixdb.jdbc.wire.PlainHttp;
 import java.io.IOException;
 import javax.servlet.ServletException;
@@ -25,10 +26,13 @@ final class CallerHandler extends HandlerWrapper {
     try {
       Caller.callAs(
           caller,
-          () -> {
-            super.handle(target, base, request, response);
-            return caller;
-          });
+          () ->
+              Login.withHeader(
+                  request.getHeader("Authorization"),
+                  () -> {
+                    super.handle(target, base, request, response);
+                    return caller;
+                  }));
     } catch (IOException | ServletException | RuntimeException e) {
       throw e;
     } catch (Exception e) {

@@ -15,6 +15,7 @@ import io.phenixdb.server.monitoring.ObservationHandler;
 import io.phenixdb.server.monitoring.ProcessMeters;
 import io.phenixdb.server.monitoring.RequestObserver;
 import io.phenixdb.server.monitoring.Tracing;
+import io.phenixdb.server.oidc.OpenIdProvider;
 import io.phenixdb.server.postgres.PostgresServer;
 import io.phenixdb.server.rest.ApiDescription;
 import io.phenixdb.server.rest.GraphQlEndpoint;
@@ -369,6 +370,11 @@ public final class PhenixServer implements AutoCloseable {
     return HttpConnection.getCurrentConnection() instanceof SteadyConnection link
         ? link.watch(connectionId)
         : () -> {};
+  }
+
+  /** Accepts the tokens of an OpenID Connect provider on all ports. */
+  public void trust(OpenIdProvider.Options provider) {
+    meta.login().trust(new OpenIdProvider(provider, database.clock()));
   }
 
   /** The port that it listens on. */

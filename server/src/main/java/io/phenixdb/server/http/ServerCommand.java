@@ -4,6 +4,8 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.server.monitoring.ServerLog;
+import io.phenixdb.server.oidc.OpenIdFlags;
+import io.phenixdb.server.oidc.OpenIdProvider;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.PrintWriter;
@@ -186,6 +188,8 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Mixin private ServerLog log = new ServerLog();
 
+  @Mixin private OpenIdFlags openId = new OpenIdFlags();
+
   @Mixin private ClusterFlags cluster = new ClusterFlags();
 
   @Option(
@@ -270,10 +274,14 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private void serve(ServerOptions options, PrintWriter out) throws InterruptedException {
+    OpenIdProvider.Options provider = openId.options();
     Thread hook = Thread.ofPlatform().name("phenix-stop").unstarted(this::stopAndWait);
     try (StopSignals signals = new StopSignals(this::stop);
         Database database = cluster.forClients(opener.apply(databaseOptions()));
         PhenixServer server = PhenixServer.start(database, options, this::source)) {
+      if (provider != null) {
+        server.trust(provider);
+      }
       openOthers(database);
       log.follow(database, source("log_statements"));
       Runtime.getRuntime().addShutdownHook(hook);

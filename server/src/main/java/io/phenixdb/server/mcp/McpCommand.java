@@ -5,6 +5,7 @@ import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpSyncServer;
 import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
+import io.phenixdb.executor.token.SignedTokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -102,7 +103,10 @@ public final class McpCommand implements Callable<Integer> {
     properties.setProperty("readOnly", Boolean.toString(!notes));
     if (user != null) {
       properties.setProperty("user", user);
-      properties.setProperty("password", System.getenv().getOrDefault("PHENIX_PASSWORD", ""));
+    }
+    if (System.getenv("PHENIX_PASSWORD") instanceof String password
+        && (user != null || SignedTokens.isJwt(password))) {
+      properties.setProperty("password", password);
     }
     String url = target.startsWith("jdbc:") ? target : "jdbc:phenix:" + target;
     Reading reading = new Reading(url, properties, rows, timeoutSeconds);

@@ -2,6 +2,7 @@ package io.phenixdb.server.postgres;
 
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.ClientLink;
 import io.phenixdb.server.postgres.login.Opening;
@@ -88,10 +89,13 @@ final class ClientConnection implements Runnable {
       out.end();
     }
     String user = opening.parameters().getOrDefault("user", "");
-    server.authentication().require(link, user);
+    Identity identity =
+        server
+            .authentication()
+            .require(link, user, opening.parameters().getOrDefault("database", user));
     Database database = StartUp.database(server.database(), opening);
     server.requirePlace();
-    Session engine = database.connect(user);
+    Session engine = database.connect(identity);
     try (ClientSession served =
         new ClientSession(
             engine,

@@ -1,20 +1,15 @@
 package io.phenixdb.server.spi;
 
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Authenticates clients that send their credentials in HTTP or gRPC headers. Thread-safe. */
 public final class HeaderLogin {
-  private static final String BASIC = "Basic ";
-
   private final Database main;
   private final Login login;
 
@@ -63,37 +58,13 @@ public final class HeaderLogin {
   /**
    * Checks the credentials of a client.
    *
-   * @throws DatabaseException as {@link Login#check}; 3D000 for an unknown database
+   * @throws DatabaseException as {@link Login#authenticate}; 3D000 for an unknown database
    */
   public Client authenticate(SessionHeaders headers) {
-    String user = user(headers.authorization());
+    Identity identity = login.authenticateHeader(headers.authorization(), headers.database());
     return new Client(
-        main.sibling(headers.database()), database -> database.connect(user), headers.settings());
-  }
-
-  /** Returns the user; empty for none, where the database needs no login. */
-  private String user(@Nullable String authorization) {
-    if (authorization == null) {
-      login.check("", "");
-      return "";
-    }
-    String credentials = "";
-    if (authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-      try {
-        byte[] decoded =
-            Base64.getDecoder().decode(authorization.substring(BASIC.length()).strip());
-        credentials = new String(decoded, StandardCharsets.UTF_8);
-      } catch (IllegalArgumentException e) {
-        credentials = "";
-      }
-    }
-    int colon = credentials.indexOf(':');
-    if (colon < 0) {
-      throw new DatabaseException(
-          SqlState.INVALID_AUTHORIZATION, "log in by HTTP Basic, with user and password");
-    }
-    String user = credentials.substring(0, colon);
-    login.check(user, credentials.substring(colon + 1));
-    return user;
+        main.sibling(headers.database()),
+        database -> database.connect(identity),
+        headers.settings());
   }
 }

@@ -53,7 +53,7 @@ public final class ConsoleApi extends AbstractHandler {
     this.watch = watch;
     this.database = database;
     this.access = () -> database.engine().catalog().access();
-    this.logins = new ConsoleLogins(meta, access, rule, idle);
+    this.logins = new ConsoleLogins(meta, database, rule, idle);
   }
 
   @Override
@@ -153,7 +153,7 @@ public final class ConsoleApi extends AbstractHandler {
     out.writeBooleanField("open", logins.isOpen());
     if (login != null) {
       out.writeStringField("user", login.user());
-      out.writeBooleanField("superuser", access.get().isSuperuser(login.user()));
+      out.writeBooleanField("superuser", isSuperuser(login));
     }
   }
 
@@ -186,9 +186,13 @@ public final class ConsoleApi extends AbstractHandler {
     return true;
   }
 
+  private boolean isSuperuser(ConsoleLogin login) {
+    return access.get().isSuperuser(login.user()) && !login.identity().limits().isNarrowed();
+  }
+
   /** Cancels what another session runs; those are shown to superusers alone. */
   private void cancelSession(ConsoleLogin login, long session) throws SQLException {
-    if (!access.get().isSuperuser(login.user())) {
+    if (!isSuperuser(login)) {
       throw SqlErrors.of("42501", "only a superuser may cancel statements of other sessions");
     }
     if (!database.cancel(session)) {

@@ -2,6 +2,7 @@ package io.phenixdb.server.web;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
@@ -29,9 +30,9 @@ final class ConsoleConnection {
     this.handle = handle;
   }
 
-  static ConsoleConnection open(PhenixMeta meta, String id, String user) throws SQLException {
+  static ConsoleConnection open(PhenixMeta meta, String id, Identity identity) throws SQLException {
     Meta.ConnectionHandle handle = new Meta.ConnectionHandle(id);
-    meta.openChecked(handle, user);
+    meta.openChecked(handle, identity);
     ConsoleConnection connection = new ConsoleConnection(meta, handle);
     connection.execute(0, "SET application_name = 'web console'", 1);
     return connection;

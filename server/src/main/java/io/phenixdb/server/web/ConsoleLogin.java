@@ -1,6 +1,7 @@
 package io.phenixdb.server.web;
 
 import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.SQLException;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsoleLogin {
   private final PhenixMeta meta;
-  private final String user;
+  private final Identity identity;
   private final @Nullable String verifier;
   private final Map<String, ConsoleConnection> connections = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -22,17 +23,21 @@ final class ConsoleLogin {
   /**
    * A login that was checked.
    *
-   * @param user empty in a database without roles
+   * @param identity without a user in a database without roles
    * @param verifier that of the password it was made with
    */
-  ConsoleLogin(PhenixMeta meta, String user, @Nullable String verifier) {
+  ConsoleLogin(PhenixMeta meta, Identity identity, @Nullable String verifier) {
     this.meta = meta;
-    this.user = user;
+    this.identity = identity;
     this.verifier = verifier;
   }
 
   String user() {
-    return user;
+    return identity.user();
+  }
+
+  Identity identity() {
+    return identity;
   }
 
   @Nullable String verifier() {
@@ -42,7 +47,7 @@ final class ConsoleLogin {
   /** Opens a connection and returns its name. */
   String connect() throws SQLException {
     String id = UUID.randomUUID().toString();
-    connections.put(id, ConsoleConnection.open(meta, id, user));
+    connections.put(id, ConsoleConnection.open(meta, id, identity));
     if (closed) {
       disconnect(id);
     }

@@ -5,12 +5,15 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -33,13 +36,14 @@ final class ConsoleLogins {
   private final PhenixMeta meta;
   private final Supplier<AccessControl> access;
   private final LoginRule rule;
+  private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final Cache<String, ConsoleLogin> logins;
 
-  ConsoleLogins(
-      PhenixMeta meta, Supplier<AccessControl> access, LoginRule rule, Supplier<Duration> idle) {
+  ConsoleLogins(PhenixMeta meta, Database database, LoginRule rule, Supplier<Duration> idle) {
     this.meta = meta;
-    this.access = access;
+    this.access = () -> database.engine().catalog().access();
+    this.clock = database.clock();
     this.rule = rule;
     this.logins =
         Caffeine.newBuilder()
@@ -79,22 +83,26 @@ final class ConsoleLogins {
       return isOpen();
     }
     RoleDefinition role = access.get().role(login.user());
-    return role != null && role.login() && Objects.equals(role.password(), login.verifier());
+    return role != null
+        && role.login()
+        && login.identity().lapse(access.get(), clock.millis()) == null
+        && Objects.equals(role.password(), login.verifier());
   }
 
   /**
    * Logs in and sends the cookie.
    *
    * @param user empty for none
-   * @throws DatabaseException as {@link io.phenixdb.executor.session.Login#check}
+   * @throws DatabaseException as {@link io.phenixdb.executor.session.Login#authenticate}
    */
   ConsoleLogin enter(
       String user, String password, HttpServletRequest request, HttpServletResponse response) {
-    meta.login().check(user, password);
-    RoleDefinition role = access.get().role(user);
+    Identity identity = meta.login().authenticate(user, password);
+    RoleDefinition role = access.get().role(identity.user());
     // Without roles any name is let in; it means nothing, and would not hold later.
     ConsoleLogin login =
-        new ConsoleLogin(meta, role == null ? "" : user, role == null ? null : role.password());
+        new ConsoleLogin(
+            meta, role == null ? Identity.of("") : identity, role == null ? null : role.password());
     byte[] bytes = new byte[TOKEN_BYTES];
     random.nextBytes(bytes);
     String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

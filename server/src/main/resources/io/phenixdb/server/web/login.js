@@ -4,7 +4,7 @@ import {button, h} from './dom.js';
 /** Asks for user and password until the server lets somebody in. */
 export function askForLogin(onDone) {
   const message = h('p', {class: 'error', role: 'alert', hidden: true});
-  const user = h('input', {name: 'user', autocomplete: 'username', required: true});
+  const user = h('input', {name: 'user', autocomplete: 'username'});
   const password = h('input', {name: 'password', type: 'password', autocomplete: 'current-password'});
   const enter = button('Log in', null, {type: 'submit', class: 'primary'});
   const form = h('form', {

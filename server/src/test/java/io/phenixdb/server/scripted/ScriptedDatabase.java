@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.type.DataType;
 import java.lang.reflect.Proxy;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,6 +55,16 @@ public final class ScriptedDatabase implements Database {
   /** Whether {@link #close} was called. */
   public boolean isClosed() {
     return closed;
+  }
+
+  @Override
+  public InstantSource clock() {
+    return InstantSource.system();
+  }
+
+  @Override
+  public Session connect(Identity identity) {
+    return connect(identity.user());
   }
 
   @Override

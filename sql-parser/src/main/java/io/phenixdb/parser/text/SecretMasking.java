@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>In SET, everything behind a name such as {@code app.api_key} is a secret.
  *   <li>Elsewhere, the strings directly behind such a name are.
  *   <li>A string or comment that holds such a name with a value is one as a whole.
- *   <li>So is the password in a URL.
+ *   <li>So are the password in a URL and a JSON Web Token.
  * </ul>
  */
 public final class SecretMasking {
@@ -28,6 +28,8 @@ public final class SecretMasking {
           "(?i)(?:" + NAMES + ")\\w{0,20}+\\s*+(?:[=:'\"$\\\\]|/\\*|--|(?:e|n|u&|to\\s*+)')");
   private static final Pattern URL_PASSWORD =
       Pattern.compile("(://[^/@:\\s]{0,200}+:)[^@\\s]{1,200}+@");
+  private static final Pattern SIGNED_TOKEN =
+      Pattern.compile("(?<![\\w-])eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+");
   private static final Set<String> ROLE_WORDS = Set.of("user", "role", "group", "server");
   private static final Set<String> ROLE_OPTIONS =
       Set.of("login", "nologin", "superuser", "nosuperuser", "createrole", "nocreaterole");
@@ -55,18 +57,19 @@ public final class SecretMasking {
     while (text.tokens.next()) {
       text.add(text.tokens.kind(), text.tokens.text());
     }
-    return URL_PASSWORD.matcher(text.shown).replaceAll("$1...@");
+    return ofText(text.shown);
+  }
+
+  /** Any text without the passwords of URLs and without JSON Web Tokens. */
+  public static String ofText(CharSequence text) {
+    return SIGNED_TOKEN.matcher(URL_PASSWORD.matcher(text).replaceAll("$1...@")).replaceAll("...");
   }
 
   /** The change of a setting as the audit trail notes it, such as {@code SET name = value}. */
   public static String ofSetting(String command, @Nullable String name, @Nullable String value) {
     String text = String.valueOf(value);
     boolean secret = SECRET_NAME.matcher(String.valueOf(name)).find() || holdsSecret(text);
-    return command
-        + " "
-        + name
-        + " = "
-        + (secret ? MASK : URL_PASSWORD.matcher(text).replaceAll("$1...@"));
+    return command + " " + name + " = " + (secret ? MASK : ofText(text));
   }
 
   private void add(SqlTokens.Kind kind, String token) {

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +21,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param roles by name, each once
  * @param grants each grantee, privilege and object once
+ * @param tokens each behind the token that created it
  */
 public record AccessControl(
-    List<RoleDefinition> roles, List<PrivilegeGrant> grants, List<ObjectOwner> owners) {
+    List<RoleDefinition> roles,
+    List<PrivilegeGrant> grants,
+    List<ObjectOwner> owners,
+    List<TokenDefinition> tokens) {
   /** The grantee that stands for every role. */
   public static final String PUBLIC = "public";
 
@@ -30,12 +35,14 @@ public record AccessControl(
   public static final String NO_USER = "";
 
   /** No role: everything is allowed. */
-  public static final AccessControl OPEN = new AccessControl(List.of(), List.of(), List.of());
+  public static final AccessControl OPEN =
+      new AccessControl(List.of(), List.of(), List.of(), List.of());
 
   public AccessControl {
     roles = List.copyOf(roles);
     grants = List.copyOf(grants);
     owners = List.copyOf(owners);
+    tokens = List.copyOf(tokens);
   }
 
   /** Whether there is no role, so that nothing is checked. */
@@ -123,7 +130,7 @@ public record AccessControl(
     List<RoleDefinition> changed = new ArrayList<>(roles);
     changed.removeIf(known -> known.name().equals(role.name()));
     changed.add(role);
-    AccessControl after = new AccessControl(changed, grants, owners);
+    AccessControl after = new AccessControl(changed, grants, owners, tokens);
     for (RoleDefinition.Membership membership : role.memberOf()) {
       if (after.role(membership.role()) == null) {
         throw unknown(membership.role());
@@ -169,7 +176,11 @@ public record AccessControl(
                     .toList()));
       }
     }
-    return new AccessControl(changed, grants, owners);
+    return new AccessControl(
+        changed,
+        grants,
+        owners,
+        tokens.stream().filter(token -> !token.role().equals(name)).toList());
   }
 
   /** With a privilege granted; a grant option that was there stays. */
@@ -185,7 +196,7 @@ public record AccessControl(
     List<PrivilegeGrant> changed = new ArrayList<>(grants);
     changed.removeIf(known -> known.isSameRight(grant));
     changed.add(grant);
-    return new AccessControl(roles, changed, owners);
+    return new AccessControl(roles, changed, owners, tokens);
   }
 
   /** Without a privilege, or with {@code grantable} without the right to grant it alone. */
@@ -200,7 +211,7 @@ public record AccessControl(
                 known.grantee(), known.privilege(), known.object(), false, known.grantor()));
       }
     }
-    return new AccessControl(roles, changed, owners);
+    return new AccessControl(roles, changed, owners, tokens);
   }
 
   /** With another owner of an object. */
@@ -210,7 +221,7 @@ public record AccessControl(
     }
     List<ObjectOwner> changed = new ArrayList<>(ownersBut(owner.object()));
     changed.add(owner);
-    return new AccessControl(roles, grants, changed);
+    return new AccessControl(roles, grants, changed, tokens);
   }
 
   /** Without what was said of an object that is gone. */
@@ -218,7 +229,8 @@ public record AccessControl(
     return new AccessControl(
         roles,
         grants.stream().filter(grant -> !grant.object().equals(object)).toList(),
-        ownersBut(object));
+        ownersBut(object),
+        tokens);
   }
 
   /** With what was said of one object said of another. */
@@ -234,7 +246,71 @@ public record AccessControl(
             .toList(),
         owners.stream()
             .map(owner -> owner.object().equals(from) ? new ObjectOwner(to, owner.owner()) : owner)
-            .toList());
+            .toList(),
+        tokens);
+  }
+
+  /** A token, or null. */
+  public @Nullable TokenDefinition token(String name) {
+    return tokens.stream().filter(token -> token.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** The names of a token and of all tokens that derive from it. */
+  public Set<String> withDerivedTokens(String name) {
+    Set<String> family = new HashSet<>(Set.of(name));
+    for (TokenDefinition token : tokens) {
+      if (family.contains(token.parent())) {
+        family.add(token.name());
+      }
+    }
+    return family;
+  }
+
+  /**
+   * With a new token.
+   *
+   * @throws DatabaseException 42710 if its name is taken, 42704 without its role or its parent
+   */
+  public AccessControl withToken(TokenDefinition token) {
+    if (role(token.role()) == null) {
+      throw unknown(token.role());
+    }
+    if (token(token.name()) != null) {
+      throw new DatabaseException(SqlState.DUPLICATE_OBJECT, token + " already exists");
+    }
+    if (!token.parent().isEmpty() && token(token.parent()) == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT, "token " + token.parent() + " was revoked");
+    }
+    return new AccessControl(
+        roles, grants, owners, Stream.concat(tokens.stream(), Stream.of(token)).toList());
+  }
+
+  /** Without a token and the tokens that derive from it. */
+  public AccessControl withoutToken(String name) {
+    Set<String> family = withDerivedTokens(name);
+    return new AccessControl(
+        roles,
+        grants,
+        owners,
+        tokens.stream().filter(token -> !family.contains(token.name())).toList());
+  }
+
+  /** The SCRAM verifiers of a role's password, if it has one, and then of its tokens. */
+  public List<ScramVerifier> scramVerifiers(String name) {
+    List<ScramVerifier> verifiers = new ArrayList<>();
+    if (role(name) instanceof RoleDefinition role
+        && role.password() instanceof String password
+        && PasswordVerifier.scram(password) instanceof ScramVerifier verifier) {
+      verifiers.add(verifier);
+    }
+    tokensOf(name).forEach(token -> verifiers.add(token.scramVerifier()));
+    return verifiers;
+  }
+
+  /** The tokens of a role. */
+  public List<TokenDefinition> tokensOf(String role) {
+    return tokens.stream().filter(token -> token.role().equals(role)).toList();
   }
 
   private List<ObjectOwner> ownersBut(SecuredObject object) {

@@ -42,6 +42,11 @@ public final class PasswordVerifier {
    *     #MAX_PASSWORD_BYTES} bytes
    */
   public static String of(String password, SecureRandom random) {
+    return of(password, salt(random), random);
+  }
+
+  /** A new verifier whose SCRAM part has a given salt: that of the role's tokens. */
+  public static String of(String password, byte[] scramSalt, SecureRandom random) {
     byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
     if (bytes.length == 0 || bytes.length > MAX_PASSWORD_BYTES) {
       throw new DatabaseException(
@@ -57,7 +62,7 @@ public final class PasswordVerifier {
         + "$"
         + SCRAM
         + "$"
-        + ScramVerifier.of(password, salt(random), ScramVerifier.ITERATIONS).text();
+        + ScramVerifier.of(password, scramSalt, ScramVerifier.ITERATIONS).text();
   }
 
   /** Whether a text is a verifier with this release's costs, as a dump has it for a password. */
@@ -76,7 +81,8 @@ public final class PasswordVerifier {
     }
   }
 
-  private static byte[] salt(SecureRandom random) {
+  /** A new salt. */
+  public static byte[] salt(SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
     return salt;

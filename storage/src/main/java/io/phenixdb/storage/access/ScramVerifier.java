@@ -55,7 +55,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   }
 
   /** The text that {@link #parse} reads. */
-  String text() {
+  public String text() {
     Base64.Encoder base64 = Base64.getEncoder();
     return iterations
         + ":"

@@ -5,6 +5,7 @@ import io.phenixdb.storage.access.PrivilegeGrant;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
+import io.phenixdb.storage.access.TokenDefinition;
 
 /**
  * One change of the catalog, with every id and name resolved: what DDL commits through the log.
@@ -74,6 +75,12 @@ public sealed interface CatalogChange {
 
   /** Refused with 2BP01 while the role owns something or privileges hang on it. */
   record DropRole(String name) implements CatalogChange {}
+
+  /** Adds a token. */
+  record PutToken(TokenDefinition token) implements CatalogChange {}
+
+  /** Removes a token and the tokens that derive from it. */
+  record DropToken(String name) implements CatalogChange {}
 
   record GrantPrivilege(PrivilegeGrant grant) implements CatalogChange {}
 

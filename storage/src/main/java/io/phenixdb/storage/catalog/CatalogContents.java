@@ -5,6 +5,7 @@ import io.phenixdb.storage.access.PrivilegeGrant;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
+import io.phenixdb.storage.access.TokenDefinition;
 import java.util.List;
 
 /**
@@ -34,7 +35,8 @@ public record CatalogContents(
     List<TierDefinition> tiers,
     List<Comment> comments,
     List<Collation> collations,
-    List<ForeignServer> servers) {
+    List<ForeignServer> servers,
+    List<TokenDefinition> tokens) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -57,5 +59,6 @@ public record CatalogContents(
     comments = List.copyOf(comments);
     collations = List.copyOf(collations);
     servers = List.copyOf(servers);
+    tokens = List.copyOf(tokens);
   }
 }

@@ -169,6 +169,8 @@ final class CatalogEditor {
         forget(SecuredObject.Kind.GRAPH, drop.graphId());
       }
       case CatalogChange.PutRole put -> access = access.withRole(put.role());
+      case CatalogChange.PutToken put -> access = access.withToken(put.token());
+      case CatalogChange.DropToken drop -> access = access.withoutToken(drop.name());
       case CatalogChange.DropRole drop -> {
         if (rowPolicies.mentions(drop.name())) {
           throw needed("role " + drop.name(), "a policy");

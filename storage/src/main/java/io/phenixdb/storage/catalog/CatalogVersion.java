@@ -177,7 +177,9 @@ public final class CatalogVersion implements Catalog {
     editor.servers.addAll(contents.servers());
     editor.comments.addAll(contents.comments());
     contents.collations().forEach(collation -> editor.collations.put(collation.name(), collation));
-    editor.access = new AccessControl(contents.roles(), contents.grants(), contents.owners());
+    editor.access =
+        new AccessControl(
+            contents.roles(), contents.grants(), contents.owners(), contents.tokens());
     editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
     return new CatalogVersion(contents.version(), editor);
   }
@@ -216,7 +218,8 @@ public final class CatalogVersion implements Catalog {
         tiers,
         comments,
         List.copyOf(collations.values()),
-        servers);
+        servers,
+        access.tokens());
   }
 
   /**

@@ -295,6 +295,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     CatalogChange shown =
         switch (change) {
           case CatalogChange.PutRole put -> new CatalogChange.PutRole(put.role().withoutPassword());
+          case CatalogChange.PutToken put ->
+              new CatalogChange.PutToken(put.token().withoutVerifiers());
           case CatalogChange.PutServer put ->
               new CatalogChange.PutServer(put.server().withoutSecrets());
           default -> change;

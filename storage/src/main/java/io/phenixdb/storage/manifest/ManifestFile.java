@@ -43,7 +43,7 @@ public final class ManifestFile {
   private static final String FORMAT = "phenixdb";
   private static final long FORMAT_VERSION = 13;
 
-  /** The version of a catalog without foreign servers, which came with version 13. */
+  /** The version of a catalog without foreign servers and tokens, which came with version 13. */
   private static final long TWELFTH_VERSION = 12;
 
   /** What a catalog is written as that has no extended type, which came with version 12. */
@@ -115,7 +115,7 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (!catalog.servers().isEmpty()) {
+    if (!catalog.servers().isEmpty() || !catalog.tokens().isEmpty()) {
       return FORMAT_VERSION;
     }
     if (hasExtendedType(catalog)

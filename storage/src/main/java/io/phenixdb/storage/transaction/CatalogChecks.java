@@ -80,6 +80,7 @@ final class CatalogChecks {
       case CatalogChange.DropGraph ignored -> {}
       case CatalogChange.PutRole ignored -> {}
       case CatalogChange.DropRole ignored -> {}
+      case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}
       case CatalogChange.RevokePrivilege ignored -> {}
       case CatalogChange.SetOwner ignored -> {}

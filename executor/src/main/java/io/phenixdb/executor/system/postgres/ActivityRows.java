@@ -57,6 +57,9 @@ final class ActivityRows {
   }
 
   private boolean isShown(SessionInfo session) {
+    if (context.sessions().isNarrowed()) {
+      return session.id() == context.sessions().ownId();
+    }
     return session.user().equals(context.user())
         || objects.catalog().access().isSuperuser(context.user());
   }

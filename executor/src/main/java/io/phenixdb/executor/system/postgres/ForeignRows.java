@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.ForeignServer;
@@ -75,7 +76,8 @@ record ForeignRows(CatalogObjects objects) {
    * The rows of pg_user_mappings, or of the table below it. A user sees the options of no other
    * role.
    */
-  void mappings(CatalogRows rows, String user, boolean ofView) {
+  void mappings(CatalogRows rows, ExecutionContext context, boolean ofView) {
+    String user = context.user();
     for (ForeignServer server : shownServers()) {
       for (ForeignServer.UserMapping mapping : server.mappings()) {
         long role =
@@ -85,7 +87,8 @@ record ForeignRows(CatalogObjects objects) {
                 .findAny()
                 .orElse(0);
         boolean visible =
-            mapping.role().equals(user) || objects.catalog().access().isSuperuser(user);
+            !context.sessions().isNarrowed()
+                && (mapping.role().equals(user) || objects.catalog().access().isSuperuser(user));
         List<String> options = visible ? listed(mapping.options()) : null;
         if (ofView) {
           rows.add(

@@ -190,7 +190,7 @@ public final class PostgresCatalog {
       case "pg_user_mapping", "pg_user_mappings" ->
           mappings ->
               new ForeignRows(objects)
-                  .mappings(mappings, context.user(), table.equals("pg_user_mappings"));
+                  .mappings(mappings, context, table.equals("pg_user_mappings"));
       default -> null;
     };
   }

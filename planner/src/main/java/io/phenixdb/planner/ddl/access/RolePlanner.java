@@ -11,6 +11,7 @@ import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.PasswordVerifier;
 import io.phenixdb.storage.access.RoleDefinition;
+import io.phenixdb.storage.access.TokenDefinition;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.error.SqlState;
 import java.security.SecureRandom;
@@ -64,7 +65,7 @@ public final class RolePlanner {
             option(clauses, RoleOption.LOGIN, before.login()),
             option(clauses, RoleOption.SUPERUSER, before.superuser()),
             option(clauses, RoleOption.CREATEROLE, before.createRole()),
-            password(clauses.password(), before.password()),
+            password(clauses.password(), before),
             before.memberOf());
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutRole(after)));
   }
@@ -104,12 +105,18 @@ public final class RolePlanner {
     return clauses.options().getOrDefault(option, otherwise);
   }
 
-  private static @Nullable String password(@Nullable SqlNode literal, @Nullable String before) {
+  private @Nullable String password(@Nullable SqlNode literal, RoleDefinition before) {
     if (!(literal instanceof SqlCharStringLiteral text)) {
-      return before;
+      return before.password();
     }
     String password = Objects.requireNonNull(text.getValueAs(String.class));
-    return PasswordVerifier.isVerifier(password) ? password : PasswordVerifier.of(password, RANDOM);
+    // SCRAM sends one salt before it is known whether the client has the password or a token.
+    List<TokenDefinition> tokens = access.tokensOf(before.name());
+    byte[] salt =
+        tokens.isEmpty() ? PasswordVerifier.salt(RANDOM) : tokens.getFirst().scramVerifier().salt();
+    return PasswordVerifier.isVerifier(password)
+        ? password
+        : PasswordVerifier.of(password, salt, RANDOM);
   }
 
   /** Plans DROP ROLE. */

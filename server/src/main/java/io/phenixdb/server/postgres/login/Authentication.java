@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.login;
 
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.storage.access.ScramVerifier;
@@ -16,7 +17,7 @@ import java.security.SecureRandom;
  */
 public final class Authentication {
   private static final String MECHANISM = "SCRAM-SHA-256";
-  private static final int MAX_BYTES = 10_000;
+  private static final int MAX_BYTES = 20_000;
   private static final int OK = 0;
   private static final int CLEAR_TEXT = 3;
   private static final int SASL = 10;
@@ -35,18 +36,19 @@ public final class Authentication {
   /**
    * Lets a client in, or refuses it.
    *
-   * @throws DatabaseException as {@link Login#check}
+   * @throws DatabaseException as {@link Login#authenticate}
    */
-  public void require(ClientLink link, String user) throws IOException {
+  public Identity require(ClientLink link, String user, String database) throws IOException {
+    Identity identity = Identity.of(user);
     if (login.needsPassword(user)) {
-      ScramVerifier verifier = login.scram(user);
-      if (verifier == null) {
-        requireClearText(link, user);
-      } else {
-        requireProof(link, user, verifier);
-      }
+      ScramVerifier verifier = login.scram(user, database);
+      identity =
+          verifier == null
+              ? login.authenticate(user, clearText(link, user), database)
+              : requireProof(link, user, database, verifier);
     }
     request(link, OK, new byte[0]);
+    return identity;
   }
 
   private static void request(ClientLink link, int code, byte[] data) {
@@ -68,18 +70,18 @@ public final class Authentication {
     return answer;
   }
 
-  private void requireClearText(ClientLink link, String user) throws IOException {
+  private static String clearText(ClientLink link, String user) throws IOException {
     if (!link.secure() && !link.wire().getInetAddress().isLoopbackAddress()) {
       throw new DatabaseException(
           SqlState.INVALID_AUTHORIZATION,
           "the password of " + user + " cannot be sent in clear text: set sslmode=require");
     }
     request(link, CLEAR_TEXT, new byte[0]);
-    login.check(user, answer(link).string());
+    return answer(link).string();
   }
 
-  private void requireProof(ClientLink link, String user, ScramVerifier verifier)
-      throws IOException {
+  private Identity requireProof(
+      ClientLink link, String user, String database, ScramVerifier verifier) throws IOException {
     request(link, SASL, (MECHANISM + "\0\0").getBytes(StandardCharsets.US_ASCII));
     ClientMessage first = answer(link);
     String mechanism = first.string();
@@ -91,8 +93,10 @@ public final class Authentication {
     request(link, SASL_CONTINUE, utf8(exchange.challenge()));
     ClientMessage last = answer(link);
     String answer = last.text(last.remaining());
-    login.checkProof(user, () -> exchange.accepts(answer));
+    Identity identity =
+        login.authenticateProof(user, database, candidate -> exchange.accepts(answer, candidate));
     request(link, SASL_FINAL, utf8(exchange.signature()));
+    return identity;
   }
 
   private static byte[] utf8(String text) {

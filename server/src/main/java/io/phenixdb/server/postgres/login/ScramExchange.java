@@ -14,7 +14,7 @@ import java.util.Base64;
 final class ScramExchange {
   private static final int NONCE_BYTES = 18;
 
-  private final ScramVerifier verifier;
+  private ScramVerifier verifier;
   private final String header;
   private final String firstBare;
   private final String nonce;
@@ -66,11 +66,13 @@ final class ScramExchange {
   }
 
   /**
-   * Whether the client's answer shows that it has the password.
+   * Whether the client's answer shows that it has the password of a verifier, which has the salt of
+   * the challenge. The last verifier that was tried makes the {@link #signature}.
    *
    * @throws DatabaseException 08P01 for an answer of another form or exchange
    */
-  boolean accepts(String answer) {
+  boolean accepts(String answer, ScramVerifier candidate) {
+    verifier = candidate;
     int proofAt = answer.lastIndexOf(",p=");
     String binding = Base64.getEncoder().encodeToString(header.getBytes(StandardCharsets.UTF_8));
     if (proofAt < 0

@@ -1,0 +1,99 @@
+package io.phenixdb.parser.access;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code CREATE TOKEN [name] [FOR ROLE role] [ON table, ...] [ALLOW action, ...] [SET setting =
+ * value, ...] [RATE number] [EXPIRES IN interval]}.
+ */
+public final class CreateToken extends Statement {
+  private final Clauses clauses;
+
+  /**
+   * What the statement says; an absent clause is null or empty.
+   *
+   * @param settings the names of settings
+   * @param values one for each of the settings
+   */
+  public record Clauses(
+      @Nullable SqlIdentifier name,
+      @Nullable SqlIdentifier role,
+      SqlNodeList tables,
+      SqlNodeList actions,
+      SqlNodeList settings,
+      SqlNodeList values,
+      @Nullable SqlNode rate,
+      @Nullable SqlNode lifetime) {}
+
+  /** Creates the node. */
+  public CreateToken(SqlParserPos position, Clauses clauses) {
+    super(position);
+    this.clauses = clauses;
+  }
+
+  /** Returns what the statement says. */
+  public Clauses clauses() {
+    return clauses;
+  }
+
+  @Override
+  public String title() {
+    return "CREATE TOKEN";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(
+        clauses.name,
+        clauses.role,
+        clauses.tables,
+        clauses.actions,
+        clauses.settings,
+        clauses.values,
+        clauses.rate,
+        clauses.lifetime);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new CreateToken(
+        position,
+        new Clauses(
+            children.findName(0),
+            children.findName(1),
+            children.list(2),
+            children.list(3),
+            children.list(4),
+            children.list(5),
+            children.findNode(6),
+            children.findNode(7)));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.clause(writer, "", clauses.name);
+    Texts.clause(writer, "FOR ROLE", clauses.role);
+    Texts.wordsIf(!clauses.tables.isEmpty(), writer, "ON");
+    Texts.commaList(writer, clauses.tables);
+    Texts.wordsIf(!clauses.actions.isEmpty(), writer, "ALLOW");
+    Texts.commaList(writer, clauses.actions);
+    for (int i = 0; i < clauses.settings.size(); i++) {
+      Texts.clause(writer, i == 0 ? "SET" : ",", clauses.settings.get(i));
+      Texts.clause(writer, "=", clauses.values.get(i));
+    }
+    Texts.clause(writer, "RATE", clauses.rate);
+    Texts.clause(writer, "EXPIRES IN", clauses.lifetime);
+  }
+}

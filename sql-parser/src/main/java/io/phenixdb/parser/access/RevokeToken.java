@@ -1,0 +1,48 @@
+package io.phenixdb.parser.access;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code REVOKE TOKEN name}. */
+public final class RevokeToken extends Statement {
+  private final SqlIdentifier name;
+
+  /** Creates the node. */
+  public RevokeToken(SqlParserPos position, SqlIdentifier name) {
+    super(position);
+    this.name = name;
+  }
+
+  /** Returns the name of the token. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  @Override
+  public String title() {
+    return "REVOKE TOKEN";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new RevokeToken(position, children.name(0));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), name);
+  }
+}
