@@ -61,7 +61,9 @@ final class StatementRows {
   }
 
   private void identity(TrackedStatement statement, BiConsumer<String, @Nullable Object> column) {
-    boolean shown = statement.role().equals(context.user()) || isSuperuser();
+    boolean shown =
+        isSuperuser()
+            || (statement.role().equals(context.user()) && !context.sessions().isNarrowed());
     column.accept("userid", roleOid(statement));
     column.accept("role_name", roleName(statement));
     column.accept("dbid", ServerRows.databaseOid(context.catalogName(), context));
@@ -127,7 +129,8 @@ final class StatementRows {
   }
 
   private boolean isSuperuser() {
-    return objects.catalog().access().isSuperuser(context.user());
+    return objects.catalog().access().isSuperuser(context.user())
+        && !context.sessions().isNarrowed();
   }
 
   private @Nullable Long roleOid(TrackedStatement statement) {
