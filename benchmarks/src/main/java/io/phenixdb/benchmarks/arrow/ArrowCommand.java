@@ -1,5 +1,10 @@
 package io.phenixdb.benchmarks.arrow;
 
+import java.time.Duration;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.TimeUnit;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -46,6 +51,9 @@ public final class ArrowCommand implements Callable<Integer> {
   private static final int FETCH_ROWS = 10_000;
   private static final int ROUNDS = 3;
 
+  /** Short runs are repeated for this long, so that the JIT compiler has finished. */
+  private static final int LEAST_SECONDS = 8;
+
   @Option(names = "--rows", description = "rows of the table (default: ${DEFAULT-VALUE})")
   private long rows = 10_000_000;
 
@@ -53,6 +61,8 @@ public final class ArrowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    // The JDK's HTTP client reads 16 KiB at a time by default.
+    System.setProperty("jdk.httpclient.bufsize", Integer.toString(1 << 18));
     String create =
         "CREATE TABLE sample AS SELECT x::bigint AS id, (x % 1000)::int AS device, (x % 4096)::float8 / 4 AS reading,"
             + " 'sensor-' || x % 1000 AS label FROM generate_series(1, "
@@ -87,13 +97,21 @@ public final class ArrowCommand implements Callable<Integer> {
 
   private double best(String name, Callable<Long> fetch) throws Exception {
     double seconds = Double.MAX_VALUE;
-    for (int round = 0; round < ROUNDS; round++) {
+    double cpuSeconds = Double.MAX_VALUE;
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEAST_SECONDS);
+    for (int round = 0; round < ROUNDS || System.nanoTime() < end; round++) {
       long start = System.nanoTime();
+      Duration cpuBefore = cpu();
       checksums.add(fetch.call());
+      cpuSeconds = Math.min(cpuSeconds, cpu().minus(cpuBefore).toNanos() / 1e9);
       seconds = Math.min(seconds, (System.nanoTime() - start) / 1e9);
     }
-    System.out.printf(Locale.ROOT, "%-22s %,d rows in %.3f s%n", name, rows, seconds);
+    System.out.printf(Locale.ROOT, "%-22s %,d rows in %.3f s, %.2f s of CPU in this JVM%n", name, rows, seconds, cpuSeconds);
     return seconds;
+  }
+
+  private static Duration cpu() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   private double postgres(String create) throws Exception {
@@ -138,15 +156,13 @@ public final class ArrowCommand implements Callable<Integer> {
     return sum;
   }
 
-  private static long http(PhenixServer server, BufferAllocator allocator) throws IOException {
-    HttpURLConnection request =
-        (HttpURLConnection) URI.create(server.httpUrl() + "/sql").toURL().openConnection();
-    request.setRequestProperty("Content-Type", "application/sql");
-    request.setRequestProperty("Accept", "application/vnd.apache.arrow.stream");
-    request.setDoOutput(true);
-    request.getOutputStream().write(QUERY.getBytes(StandardCharsets.UTF_8));
+  private static long http(PhenixServer server, BufferAllocator allocator) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + "/sql"))
+        .header("Content-Type", "application/sql").header("Accept", "application/vnd.apache.arrow.stream")
+        .POST(HttpRequest.BodyPublishers.ofString(QUERY)).build();
     long sum = 0;
-    try (ArrowStreamReader reader = new ArrowStreamReader(request.getInputStream(), allocator)) {
+    try (HttpClient client = HttpClient.newBuilder().executor(Runnable::run).build();
+        ArrowStreamReader reader = new ArrowStreamReader(client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body(), allocator)) {
       while (reader.loadNextBatch()) {
         sum += checksum(reader.getVectorSchemaRoot());
       }

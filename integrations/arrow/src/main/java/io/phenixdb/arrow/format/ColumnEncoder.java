@@ -28,7 +28,7 @@ import org.apache.arrow.vector.ipc.message.ArrowFieldNode;
 import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
 
 /**
- * Copies columns into the buffers of one Arrow record batch, in the order of Arrow's columnar
+ * Copies columns into the buffers of Arrow record batches, in the order of Arrow's columnar
  * format. A column consists of the column vectors of several batches. Confined to one thread.
  *
  * <p>A column vector may hold anything in the place of a NULL, such as the value that a view hides.
@@ -39,15 +39,19 @@ final class ColumnEncoder implements AutoCloseable {
   private final ValueConversion values;
   private final List<ArrowFieldNode> nodes = new ArrayList<>();
   private final List<ArrowBuf> buffers = new ArrayList<>();
+  private int used;
 
   ColumnEncoder(BufferAllocator allocator, ValueConversion values) {
     this.allocator = allocator;
     this.values = values;
   }
 
-  /** The columns that were added. The caller closes the record batch. */
+  /** The columns that were added. The caller closes the record batch, whose buffers the next one overwrites. */
   ArrowRecordBatch build(int rows) {
-    return new ArrowRecordBatch(rows, nodes, buffers);
+    ArrowRecordBatch batch = new ArrowRecordBatch(rows, List.copyOf(nodes), List.copyOf(buffers.subList(0, used)));
+    nodes.clear();
+    used = 0;
+    return batch;
   }
 
   void add(DataType type, List<ColumnVector> parts) {
@@ -93,9 +97,14 @@ final class ColumnEncoder implements AutoCloseable {
     }
   }
 
+  /** Buffers are reused, because the first write to fresh memory costs more than the copy. */
   private ByteBuffer allocate(long lengthBytes) {
-    ArrowBuf buffer = allocator.buffer(lengthBytes);
-    buffers.add(buffer);
+    if (used == buffers.size()) {
+      buffers.add(allocator.buffer(lengthBytes));
+    } else if (buffers.get(used).capacity() < lengthBytes) {
+      buffers.set(used, allocator.buffer(lengthBytes)).close();
+    }
+    ArrowBuf buffer = buffers.get(used++);
     return buffer
         .writerIndex(lengthBytes)
         .nioBuffer(0, Math.toIntExact(lengthBytes))

@@ -35,8 +35,7 @@ public final class RecordBatches implements AutoCloseable {
 
   private final List<ResultColumn> columns;
   private final Supplier<@Nullable Batch> source;
-  private final ValueConversion values;
-  private final BufferAllocator allocator;
+  private final ColumnEncoder encoder;
   private final VectorSchemaRoot root;
   private final Deque<Batch> halves = new ArrayDeque<>();
   private boolean ended;
@@ -53,8 +52,7 @@ public final class RecordBatches implements AutoCloseable {
       BufferAllocator allocator) {
     this.columns = columns;
     this.source = source;
-    this.values = values;
-    this.allocator = allocator;
+    this.encoder = new ColumnEncoder(allocator, values);
     this.root = VectorSchemaRoot.create(ArrowTypes.schema(columns), allocator);
     this.ended = columns.isEmpty();
   }
@@ -70,7 +68,7 @@ public final class RecordBatches implements AutoCloseable {
     if (batches.isEmpty()) {
       return false;
     }
-    try (ColumnEncoder encoder = new ColumnEncoder(allocator, values)) {
+    try {
       for (int i = 0; i < columns.size(); i++) {
         int index = i;
         encoder.add(
@@ -127,5 +125,6 @@ public final class RecordBatches implements AutoCloseable {
   @Override
   public void close() {
     root.close();
+    encoder.close();
   }
 }
