@@ -115,6 +115,9 @@ SqlNode SqlStmt() :
         LOOKAHEAD({ wordAhead("ADVANCE") && getToken(2).image.equalsIgnoreCase("CONSUMER") })
         statement = AdvanceConsumerStatement()
     |
+        LOOKAHEAD({ wordAhead("OBSERVE") || wordAhead("ENTANGLE") || wordAhead("TRAVERSE") })
+        statement = ShortEntityStatement()
+    |
         LOOKAHEAD({ wordAhead("REINDEX") })
         statement = ReindexStatement()
     |
@@ -487,4 +490,32 @@ SqlNode CallStatement() :
     <CALL> { s = span(); }
     call = NamedRoutineCall(SqlFunctionCategory.USER_DEFINED_PROCEDURE, ExprContext.ACCEPT_SUB_QUERY)
     { return new CallProcedure(s.end(this), (SqlCall) call); }
+}
+
+/** OBSERVE table KEY key, ENTANGLE graph KEY key WITH key [USING edges], TRAVERSE graph FROM key DEPTH n. */
+SqlNode ShortEntityStatement() :
+{
+    final Span s;
+    final EntityStatement.Verb verb = EntityStatement.Verb.valueOf(getToken(1).image.toUpperCase(Locale.ROOT));
+    final SqlIdentifier target;
+    final SqlNode key;
+    SqlNode argument = null;
+    SqlIdentifier edges = null;
+}
+{
+    SimpleIdentifier() { s = span(); }
+    target = CompoundIdentifier()
+    (
+        LOOKAHEAD({ verb == EntityStatement.Verb.TRAVERSE })
+        <FROM> key = Expression(ExprContext.ACCEPT_SUB_QUERY)
+        <DEPTH> <UNSIGNED_INTEGER_LITERAL> { argument = SqlLiteral.createExactNumeric(token.image, getPos()); }
+    |
+        LOOKAHEAD({ verb == EntityStatement.Verb.ENTANGLE })
+        <KEY> key = Expression(ExprContext.ACCEPT_SUB_QUERY)
+        <WITH> argument = Expression(ExprContext.ACCEPT_SUB_QUERY)
+        [ <USING> edges = SimpleIdentifier() ]
+    |
+        <KEY> key = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    )
+    { return new EntityStatement(s.end(this), verb, target, key, argument, edges); }
 }

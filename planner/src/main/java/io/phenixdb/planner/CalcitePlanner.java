@@ -3,6 +3,7 @@ package io.phenixdb.planner;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.graph.EntityStatement;
 import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.planner.access.StatementAuthorization;
@@ -16,6 +17,7 @@ import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.file.FileTables;
+import io.phenixdb.planner.graph.EntityStatements;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.literal.TemplatePlanner;
@@ -271,6 +273,9 @@ public final class CalcitePlanner implements StatementPlanner {
           explain.options().analyze(),
           explain.options().format() == ExplainOptions.Format.JSON,
           explain.options().verbose());
+    }
+    if (statement instanceof EntityStatement entity) {
+      return plan(EntityStatements.rewrite(entity, context), context, tables);
     }
     boolean defines =
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);

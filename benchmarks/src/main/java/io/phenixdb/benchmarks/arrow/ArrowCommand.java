@@ -1,10 +1,5 @@
 package io.phenixdb.benchmarks.arrow;
 
-import java.time.Duration;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.util.concurrent.TimeUnit;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -13,21 +8,24 @@ import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.apache.arrow.flight.FlightClient;
 import org.apache.arrow.flight.FlightStream;
 import org.apache.arrow.flight.Location;
@@ -106,7 +104,13 @@ public final class ArrowCommand implements Callable<Integer> {
       cpuSeconds = Math.min(cpuSeconds, cpu().minus(cpuBefore).toNanos() / 1e9);
       seconds = Math.min(seconds, (System.nanoTime() - start) / 1e9);
     }
-    System.out.printf(Locale.ROOT, "%-22s %,d rows in %.3f s, %.2f s of CPU in this JVM%n", name, rows, seconds, cpuSeconds);
+    System.out.printf(
+        Locale.ROOT,
+        "%-22s %,d rows in %.3f s, %.2f s of CPU in this JVM%n",
+        name,
+        rows,
+        seconds,
+        cpuSeconds);
     return seconds;
   }
 
@@ -156,13 +160,20 @@ public final class ArrowCommand implements Callable<Integer> {
     return sum;
   }
 
-  private static long http(PhenixServer server, BufferAllocator allocator) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + "/sql"))
-        .header("Content-Type", "application/sql").header("Accept", "application/vnd.apache.arrow.stream")
-        .POST(HttpRequest.BodyPublishers.ofString(QUERY)).build();
+  private static long http(PhenixServer server, BufferAllocator allocator)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(server.httpUrl() + "/sql"))
+            .header("Content-Type", "application/sql")
+            .header("Accept", "application/vnd.apache.arrow.stream")
+            .POST(HttpRequest.BodyPublishers.ofString(QUERY))
+            .build();
     long sum = 0;
     try (HttpClient client = HttpClient.newBuilder().executor(Runnable::run).build();
-        ArrowStreamReader reader = new ArrowStreamReader(client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body(), allocator)) {
+        ArrowStreamReader reader =
+            new ArrowStreamReader(
+                client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body(),
+                allocator)) {
       while (reader.loadNextBatch()) {
         sum += checksum(reader.getVectorSchemaRoot());
       }

@@ -149,6 +149,7 @@ public final class EdgeLearner implements AutoCloseable {
       PropertyGraphDefinition graph, List<AccessEvent> events, Transaction now, long since) {
     GraphReader reader = now.read(graph);
     UsedEdges used = usedOfGraph.computeIfAbsent(graph.id(), id -> new UsedEdges(graph));
+    NeighbourPrefetch prefetch = new NeighbourPrefetch(now, graph, reader, used.outgoing());
     for (AccessEvent event : events) {
       int[] vertices =
           event.tables().stream()
@@ -156,6 +157,7 @@ public final class EdgeLearner implements AutoCloseable {
               .toArray();
       long untilMillis = event.atMillis() + event.micros() / 1000;
       used.read(reader.topology(), event.sessionId(), untilMillis, vertices);
+      prefetch.around(vertices);
     }
   }
 

@@ -68,6 +68,11 @@ final class UsedEdges {
     this.incoming = EdgeFilter.of(Direction.IN, tables);
   }
 
+  /** Selects the learned edges that leave a vertex. */
+  EdgeFilter outgoing() {
+    return outgoing;
+  }
+
   /** The graph as it was when the first vertex was read: its vertices have these ids. */
   PropertyGraphDefinition definition() {
     return definition;

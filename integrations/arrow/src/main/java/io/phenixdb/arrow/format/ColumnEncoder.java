@@ -28,8 +28,8 @@ import org.apache.arrow.vector.ipc.message.ArrowFieldNode;
 import org.apache.arrow.vector.ipc.message.ArrowRecordBatch;
 
 /**
- * Copies columns into the buffers of Arrow record batches, in the order of Arrow's columnar
- * format. A column consists of the column vectors of several batches. Confined to one thread.
+ * Copies columns into the buffers of Arrow record batches, in the order of Arrow's columnar format.
+ * A column consists of the column vectors of several batches. Confined to one thread.
  *
  * <p>A column vector may hold anything in the place of a NULL, such as the value that a view hides.
  * Those places are zeroed.
@@ -46,9 +46,13 @@ final class ColumnEncoder implements AutoCloseable {
     this.values = values;
   }
 
-  /** The columns that were added. The caller closes the record batch, whose buffers the next one overwrites. */
+  /**
+   * The columns that were added. The caller closes the record batch, whose buffers the next one
+   * overwrites.
+   */
   ArrowRecordBatch build(int rows) {
-    ArrowRecordBatch batch = new ArrowRecordBatch(rows, List.copyOf(nodes), List.copyOf(buffers.subList(0, used)));
+    ArrowRecordBatch batch =
+        new ArrowRecordBatch(rows, List.copyOf(nodes), List.copyOf(buffers.subList(0, used)));
     nodes.clear();
     used = 0;
     return batch;
