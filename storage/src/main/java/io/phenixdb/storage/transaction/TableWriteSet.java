@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -73,6 +74,20 @@ final class TableWriteSet {
 
   /** Bytes of the others. */
   private long heldBytes;
+
+  /** The only row so far. It is copied into a chunk when it is read or another row comes. */
+  private @Nullable LoneRow lone;
+
+  private record LoneRow(int[] columnIds, ColumnVector[] columns) {
+    boolean hasColumnsOf(TableDefinition table) {
+      List<ColumnDefinition> wanted = table.columns();
+      boolean same = wanted.size() == columns.length;
+      for (int i = 0; same && i < columns.length; i++) {
+        same = wanted.get(i).id() == columnIds[i] && wanted.get(i).type().equals(columns[i].type());
+      }
+      return same;
+    }
+  }
 
   /** A chunk of own rows as a block. */
   private record Chunk(DeltaChunk chunk) implements RowBlock {
@@ -153,7 +168,23 @@ final class TableWriteSet {
   }
 
   private DeltaChunk chunk(int ordinal) {
+    copyLoneRow();
     return chunks.get(ordinal / DeltaChunk.ROWS);
+  }
+
+  private void copyLoneRow() {
+    LoneRow row = lone;
+    if (row != null) {
+      addChunk().append(0, 0, row.columnIds(), row.columns(), 0, 1);
+      lone = null;
+    }
+  }
+
+  private DeltaChunk addChunk() {
+    DeltaChunk next = new DeltaChunk(!chunks.isEmpty());
+    chunks.add(next);
+    blocks.add(new Chunk(next));
+    return next;
   }
 
   /** Number of rows ever inserted, in ordinals. */
@@ -208,9 +239,18 @@ final class TableWriteSet {
    * @return their row ids
    */
   long[] append(int[] columnIds, ColumnVector[] columns, int rows) {
-    reserve(RowSizes.bytes(columns, 0, rows));
-    long[] rowIds = new long[rows];
+    long allBytes = RowSizes.bytes(columns, 0, rows);
+    reserve(allBytes);
     appendedFrom = nextOrdinal;
+    if (nextOrdinal == 0 && rows == 1) {
+      lone = new LoneRow(columnIds, columns);
+      chunkBytes = allBytes;
+      heldBytes = allBytes;
+      standingCount = 1;
+      return new long[] {rowId(nextOrdinal++)};
+    }
+    copyLoneRow();
+    long[] rowIds = new long[rows];
     int from = 0;
     while (from < rows) {
       int room = DeltaChunk.ROWS - position(nextOrdinal);
@@ -227,9 +267,7 @@ final class TableWriteSet {
         continue;
       }
       if (newChunk) {
-        DeltaChunk next = new DeltaChunk(!chunks.isEmpty());
-        chunks.add(next);
-        blocks.add(new Chunk(next));
+        var unused = addChunk();
         chunkBytes = 0;
       }
       DeltaChunk chunk = chunk(nextOrdinal);
@@ -300,7 +338,9 @@ final class TableWriteSet {
   }
 
   boolean standing(int ordinal) {
-    return ordinal >= 0 && ordinal < nextOrdinal && chunk(ordinal).visible(position(ordinal), 0);
+    return ordinal >= 0
+        && ordinal < nextOrdinal
+        && (lone != null || chunk(ordinal).visible(position(ordinal), 0));
   }
 
   /** Ends an own row; false when it does not stand. */
@@ -339,6 +379,7 @@ final class TableWriteSet {
   }
 
   RowBlock block(long rowId) {
+    copyLoneRow();
     return blocks.get(ordinal(rowId) / DeltaChunk.ROWS);
   }
 
@@ -431,6 +472,7 @@ final class TableWriteSet {
   }
 
   private UncommittedKeys keys(IndexColumns columns) {
+    copyLoneRow();
     for (UncommittedKeys index : indexes) {
       if (index.columns().sameAs(columns)) {
         return index;
@@ -443,12 +485,12 @@ final class TableWriteSet {
   }
 
   int chunkCount() {
-    return chunks.size();
+    return lone == null ? chunks.size() : 1;
   }
 
   /** Where the rows of a chunk stand that do. */
   int[] standingPositions(int chunkNumber) {
-    DeltaChunk chunk = chunks.get(chunkNumber);
+    DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
     int[] positions = new int[chunk.count() - chunk.endedCount()];
     int count = 0;
     for (int i = 0; count < positions.length; i++) {
@@ -461,13 +503,16 @@ final class TableWriteSet {
 
   /** The columns of a chunk that are in a file and that a definition has, else null. */
   @Nullable StoredColumns stored(int chunkNumber, TableDefinition table) {
-    StoredColumns file = chunks.get(chunkNumber).stored();
+    StoredColumns file = lone == null ? chunks.get(chunkNumber).stored() : null;
     return file == null ? null : file.of(table);
   }
 
   /** The rows of one chunk that stand, with every column of a definition; null when none do. */
   @Nullable StandingRows standingRows(int chunkNumber, TableDefinition table) {
-    DeltaChunk chunk = chunks.get(chunkNumber);
+    if (lone != null && lone.hasColumnsOf(table)) {
+      return new StandingRows(0, new int[1], Batch.of(1, lone.columns()));
+    }
+    DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
     int[] positions = standingPositions(chunkNumber);
     if (positions.length == 0) {
       return null;
