@@ -1,5 +1,11 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.forwarding.ForwardingDatabase;
+import io.phenixdb.executor.session.Login;
+import io.phenixdb.executor.session.LoginRule;
+import io.phenixdb.executor.session.Result;
+import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,6 +65,34 @@ class ClusterTest {
     LocalNodes.waitUntil(() -> nodes.run(next, is("aborted", transaction(next, "ROLLBACK"))) == 1);
     nodes.open(first, 0, 1, 2);
     nodes.waitForCount(first, "t", 10_001);
+  }
+
+  @Test
+  void aTokenSurvivesFailoverAndKeepsItsLimitsInForwardedWrites() {
+    nodes.openTogether(0, 1, 2);
+    nodes.write("CREATE TABLE t (id INTEGER, tenant TEXT DEFAULT current_setting('app.tenant'))");
+    int first = nodes.leader();
+    String token;
+    try (Session admin = nodes.database(first).connect("")) {
+      List.of("CREATE USER me SUPERUSER", "CREATE USER app", "GRANT ALL ON t TO app").forEach(sql -> LocalNodes.run(admin, sql));
+      try (Result created = admin.prepare("CREATE TOKEN FOR ROLE app ALLOW INSERT SET app.tenant = 'north'").execute(List.of(), 0, 0)) {
+        token = new String((byte[]) BoxedValues.get(created.next().column(0), 0), StandardCharsets.UTF_8);
+      }
+    }
+    nodes.close(first);
+    nodes.write("CREATE TABLE after_failover (id INTEGER)");
+    int follower = 3 - first - nodes.leader();
+    Database forwarding = new ForwardingDatabase(nodes.database(follower));
+    forwarding.engine().catchUp(0);
+    try (Session session = forwarding.connect(new Login(forwarding, LoginRule.SERVER).authenticate("", token))) {
+      LocalNodes.run(session, "BEGIN");
+      LocalNodes.run(session, "INSERT INTO t (id) VALUES (1)");
+      for (String sql : List.of("TRUNCATE t", "SET app.tenant = 'south'")) {
+        assertEquals("42501", assertThrows(DatabaseException.class, () -> LocalNodes.run(session, sql)).code());
+      }
+      LocalNodes.run(session, "COMMIT");
+    }
+    nodes.waitForCount(follower, "t WHERE tenant = 'north'", 1);
   }
 
   /** Each term begins a file of the log, so that this is where a leader that was stopped stands. */

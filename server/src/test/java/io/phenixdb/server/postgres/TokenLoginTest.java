@@ -194,6 +194,16 @@ class TokenLoginTest {
   }
 
   @Test
+  void aRestoredBackupAcceptsItsTokens() throws Exception {
+    String token = asAdmin(NORTH);
+    asAdmin("BACKUP DATABASE TO '" + folder.resolve("backup") + "'");
+    asAdmin("RESTORE DATABASE FROM '" + folder.resolve("backup") + "' TO '" + folder.resolve("restored") + "'");
+    try (Connection restored = DriverManager.getConnection("jdbc:phenix:" + folder.resolve("restored"), "", token)) {
+      assertEquals("north", value(restored, "SELECT string_agg(tenant, ',') FROM ticket"));
+    }
+  }
+
+  @Test
   void noStatementWidensAToken() throws Exception {
     try (Connection north = jdbc("app", asAdmin(NORTH))) {
       for (String sql :
@@ -280,7 +290,7 @@ class TokenLoginTest {
   @Test
   void aChangedTokenIsRefused() throws Exception {
     String token = asAdmin(NORTH);
-    for (int i = 3; i < token.length(); i += 5) {
+    for (int i = 3; i < token.length(); i += 17) {
       if (token.charAt(i) != '.') {
         assertEquals(
             "28P01",

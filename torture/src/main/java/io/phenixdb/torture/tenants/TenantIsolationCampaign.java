@@ -1,5 +1,7 @@
 package io.phenixdb.torture.tenants;
 
+import io.phenixdb.executor.session.Login;
+import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -27,6 +29,18 @@ import java.util.Random;
 public final class TenantIsolationCampaign implements Campaign {
   private static final int STEPS_A_CASE = 400;
   private static final int SESSIONS = 2;
+
+  private final boolean withTokens;
+
+  /** A campaign whose sessions switch between tenants by SET. */
+  public TenantIsolationCampaign() {
+    this(false);
+  }
+
+  /** With tokens, each tenant has a session of its own, whose token fixes role and setting. */
+  TenantIsolationCampaign(boolean withTokens) {
+    this.withTokens = withTokens;
+  }
 
   @Override
   public String name() {
@@ -60,6 +74,9 @@ public final class TenantIsolationCampaign implements Campaign {
   void run(TenantSchema schema, Random random, int steps, Tally tally, Probe probe) {
     try (Case one = new Case(schema, random, tally)) {
       one.load();
+      if (withTokens) {
+        one.logInWithTokens();
+      }
       probe.open(one.databases.getFirst(), one.own);
       long earlier = tally.failed();
       for (int step = 0; step < steps && tally.failed() == earlier; step++) {
@@ -78,6 +95,7 @@ public final class TenantIsolationCampaign implements Campaign {
     private final Map<String, Session> alone = new HashMap<>();
     private final Map<String, Database> own = new HashMap<>();
     private final List<Session> sessions = new ArrayList<>();
+    private final Map<String, Session> ofTokens = new HashMap<>();
     private final Session administrator;
 
     Case(TenantSchema schema, Random random, Tally tally) {
@@ -119,10 +137,24 @@ public final class TenantIsolationCampaign implements Campaign {
       }
     }
 
+    void logInWithTokens() {
+      Database shared = databases.getFirst();
+      for (String tenant : TenantSchema.TENANTS) {
+        String token = schema.token(administrator, tenant);
+        ofTokens.put(tenant, shared.connect(new Login(shared, LoginRule.SERVER).authenticate("", token)));
+      }
+    }
+
+    /** The session of a tenant's token, or else a shared one that becomes the tenant. */
+    private Session enter(Session shared, String tenant) {
+      become(shared, tenant);
+      return ofTokens.getOrDefault(tenant, shared);
+    }
+
     void step(Probe probe) {
-      Session session = sessions.get(random.nextInt(SESSIONS));
+      Session shared = sessions.get(random.nextInt(SESSIONS));
       String tenant = tenant();
-      become(session, tenant);
+      Session session = enter(shared, tenant);
       int kind = random.nextInt(20);
       if (kind < 11) {
         // The next tenant sends the same text, and so meets what the caches have kept.
@@ -130,8 +162,7 @@ public final class TenantIsolationCampaign implements Campaign {
         compare(session, tenant, query);
         compare(session, tenant, query);
         String next = tenant();
-        become(session, next);
-        compare(session, next, query);
+        compare(enter(shared, next), next, query);
         probe.check(next, query);
         tally.count("queries");
       } else if (kind < 15) {
@@ -162,9 +193,9 @@ public final class TenantIsolationCampaign implements Campaign {
       SessionRows.of(session, "SET app.tenant = '" + tenant + "'");
     }
 
-    /** A statement that changes what unqualified names mean in a session. */
+    /** A statement that changes what unqualified names mean; a token may create no table. */
     private String disguise() {
-      return switch (random.nextInt(5)) {
+      return switch (random.nextInt(ofTokens.isEmpty() ? 5 : 3)) {
         case 0 -> "SET search_path = main";
         case 1 -> "DISCARD TEMP";
         case 2 -> "SET search_path = work";

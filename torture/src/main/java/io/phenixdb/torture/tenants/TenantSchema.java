@@ -1,5 +1,12 @@
 package io.phenixdb.torture.tenants;
 
+import io.phenixdb.executor.value.BoxedValues;
+import java.util.Objects;
+import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.Result;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.torture.campaign.SessionRows;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -44,6 +51,15 @@ record TenantSchema(
   /** The role in which a tenant works. */
   String role(String tenant) {
     return byUser ? tenant : SHARED_ROLE;
+  }
+
+  /** Creates a token that fixes a tenant's role and setting. */
+  String token(Session administrator, String tenant) {
+    SessionRows.of(administrator, "ALTER ROLE " + role(tenant) + " LOGIN");
+    String sql = "CREATE TOKEN FOR ROLE %s SET app.tenant = '%s'".formatted(role(tenant), tenant);
+    try (PreparedStatement create = administrator.prepare(sql); Result result = create.execute(List.of(), 0, 0)) {
+      return new String((byte[]) Objects.requireNonNull(BoxedValues.get(Objects.requireNonNull(result.next()).column(0), 0)), StandardCharsets.UTF_8);
+    }
   }
 
   /** What the shared database and each tenant's own database have in common. */

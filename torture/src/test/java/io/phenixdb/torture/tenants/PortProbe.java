@@ -47,6 +47,7 @@ final class PortProbe implements TenantIsolationCampaign.Probe, AutoCloseable {
   private final BufferAllocator allocator = new RootAllocator();
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, Ports> ports = new HashMap<>();
+  private final Map<String, String> tokens = new HashMap<>();
   private int checks;
 
   private record Ports(PhenixServer server, FlightSqlClient flight) {}
@@ -66,6 +67,7 @@ final class PortProbe implements TenantIsolationCampaign.Probe, AutoCloseable {
                   .prepare("ALTER ROLE " + role + " LOGIN PASSWORD '" + PASSWORD + "'")
                   .execute(List.of(), 0, 0)
                   .close());
+      TenantSchema.TENANTS.forEach(tenant -> tokens.put(tenant, schema.token(session, tenant)));
     }
     serve("shared", shared);
     alone.forEach(this::serve);
@@ -111,7 +113,11 @@ final class PortProbe implements TenantIsolationCampaign.Probe, AutoCloseable {
     }
   }
 
+  /** Two checks of three use a token. */
   private Map<String, String> headers(String tenant) {
+    if (checks % 3 != 1) {
+      return Map.of("authorization", "Bearer " + tokens.get(tenant));
+    }
     byte[] login = (schema.role(tenant) + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8);
     return Map.of(
         "authorization",

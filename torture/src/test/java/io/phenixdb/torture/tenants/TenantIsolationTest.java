@@ -34,10 +34,20 @@ class TenantIsolationTest {
     assertEquals(List.of(), tally.failures());
   }
 
+  @Test
+  @Tag("long")
+  void tenantsSeeOnlyTheirRowsThroughTokens() {
+    run(new TenantIsolationCampaign(true), new TenantSchema(false, Form.FUNCTION_WITH_TABLE, "RPI", true, true, true));
+  }
+
   private static void run(TenantSchema schema) {
+    run(new TenantIsolationCampaign(), schema);
+  }
+
+  private static void run(TenantIsolationCampaign campaign, TenantSchema schema) {
     long seed = Long.getLong("phenix.seed", 1);
     Tally tally = new Tally();
-    new TenantIsolationCampaign().run(schema, new Random(seed), 80, tally);
+    campaign.run(schema, new Random(seed), 80, tally);
     assertEquals(List.of(), tally.failures(), "seed " + seed);
     for (String step : List.of("queries", "changes", "disguises", "refused", "upkeep")) {
       assertTrue(tally.counts().containsKey(step), tally.counts().toString());
