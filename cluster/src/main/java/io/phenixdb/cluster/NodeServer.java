@@ -87,10 +87,8 @@ final class NodeServer implements AutoCloseable {
       return null;
     }
     try {
-      PemIdentity identity = PemIdentity.read(files.certificate(), files.key());
       GrpcTlsConfig.Builder builder = GrpcTlsConfig.newBuilder();
-      builder.setPrivateKey(new TlsConf.PrivateKeyConf(identity.key()));
-      builder.setKeyCertificates(new TlsConf.CertificatesConf(identity.chain()));
+      builder.setKeyManager(new RenewedIdentity(files));
       builder.setTrustCertificates(
           new TlsConf.CertificatesConf(PemIdentity.certificates(files.authority())));
       builder.setMutualTls(true);

@@ -1,5 +1,8 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.server.enrol.Enrolment;
+import java.nio.file.Files;
+import java.io.IOException;
 import io.phenixdb.executor.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.storage.database.DatabaseFiles;
@@ -54,6 +57,14 @@ final class ClusterFlags {
       description = "PEM file of the authority that has signed the certificates of all nodes")
   private @Nullable Path authority;
 
+  @Option(names = "--cluster-secret-file", paramLabel = "FILE",
+      description = "file with the join secret, by which this node gets its certificate from the cluster")
+  private @Nullable Path secretFile;
+
+  @Option(names = "--cluster-enrol-offset", paramLabel = "N", defaultValue = "100",
+      description = "nodes enrol at their port in --cluster-peers plus N (default: ${DEFAULT-VALUE})")
+  private int enrolOffset;
+
   @Option(
       names = "--cluster-plain",
       description =
@@ -88,12 +99,38 @@ final class ClusterFlags {
   }
 
   /**
+   * Starts enrolment; null without a join secret. The caller closes it.
+   *
+   * @throws IllegalArgumentException when options are missing or contradict each other
+   */
+  @Nullable Enrolment enrolment(StorageOptions alone) {
+    if (secretFile == null) {
+      return null;
+    }
+    Path directory = alone.directory();
+    if (nodeId == null || peers == null || directory == null || plain || tls() != null) {
+      throw new IllegalArgumentException("--cluster-secret-file needs --node-id, --cluster-peers and a directory in --data,"
+          + " and takes the place of --cluster-certificate and --cluster-plain");
+    }
+    List<Node> nodes = ClusterOptions.parse(peers).stream().map(node -> new Node(node.id(), node.host(), node.port() + enrolOffset)).toList();
+    return Enrolment.listen(new Enrolment.Options(directory.resolve("cluster"), nodeId, nodes, secret(secretFile)), alone.clock());
+  }
+
+  private static String secret(Path file) {
+    try {
+      return Files.readString(file).replace("\uFEFF", "").strip();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot read the join secret: " + file + " is not a readable file of UTF-8 text", e);
+    }
+  }
+
+  /**
    * The storage of this node, once it has a database or is to create one; the same when there is no
    * cluster.
    *
    * @throws IllegalArgumentException when options are missing
    */
-  StorageOptions join(StorageOptions alone) {
+  StorageOptions join(StorageOptions alone, @Nullable Enrolment enrolment) throws InterruptedException {
     if (nodeId == null && peers == null && !forwardWrites) {
       return alone;
     }
@@ -102,10 +139,10 @@ final class ClusterFlags {
           "a node of a cluster needs both --node-id and --cluster-peers");
     }
     List<Node> nodes = ClusterOptions.parse(peers);
-    ClusterOptions.Tls tls = tls();
+    ClusterOptions.Tls tls = enrolment == null ? tls() : enrolment.certify();
     if (tls == null && !plain && !nodes.stream().allMatch(ClusterFlags::isLocal)) {
       throw new IllegalArgumentException(
-          "nodes on several machines need --cluster-certificate, --cluster-key and --cluster-ca, or"
+          "nodes on several machines need --cluster-secret-file, or --cluster-certificate, --cluster-key and --cluster-ca, or"
               + " --cluster-plain where only they can reach each other's ports");
     }
     Path directory = alone.directory();

@@ -1,5 +1,6 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.server.enrol.Enrolment;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SettingSource;
@@ -275,12 +276,17 @@ public final class ServerCommand implements Callable<Integer> {
 
   private void serve(ServerOptions options, PrintWriter out) throws InterruptedException {
     OpenIdProvider.Options provider = openId.options();
+    DatabaseOptions alone = databaseOptions();
     Thread hook = Thread.ofPlatform().name("phenix-stop").unstarted(this::stopAndWait);
     try (StopSignals signals = new StopSignals(this::stop);
-        Database database = cluster.forClients(opener.apply(databaseOptions()));
+        Enrolment enrolment = cluster.enrolment(alone.storage());
+        Database database = cluster.forClients(opener.apply(new DatabaseOptions(cluster.join(alone.storage(), enrolment), alone.memoryBytes())));
         PhenixServer server = PhenixServer.start(database, options, this::source)) {
       if (provider != null) {
         server.trust(provider);
+      }
+      if (enrolment != null) {
+        enrolment.auditTo((actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
       openOthers(database);
       log.follow(database, source("log_statements"));
@@ -350,7 +356,7 @@ public final class ServerCommand implements Callable<Integer> {
     if (given != null && storage.directory() != null) {
       storage = storage.with(storage.operations().withEncryptionKey(given));
     }
-    return new DatabaseOptions(cluster.join(storage), options.memoryBytes());
+    return new DatabaseOptions(storage, options.memoryBytes());
   }
 
   /** Makes the server stop. */
