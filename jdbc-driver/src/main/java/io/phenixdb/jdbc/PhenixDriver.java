@@ -1,5 +1,6 @@
 package io.phenixdb.jdbc;
 
+import io.phenixdb.jdbc.encryption.EncryptingConnection;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.remote.RemoteMeta;
 import io.phenixdb.jdbc.rollout.Rollout;
@@ -70,11 +71,11 @@ public final class PhenixDriver extends UnregisteredDriver {
     ConnectionProperty.FETCH_SIZE.number(properties, 1, 1_000_000);
     ConnectionProperty.TIME_ZONE.zone(properties);
     ReportedProduct.of(properties);
-    if (parsed instanceof ConnectionUrl.Servers several) {
-      return new ServerChoice(several.servers(), properties)
-          .connect(server -> connect(url, server, properties));
-    }
-    return connect(url, parsed, properties);
+    Connection plain =
+        parsed instanceof ConnectionUrl.Servers several
+            ? new ServerChoice(several.servers(), properties).connect(server -> connect(url, server, properties))
+            : connect(url, parsed, properties);
+    return EncryptingConnection.over(plain, properties);
   }
 
   private PhenixConnection connect(String url, ConnectionUrl parsed, Properties properties)

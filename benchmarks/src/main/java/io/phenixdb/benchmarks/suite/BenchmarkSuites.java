@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.suite;
 
+import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
@@ -86,6 +87,7 @@ public final class BenchmarkSuites {
             "cluster",
             "three nodes on this machine: commits, lookups, and the time after the leader was killed",
             List.of(new ClusterBenchmark())),
+        new BenchmarkSuite("encrypted-columns", "inserts, reads and sums of a column that the driver encrypts", List.of(new EncryptedColumnBenchmark())),
         new BenchmarkSuite(
             "graph",
             "a Kronecker graph: algorithms, two-hop counts, shortest paths; counts of walks and"

@@ -137,6 +137,7 @@ public final class AggregateRun {
           TIME_WEIGHT,
           ROLLUP ->
           new SummaryAccumulator(call);
+      case PAILLIER_SUM -> new PaillierAccumulator(argument);
       case VECTOR_SUM -> new VectorAccumulator(argument, call.type(), false);
       case VECTOR_AVG -> new VectorAccumulator(argument, call.type(), true);
       case COUNT_ROWS, COUNT, GROUPING -> throw new IllegalStateException("handled above");

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.compile;
 
+import io.phenixdb.executor.function.contrib.PaillierFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
@@ -27,6 +28,7 @@ public final class BuiltInLibrary implements FunctionLibrary {
             NetworkFunction.values(),
             RangeFunction.values(),
             ContribFunction.values(),
+            PaillierFunction.values(),
             PostgresFunction.values(),
             RowImageFunction.values())
         .<LibraryFunction>flatMap(Arrays::stream)

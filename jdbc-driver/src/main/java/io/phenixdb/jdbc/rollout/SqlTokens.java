@@ -11,7 +11,7 @@ import java.util.Locale;
  *     single quotes, and {@code ?} for each number
  * @param redacted the beginning of the text with {@code ?} in place of each literal
  */
-record SqlTokens(List<String> tokens, String redacted) {
+public record SqlTokens(List<String> tokens, String redacted) {
   private static final int MAX_REDACTED_LENGTH = 1_000;
 
   /** Splits any text; an unterminated string or comment extends to its end. */
@@ -39,6 +39,20 @@ record SqlTokens(List<String> tokens, String redacted) {
     }
     redacted.setLength(Math.min(redacted.length(), MAX_REDACTED_LENGTH));
     return new SqlTokens(tokens, redacted.toString());
+  }
+
+  /** The start and end offsets of each token of a text in PostgreSQL's dialect. */
+  public static List<int[]> spans(String sql) {
+    List<int[]> spans = new ArrayList<>();
+    for (int at = 0, end; at < sql.length(); at = end) {
+      end = endOfSpace(sql, at, false);
+      if (end == at) {
+        int[] last = spans.isEmpty() ? new int[2] : spans.get(spans.size() - 1);
+        end = endOfToken(sql, at, sql.substring(last[0], at).equalsIgnoreCase("e"));
+        spans.add(new int[] {at, end});
+      }
+    }
+    return spans;
   }
 
   private static int endOfSpace(String sql, int at, boolean mySql) {

@@ -77,5 +77,7 @@ public enum AggregateFunction {
   ARRAY_AGG,
   /** Component-wise sum and mean of vectors. */
   VECTOR_SUM,
+  /** The sum of the Paillier ciphertexts of an encrypted column. */
+  PAILLIER_SUM,
   VECTOR_AVG
 }

@@ -140,6 +140,7 @@ public final class Registry {
         "LISTAGG",
         "STRING_AGG");
     own.accept(AggregateFunction.ARRAY_AGG, takes(ANY).gives(Derived.ARRAY_OF_FIRST));
+    own.accept(AggregateFunction.PAILLIER_SUM, takes(DataType.VARBINARY).gives(DataType.VARBINARY));
     own.accept(AggregateFunction.MEDIAN, takes(NUMBER).gives(DOUBLE));
     // The value that WITHIN GROUP orders by is the last argument here.
     own.accept(
