@@ -1,19 +1,19 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.replication.ClusterOptions;
-import java.security.GeneralSecurityException;
-import java.io.IOException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import io.phenixdb.storage.crypt.PemIdentity;
-import java.security.PrivateKey;
+import io.phenixdb.storage.replication.ClusterOptions;
+import java.io.IOException;
 import java.net.Socket;
-import java.security.cert.X509Certificate;
+import java.security.GeneralSecurityException;
 import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's key and certificate, which are read again for each TLS handshake. Thread-safe. */
 final class RenewedIdentity extends X509ExtendedKeyManager {
@@ -52,12 +52,14 @@ final class RenewedIdentity extends X509ExtendedKeyManager {
   }
 
   @Override
-  public @Nullable String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
+  public @Nullable String chooseEngineServerAlias(
+      String keyType, Principal[] issuers, SSLEngine engine) {
     return aliasFor(keyType);
   }
 
   @Override
-  public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
+  public @Nullable String chooseEngineClientAlias(
+      String[] keyTypes, Principal[] issuers, SSLEngine engine) {
     return aliasFor(keyTypes);
   }
 

@@ -1,22 +1,22 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.forwarding.ForwardingDatabase;
-import io.phenixdb.executor.session.Login;
-import io.phenixdb.executor.session.LoginRule;
-import io.phenixdb.executor.session.Result;
-import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Login;
+import io.phenixdb.executor.session.LoginRule;
+import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.server.RaftServer;
@@ -74,9 +74,15 @@ class ClusterTest {
     int first = nodes.leader();
     String token;
     try (Session admin = nodes.database(first).connect("")) {
-      List.of("CREATE USER me SUPERUSER", "CREATE USER app", "GRANT ALL ON t TO app").forEach(sql -> LocalNodes.run(admin, sql));
-      try (Result created = admin.prepare("CREATE TOKEN FOR ROLE app ALLOW INSERT SET app.tenant = 'north'").execute(List.of(), 0, 0)) {
-        token = new String((byte[]) BoxedValues.get(created.next().column(0), 0), StandardCharsets.UTF_8);
+      List.of("CREATE USER me SUPERUSER", "CREATE USER app", "GRANT ALL ON t TO app")
+          .forEach(sql -> LocalNodes.run(admin, sql));
+      try (Result created =
+          admin
+              .prepare("CREATE TOKEN FOR ROLE app ALLOW INSERT SET app.tenant = 'north'")
+              .execute(List.of(), 0, 0)) {
+        token =
+            new String(
+                (byte[]) BoxedValues.get(created.next().column(0), 0), StandardCharsets.UTF_8);
       }
     }
     nodes.close(first);
@@ -84,11 +90,14 @@ class ClusterTest {
     int follower = 3 - first - nodes.leader();
     Database forwarding = new ForwardingDatabase(nodes.database(follower));
     forwarding.engine().catchUp(0);
-    try (Session session = forwarding.connect(new Login(forwarding, LoginRule.SERVER).authenticate("", token))) {
+    try (Session session =
+        forwarding.connect(new Login(forwarding, LoginRule.SERVER).authenticate("", token))) {
       LocalNodes.run(session, "BEGIN");
       LocalNodes.run(session, "INSERT INTO t (id) VALUES (1)");
       for (String sql : List.of("TRUNCATE t", "SET app.tenant = 'south'")) {
-        assertEquals("42501", assertThrows(DatabaseException.class, () -> LocalNodes.run(session, sql)).code());
+        assertEquals(
+            "42501",
+            assertThrows(DatabaseException.class, () -> LocalNodes.run(session, sql)).code());
       }
       LocalNodes.run(session, "COMMIT");
     }

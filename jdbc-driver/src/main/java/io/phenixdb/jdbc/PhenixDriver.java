@@ -73,7 +73,8 @@ public final class PhenixDriver extends UnregisteredDriver {
     ReportedProduct.of(properties);
     Connection plain =
         parsed instanceof ConnectionUrl.Servers several
-            ? new ServerChoice(several.servers(), properties).connect(server -> connect(url, server, properties))
+            ? new ServerChoice(several.servers(), properties)
+                .connect(server -> connect(url, server, properties))
             : connect(url, parsed, properties);
     return EncryptingConnection.over(plain, properties);
   }

@@ -1,6 +1,5 @@
 package io.phenixdb.benchmarks.suite;
 
-import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
@@ -27,6 +26,7 @@ import io.phenixdb.benchmarks.remote.PostgresPortBenchmark;
 import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
+import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
 import io.phenixdb.benchmarks.sql.RemotePointSelectBenchmark;
 import io.phenixdb.benchmarks.sql.SyncedInsertBenchmark;
@@ -87,7 +87,10 @@ public final class BenchmarkSuites {
             "cluster",
             "three nodes on this machine: commits, lookups, and the time after the leader was killed",
             List.of(new ClusterBenchmark())),
-        new BenchmarkSuite("encrypted-columns", "inserts, reads and sums of a column that the driver encrypts", List.of(new EncryptedColumnBenchmark())),
+        new BenchmarkSuite(
+            "encrypted-columns",
+            "inserts, reads and sums of a column that the driver encrypts",
+            List.of(new EncryptedColumnBenchmark())),
         new BenchmarkSuite(
             "graph",
             "a Kronecker graph: algorithms, two-hop counts, shortest paths; counts of walks and"

@@ -1,15 +1,16 @@
 package io.phenixdb.executor.aggregate;
 
-import java.util.ArrayList;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.function.contrib.PaillierFunction;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.jdbc.encryption.PaillierCiphertext;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.phenixdb.jdbc.encryption.PaillierCiphertext;
-import io.phenixdb.executor.function.contrib.PaillierFunction;
+
 /** The sum of Paillier ciphertexts, which is their product. */
 final class PaillierAccumulator implements Accumulator {
   private final int argument;
@@ -33,7 +34,12 @@ final class PaillierAccumulator implements Accumulator {
       if (BoxedValues.get(input.column(argument), row) instanceof byte[] value) {
         PaillierCiphertext before = sums.get(groups[row]);
         bytes += before == null ? value.length : 0;
-        sums.set(groups[row], PaillierFunction.checked(() -> before == null ? PaillierCiphertext.decode(value) : before.plus(PaillierCiphertext.decode(value))));
+        sums.set(
+            groups[row],
+            PaillierFunction.checked(() ->
+                before == null
+                    ? PaillierCiphertext.decode(value)
+                    : before.plus(PaillierCiphertext.decode(value))));
       }
     }
   }
@@ -42,7 +48,8 @@ final class PaillierAccumulator implements Accumulator {
   public ColumnVector finish(int groups) {
     ColumnBuilder out = new ColumnBuilder(DataType.VARBINARY);
     for (int group = 0; group < groups; group++) {
-      BoxedValues.append(out, sums.get(group) instanceof PaillierCiphertext sum ? sum.encode() : null);
+      BoxedValues.append(
+          out, sums.get(group) instanceof PaillierCiphertext sum ? sum.encode() : null);
     }
     return out.build();
   }

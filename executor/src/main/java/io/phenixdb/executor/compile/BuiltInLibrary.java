@@ -1,9 +1,9 @@
 package io.phenixdb.executor.compile;
 
-import io.phenixdb.executor.function.contrib.PaillierFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
+import io.phenixdb.executor.function.contrib.PaillierFunction;
 import io.phenixdb.executor.function.network.NetworkFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
 import io.phenixdb.executor.function.row.RowImageFunction;

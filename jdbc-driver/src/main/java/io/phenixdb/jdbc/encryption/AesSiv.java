@@ -1,13 +1,13 @@
 package io.phenixdb.jdbc.encryption;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /** AES-SIV (RFC 5297) over the JDK's AES, with CMAC (RFC 4493). Thread-safe. */
 final class AesSiv {
@@ -60,7 +60,10 @@ final class AesSiv {
     for (byte[] data : associated) {
       sum = xor(doubled(sum), 0, cmac(data));
     }
-    return cmac(plain.length >= BLOCK ? xor(plain.clone(), plain.length - BLOCK, sum) : xor(padded(plain), 0, doubled(sum)));
+    return cmac(
+        plain.length >= BLOCK
+            ? xor(plain.clone(), plain.length - BLOCK, sum)
+            : xor(padded(plain), 0, doubled(sum)));
   }
 
   private byte[] cmac(byte[] message) throws GeneralSecurityException {
@@ -70,7 +73,8 @@ final class AesSiv {
       state = block.doFinal(xor(state, 0, Arrays.copyOfRange(message, at, at + BLOCK)));
     }
     byte[] rest = Arrays.copyOfRange(message, at, message.length);
-    byte[] last = rest.length == BLOCK ? xor(rest, 0, fullSubkey) : xor(padded(rest), 0, paddedSubkey);
+    byte[] last =
+        rest.length == BLOCK ? xor(rest, 0, fullSubkey) : xor(padded(rest), 0, paddedSubkey);
     return block.doFinal(xor(state, 0, last));
   }
 

@@ -1,25 +1,25 @@
 package io.phenixdb.jdbc.encryption;
 
-import java.util.Arrays;
-import java.util.Base64;
+import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
+import io.phenixdb.jdbc.error.SqlErrors;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import javax.crypto.Mac;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import javax.crypto.spec.SecretKeySpec;
-import java.security.SecureRandom;
-import io.phenixdb.jdbc.error.SqlErrors;
 import java.nio.charset.StandardCharsets;
-import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that derive from one key file, and the encryption of values with them. Thread-safe.
@@ -49,9 +49,11 @@ final class ColumnKeys {
 
   /** Reads a file of 32 bytes in Base64; 08001 for any other. */
   static ColumnKeys read(String file) throws SQLException {
-    String problem = "the columnKeyFile '" + file + "' is not a readable file of 32 bytes in Base64";
+    String problem =
+        "the columnKeyFile '" + file + "' is not a readable file of 32 bytes in Base64";
     try {
-      byte[] key = Base64.getDecoder().decode(Files.readString(Path.of(file)).replace("\uFEFF", "").strip());
+      byte[] key =
+          Base64.getDecoder().decode(Files.readString(Path.of(file)).replace("\uFEFF", "").strip());
       if (key.length != KEY_BYTES) {
         throw SqlErrors.of("08001", problem);
       }
@@ -80,7 +82,11 @@ final class ColumnKeys {
     Siv siv = ciphers.get(column);
     if (siv == null) {
       String purpose = column.name() + ":" + column.mode() + ":" + column.type();
-      byte[] header = ByteBuffer.allocate(1 + KEY_ID_BYTES).put((byte) (column.mode() == Mode.RANDOMIZED ? 1 : 2)).put(derive("id " + purpose, KEY_ID_BYTES)).array();
+      byte[] header =
+          ByteBuffer.allocate(1 + KEY_ID_BYTES)
+              .put((byte) (column.mode() == Mode.RANDOMIZED ? 1 : 2))
+              .put(derive("id " + purpose, KEY_ID_BYTES))
+              .array();
       siv = new Siv(new AesSiv(derive("siv " + purpose, 2 * KEY_BYTES)), header);
       ciphers.put(column, siv);
     }
@@ -110,22 +116,35 @@ final class ColumnKeys {
       byte[] nonce = new byte[nonceBytes(column)];
       random.nextBytes(nonce);
       byte[] sealed = siv.cipher().encrypt(column.encode(value), siv.header(), nonce);
-      return ByteBuffer.allocate(siv.header().length + nonce.length + sealed.length).put(siv.header()).put(nonce).put(sealed).array();
+      return ByteBuffer.allocate(siv.header().length + nonce.length + sealed.length)
+          .put(siv.header())
+          .put(nonce)
+          .put(sealed)
+          .array();
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw SqlErrors.of("22023", "cannot encrypt a value for column " + column.name() + ": " + e.getMessage(), e);
+      throw SqlErrors.of(
+          "22023", "cannot encrypt a value for column " + column.name() + ": " + e.getMessage(), e);
     }
   }
 
   /** The value of a ciphertext; 28000 for one of another key, XX001 for a damaged one. */
   Object decrypt(EncryptedColumn column, byte[] stored) throws SQLException {
     try {
-      return column.mode() == Mode.ADDITIVE ? decryptAdditive(column, stored) : decryptSiv(column, stored);
+      return column.mode() == Mode.ADDITIVE
+          ? decryptAdditive(column, stored)
+          : decryptSiv(column, stored);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw SqlErrors.of("XX001", "a value of the encrypted column " + column.name() + " is damaged, or was stored without the driver's encryption", e);
+      throw SqlErrors.of(
+          "XX001",
+          "a value of the encrypted column "
+              + column.name()
+              + " is damaged, or was stored without the driver's encryption",
+          e);
     }
   }
 
-  private Object decryptAdditive(EncryptedColumn column, byte[] stored) throws SQLException, GeneralSecurityException {
+  private Object decryptAdditive(EncryptedColumn column, byte[] stored)
+      throws SQLException, GeneralSecurityException {
     PaillierCiphertext ciphertext = PaillierCiphertext.decode(stored);
     requireKey(ciphertext.modulus().equals(paillier().modulus()), column);
     List<BigDecimal> numbers = paillier().decrypt(ciphertext);
@@ -135,12 +154,18 @@ final class ColumnKeys {
     return column.valueOf(numbers);
   }
 
-  private Object decryptSiv(EncryptedColumn column, byte[] stored) throws SQLException, GeneralSecurityException {
+  private Object decryptSiv(EncryptedColumn column, byte[] stored)
+      throws SQLException, GeneralSecurityException {
     Siv siv = siv(column);
     int start = siv.header().length;
     requireKey(Arrays.equals(Arrays.copyOf(stored, start), siv.header()), column);
     int end = start + nonceBytes(column);
-    return column.decode(siv.cipher().decrypt(Arrays.copyOfRange(stored, end, stored.length), siv.header(), Arrays.copyOfRange(stored, start, end)));
+    return column.decode(
+        siv.cipher()
+            .decrypt(
+                Arrays.copyOfRange(stored, end, stored.length),
+                siv.header(),
+                Arrays.copyOfRange(stored, start, end)));
   }
 
   private static int nonceBytes(EncryptedColumn column) {
@@ -149,7 +174,9 @@ final class ColumnKeys {
 
   private static void requireKey(boolean same, EncryptedColumn column) throws SQLException {
     if (!same) {
-      throw SqlErrors.of("28000", "column " + column.name() + " was not encrypted with this column key, mode and type");
+      throw SqlErrors.of(
+          "28000",
+          "column " + column.name() + " was not encrypted with this column key, mode and type");
     }
   }
 }

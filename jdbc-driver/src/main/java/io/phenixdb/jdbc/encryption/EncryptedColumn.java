@@ -1,16 +1,17 @@
 package io.phenixdb.jdbc.encryption;
 
-import java.util.Arrays;
+import io.phenixdb.jdbc.error.SqlErrors;
 import java.math.BigDecimal;
-import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
-import io.phenixdb.jdbc.error.SqlErrors;
-import java.nio.charset.StandardCharsets;
+
 /**
  * The columns of one name, in all tables, and how they are encrypted.
  *
@@ -34,10 +35,19 @@ record EncryptedColumn(String name, Mode mode, Type type) {
   static Map<String, EncryptedColumn> parse(String list) throws SQLException {
     Map<String, EncryptedColumn> columns = new HashMap<>();
     for (String item : list.split(",", -1)) {
-      EncryptedColumn column = of(item.strip().toUpperCase(Locale.ROOT).replace(":RANDOMISED", ":RANDOMIZED").split(":", -1));
+      EncryptedColumn column =
+          of(
+              item.strip()
+                  .toUpperCase(Locale.ROOT)
+                  .replace(":RANDOMISED", ":RANDOMIZED")
+                  .split(":", -1));
       if (column == null || columns.put(column.name, column) != null) {
-        throw SqlErrors.of("08001", "'" + item + "' in encryptedColumns is not valid; list each column once, without its table, as"
-            + " name:randomized|deterministic[:text|number|vector|bytes] or name:additive[:number|vector]");
+        throw SqlErrors.of(
+            "08001",
+            "'"
+                + item
+                + "' in encryptedColumns is not valid; list each column once, without its table, as"
+                + " name:randomized|deterministic[:text|number|vector|bytes] or name:additive[:number|vector]");
       }
     }
     return columns;
@@ -49,7 +59,10 @@ record EncryptedColumn(String name, Mode mode, Type type) {
     }
     try {
       Mode mode = Mode.valueOf(parts[1]);
-      Type type = parts.length == 3 ? Type.valueOf(parts[2]) : mode == Mode.ADDITIVE ? Type.NUMBER : Type.TEXT;
+      Type type =
+          parts.length == 3
+              ? Type.valueOf(parts[2])
+              : mode == Mode.ADDITIVE ? Type.NUMBER : Type.TEXT;
       boolean fits = mode != Mode.ADDITIVE || type == Type.NUMBER || type == Type.VECTOR;
       return fits ? new EncryptedColumn(parts[0].toLowerCase(Locale.ROOT), mode, type) : null;
     } catch (IllegalArgumentException unknown) {
@@ -66,8 +79,10 @@ record EncryptedColumn(String name, Mode mode, Type type) {
       return text.getBytes(StandardCharsets.UTF_8);
     }
     return numbers(value).stream()
-        .map(number -> (mode == Mode.DETERMINISTIC ? number.stripTrailingZeros() : number).toPlainString())
-        .collect(Collectors.joining(",")).getBytes(StandardCharsets.UTF_8);
+        .map(number ->
+            (mode == Mode.DETERMINISTIC ? number.stripTrailingZeros() : number).toPlainString())
+        .collect(Collectors.joining(","))
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   Object decode(byte[] plain) {
@@ -86,7 +101,8 @@ record EncryptedColumn(String name, Mode mode, Type type) {
     } else if (type == Type.VECTOR) {
       numbers = PaillierCiphertext.vector(vectorText(value));
     } else {
-      throw new IllegalArgumentException("a " + value.getClass().getSimpleName() + " is not of its type " + type);
+      throw new IllegalArgumentException(
+          "a " + value.getClass().getSimpleName() + " is not of its type " + type);
     }
     PaillierCiphertext.scaleOf(numbers);
     return numbers;
@@ -101,6 +117,8 @@ record EncryptedColumn(String name, Mode mode, Type type) {
 
   /** A {@code BigDecimal} for a number, a {@code double[]} for a vector. */
   Object valueOf(List<BigDecimal> numbers) {
-    return type == Type.VECTOR ? numbers.stream().mapToDouble(BigDecimal::doubleValue).toArray() : numbers.get(0);
+    return type == Type.VECTOR
+        ? numbers.stream().mapToDouble(BigDecimal::doubleValue).toArray()
+        : numbers.get(0);
   }
 }

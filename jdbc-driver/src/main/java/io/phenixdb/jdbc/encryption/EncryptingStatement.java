@@ -1,14 +1,14 @@
 package io.phenixdb.jdbc.encryption;
 
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
 import io.phenixdb.jdbc.error.SqlErrors;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import org.jspecify.annotations.Nullable;
 
 /** A statement that encrypts its parameters, and whose results decrypt their values. */
 final class EncryptingStatement extends Interceptor {
@@ -17,17 +17,24 @@ final class EncryptingStatement extends Interceptor {
   private final Connection connection;
   private StatementAnalysis analysis;
 
-  EncryptingStatement(Statement plain, EncryptingConnection encryption, Connection connection, StatementAnalysis analysis) throws SQLException {
+  EncryptingStatement(
+      Statement plain,
+      EncryptingConnection encryption,
+      Connection connection,
+      StatementAnalysis analysis)
+      throws SQLException {
     super(plain);
     this.plain = plain;
     this.encryption = encryption;
     this.connection = connection;
     this.analysis = analysis;
     // Otherwise a value could be bound to another parameter than the one that is encrypted.
-    if (!analysis.parameters().isEmpty() && plain instanceof PreparedStatement prepared
+    if (!analysis.parameters().isEmpty()
+        && plain instanceof PreparedStatement prepared
         && prepared.getParameterMetaData().getParameterCount() != analysis.parameterCount()) {
       plain.close();
-      throw SqlErrors.of("0A000", "beside an encrypted column, each ? must be a parameter and each parameter a ?");
+      throw SqlErrors.of(
+          "0A000", "beside an encrypted column, each ? must be a parameter and each parameter a ?");
     }
   }
 
@@ -37,16 +44,22 @@ final class EncryptingStatement extends Interceptor {
     if (name.equals("getConnection")) {
       return connection;
     }
-    if ((name.startsWith("execute") || name.equals("addBatch")) && arguments.length > 0 && arguments[0] instanceof String sql) {
+    if ((name.startsWith("execute") || name.equals("addBatch"))
+        && arguments.length > 0
+        && arguments[0] instanceof String sql) {
       StatementAnalysis own = encryption.analyse(sql);
       arguments[0] = own.sql();
       analysis = plain instanceof PreparedStatement ? analysis : own;
-    } else if (name.startsWith("set") && arguments.length > 1 && arguments[0] instanceof Integer index
+    } else if (name.startsWith("set")
+        && arguments.length > 1
+        && arguments[0] instanceof Integer index
         && bind(index, name.equals("setNull") ? null : arguments[1])) {
       return null;
     }
     Object result = pass(method, arguments);
-    return result instanceof ResultSet rows ? new DecryptingResultSet(rows, proxy, analysis, encryption.keys()).as(ResultSet.class) : result;
+    return result instanceof ResultSet rows
+        ? new DecryptingResultSet(rows, proxy, analysis, encryption.keys()).as(ResultSet.class)
+        : result;
   }
 
   /** Binds a parameter that needs more than the plain statement does; false for any other. */

@@ -1,10 +1,10 @@
 package io.phenixdb.jdbc.encryption;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import org.jspecify.annotations.Nullable;
 
 /** Stands before a JDBC object, and passes on the calls that a subclass does not answer. */
 abstract class Interceptor implements InvocationHandler {
@@ -16,12 +16,14 @@ abstract class Interceptor implements InvocationHandler {
 
   /** The object that the application gets. */
   final <T> T as(Class<T> type) {
-    return type.cast(Proxy.newProxyInstance(Interceptor.class.getClassLoader(), new Class<?>[] {type}, this));
+    return type.cast(
+        Proxy.newProxyInstance(Interceptor.class.getClassLoader(), new Class<?>[] {type}, this));
   }
 
   @Override
   @SuppressWarnings("ReferenceEquality")
-  public final @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
+  public final @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given)
+      throws Throwable {
     Object[] arguments = given == null ? new Object[0] : given;
     if (method.getName().equals("equals")) {
       return proxy == arguments[0];
@@ -32,7 +34,8 @@ abstract class Interceptor implements InvocationHandler {
     return intercept(proxy, method, arguments);
   }
 
-  abstract @Nullable Object intercept(Object proxy, Method method, Object[] arguments) throws Throwable;
+  abstract @Nullable Object intercept(Object proxy, Method method, Object[] arguments)
+      throws Throwable;
 
   final @Nullable Object pass(Method method, Object[] arguments) throws Throwable {
     try {

@@ -1,12 +1,12 @@
 package io.phenixdb.jdbc.encryption;
 
+import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
+import io.phenixdb.jdbc.encryption.EncryptedColumn.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
-import io.phenixdb.jdbc.encryption.EncryptedColumn.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item of a select list that the server can compute on additive columns, and the calls that do.
@@ -34,7 +34,8 @@ final class LinearForm {
   }
 
   /** The form that begins at a token, or null. */
-  static @Nullable LinearForm at(StatementTokens tokens, Map<String, EncryptedColumn> columns, int start) {
+  static @Nullable LinearForm at(
+      StatementTokens tokens, Map<String, EncryptedColumn> columns, int start) {
     LinearForm form = new LinearForm(tokens, columns, start);
     if (form.take("sum")) {
       form.expect("(");
@@ -111,7 +112,9 @@ final class LinearForm {
 
   private String column(boolean inInnerProduct) {
     EncryptedColumn column = columns.get(tokens.name(tokens.endOfName(at)));
-    if (column == null || column.mode() != Mode.ADDITIVE || (inInnerProduct && column.type() != Type.VECTOR)) {
+    if (column == null
+        || column.mode() != Mode.ADDITIVE
+        || (inInnerProduct && column.type() != Type.VECTOR)) {
       valid = false;
     } else {
       Type type = inInnerProduct ? Type.NUMBER : column.type();

@@ -1,12 +1,13 @@
 package io.phenixdb.jdbc.encryption;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * Encrypted decimal numbers, and what can be computed on them without the private key (Paillier,
  * "Public-Key Cryptosystems Based on Composite Degree Residuosity Classes", 1999). Immutable. Each
@@ -20,7 +21,9 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
   static final int MODULUS_BYTES = 256;
   static final byte FORMAT = 3;
 
-  /** Of a number or coefficient, on either side of the point. Results stay far below the modulus. */
+  /**
+   * Of a number or coefficient, on either side of the point. Results stay far below the modulus.
+   */
   private static final int MAX_DIGITS = 38;
 
   private static final int MAX_SCALE = 2 * MAX_DIGITS;
@@ -29,12 +32,18 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
 
   public PaillierCiphertext {
     components = List.copyOf(components);
-    require(scale >= 0 && scale <= MAX_SCALE, "the result would have more than " + MAX_SCALE + " decimal places");
+    require(
+        scale >= 0 && scale <= MAX_SCALE,
+        "the result would have more than " + MAX_SCALE + " decimal places");
   }
 
   /** Reads what {@link #encode} has written. */
   public static PaillierCiphertext decode(byte[] bytes) {
-    require(bytes.length > HEADER_BYTES && bytes[0] == FORMAT && bytes[2] < 0 && (bytes.length - HEADER_BYTES) % COMPONENT_BYTES == 0,
+    require(
+        bytes.length > HEADER_BYTES
+            && bytes[0] == FORMAT
+            && bytes[2] < 0
+            && (bytes.length - HEADER_BYTES) % COMPONENT_BYTES == 0,
         "the value is not a Paillier ciphertext");
     List<BigInteger> components = new ArrayList<>();
     for (int at = HEADER_BYTES; at < bytes.length; at += COMPONENT_BYTES) {
@@ -71,7 +80,9 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
   }
 
   private BigInteger rescaled(int index, int wanted, BigInteger square) {
-    return wanted == scale ? components.get(index) : components.get(index).modPow(BigInteger.TEN.pow(wanted - scale), square);
+    return wanted == scale
+        ? components.get(index)
+        : components.get(index).modPow(BigInteger.TEN.pow(wanted - scale), square);
   }
 
   /** The product with a plain number. */
@@ -80,7 +91,10 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
     BigInteger exponent = factor.setScale(places).unscaledValue();
     BigInteger square = modulus.pow(2);
     try {
-      return new PaillierCiphertext(modulus, scale + places, components.stream().map(each -> each.modPow(exponent, square)).toList());
+      return new PaillierCiphertext(
+          modulus,
+          scale + places,
+          components.stream().map(each -> each.modPow(exponent, square)).toList());
     } catch (ArithmeticException noInverse) {
       throw new IllegalArgumentException("the value is not a Paillier ciphertext", noInverse);
     }
@@ -90,14 +104,18 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
   public PaillierCiphertext dot(List<BigDecimal> coefficients) {
     requireDimensions(coefficients.size());
     return IntStream.range(0, components.size())
-        .mapToObj(i -> new PaillierCiphertext(modulus, scale, List.of(components.get(i))).times(coefficients.get(i)))
+        .mapToObj(i ->
+            new PaillierCiphertext(modulus, scale, List.of(components.get(i)))
+                .times(coefficients.get(i)))
         .reduce(PaillierCiphertext::plus)
         .orElseThrow();
   }
 
   /** The numbers of a text such as {@code [1, 2.5]}. */
   public static List<BigDecimal> vector(String text) {
-    return Arrays.stream(text.strip().replaceAll("^\\[|]$", "").split(",", -1)).map(PaillierCiphertext::number).toList();
+    return Arrays.stream(text.strip().replaceAll("^\\[|]$", "").split(",", -1))
+        .map(PaillierCiphertext::number)
+        .toList();
   }
 
   /** The number of a text. The message of a failure does not repeat the text. */
@@ -114,7 +132,8 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
   static int scaleOf(List<BigDecimal> numbers) {
     int places = 0;
     for (BigDecimal number : numbers) {
-      require(number.scale() <= MAX_DIGITS && (long) number.precision() - number.scale() <= MAX_DIGITS,
+      require(
+          number.scale() <= MAX_DIGITS && (long) number.precision() - number.scale() <= MAX_DIGITS,
           "a number has at most " + MAX_DIGITS + " digits before the point, and as many after it");
       places = Math.max(places, number.scale());
     }
@@ -122,7 +141,9 @@ public record PaillierCiphertext(BigInteger modulus, int scale, List<BigInteger>
   }
 
   private void requireDimensions(int other) {
-    require(components.size() == other, "the vectors have " + components.size() + " and " + other + " dimensions");
+    require(
+        components.size() == other,
+        "the vectors have " + components.size() + " and " + other + " dimensions");
   }
 
   private static void require(boolean holds, String message) {

@@ -2,8 +2,9 @@ package io.phenixdb.jdbc.encryption;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.List;
 import java.security.SecureRandom;
+import java.util.List;
+
 /**
  * A private key of Paillier's scheme with the generator n + 1. It computes modulo the squares of
  * both primes and combines the results, as section 7 of the paper does for decryption. Thread-safe.
@@ -26,7 +27,12 @@ final class PaillierKey {
 
   PaillierCiphertext encrypt(List<BigDecimal> numbers) {
     int scale = PaillierCiphertext.scaleOf(numbers);
-    return new PaillierCiphertext(n, scale, numbers.stream().map(number -> encrypt(number.setScale(scale).unscaledValue(), randomUnit())).toList());
+    return new PaillierCiphertext(
+        n,
+        scale,
+        numbers.stream()
+            .map(number -> encrypt(number.setScale(scale).unscaledValue(), randomUnit()))
+            .toList());
   }
 
   private BigInteger randomUnit() {
@@ -44,7 +50,9 @@ final class PaillierKey {
   }
 
   List<BigDecimal> decrypt(PaillierCiphertext ciphertext) {
-    return ciphertext.components().stream().map(each -> new BigDecimal(decrypt(each), ciphertext.scale())).toList();
+    return ciphertext.components().stream()
+        .map(each -> new BigDecimal(decrypt(each), ciphertext.scale()))
+        .toList();
   }
 
   /** The upper half of the residues stands for the negative numbers. */
@@ -54,12 +62,20 @@ final class PaillierKey {
   }
 
   private static BigInteger residue(BigInteger c, BigInteger prime, BigInteger other) {
-    BigInteger logarithm = c.modPow(prime.subtract(BigInteger.ONE), prime.pow(2)).subtract(BigInteger.ONE).divide(prime);
+    BigInteger logarithm =
+        c.modPow(prime.subtract(BigInteger.ONE), prime.pow(2))
+            .subtract(BigInteger.ONE)
+            .divide(prime);
     return logarithm.multiply(other.negate().modInverse(prime)).mod(prime);
   }
 
   /** The Chinese remainder theorem. */
-  private static BigInteger combine(BigInteger a, BigInteger modulusA, BigInteger b, BigInteger modulusB) {
-    return b.subtract(a).multiply(modulusA.modInverse(modulusB)).mod(modulusB).multiply(modulusA).add(a);
+  private static BigInteger combine(
+      BigInteger a, BigInteger modulusA, BigInteger b, BigInteger modulusB) {
+    return b.subtract(a)
+        .multiply(modulusA.modInverse(modulusB))
+        .mod(modulusB)
+        .multiply(modulusA)
+        .add(a);
   }
 }

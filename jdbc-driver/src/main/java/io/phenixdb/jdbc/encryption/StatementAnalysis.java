@@ -1,26 +1,56 @@
 package io.phenixdb.jdbc.encryption;
 
+import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
+import io.phenixdb.jdbc.error.SqlErrors;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.sql.SQLException;
 import java.util.Set;
-import io.phenixdb.jdbc.error.SqlErrors;
-import io.phenixdb.jdbc.encryption.EncryptedColumn.Mode;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which parameters of a statement are encrypted, and which results are decrypted. It works from an
- * allow-list: each mention of an encrypted column must have a form that sends no plaintext and means
- * the same on ciphertext. Any other fails with 0A000 before the statement is sent.
+ * allow-list: each mention of an encrypted column must have a form that sends no plaintext and
+ * means the same on ciphertext. Any other fails with 0A000 before the statement is sent.
  */
 final class StatementAnalysis {
-  private static final String[] BEFORE_CONDITION = {"where", "and", "or", "not", "on", "having", "when", "("};
-  private static final String[] AFTER_VALUE = {"", ";", ")", ",", "and", "or", "then", "from", "where", "group", "order", "limit", "offset", "fetch", "for", "returning", "join", "left", "right", "inner", "full", "cross", "when", "union", "intersect", "except", "having"};
+  private static final String[] BEFORE_CONDITION = {
+    "where", "and", "or", "not", "on", "having", "when", "("
+  };
+  private static final String[] AFTER_VALUE = {
+    "",
+    ";",
+    ")",
+    ",",
+    "and",
+    "or",
+    "then",
+    "from",
+    "where",
+    "group",
+    "order",
+    "limit",
+    "offset",
+    "fetch",
+    "for",
+    "returning",
+    "join",
+    "left",
+    "right",
+    "inner",
+    "full",
+    "cross",
+    "when",
+    "union",
+    "intersect",
+    "except",
+    "having"
+  };
   private static final String[] AFTER_ITEM = {"", ";", ",", "from"};
   private static final String[] BINARY_TYPES = {"bytea", "varbinary", "blob"};
 
@@ -76,10 +106,19 @@ final class StatementAnalysis {
   @Nullable EncryptedColumn result(String label) throws SQLException {
     EncryptedColumn column = labels.get(label.toLowerCase(Locale.ROOT));
     for (int at = 0; column != null && at < tokens.size(); at++) {
-      boolean positional = tokens.is(at - 1, "by", ",") && (tokens.isNumber(at) || tokens.is(at, "all")) && tokens.opener(at) < 0;
-      boolean compares = (positional && tokens.isIn(at, "group")) || (tokens.is(at, "distinct") && tokens.is(at - 1, "select"));
-      if ((positional && tokens.isIn(at, "order")) || tokens.is(at, "union", "intersect", "except") || (compares && column.mode() != Mode.DETERMINISTIC)) {
-        throw refused(column, "cannot be in a result that is ordered by position, made distinct or combined with another");
+      boolean positional =
+          tokens.is(at - 1, "by", ",")
+              && (tokens.isNumber(at) || tokens.is(at, "all"))
+              && tokens.opener(at) < 0;
+      boolean compares =
+          (positional && tokens.isIn(at, "group"))
+              || (tokens.is(at, "distinct") && tokens.is(at - 1, "select"));
+      if ((positional && tokens.isIn(at, "order"))
+          || tokens.is(at, "union", "intersect", "except")
+          || (compares && column.mode() != Mode.DETERMINISTIC)) {
+        throw refused(
+            column,
+            "cannot be in a result that is ordered by position, made distinct or combined with another");
       }
     }
     return column;
@@ -91,16 +130,21 @@ final class StatementAnalysis {
 
   /** Refuses statements that could reach an encrypted column without a name that is seen here. */
   private void requireVisibleColumns(int at) throws SQLException {
-    boolean inserts = tokens.is(at, "insert") && (tokens.is(at + 1, "into") || tokens.is(at - 1, "then"));
+    boolean inserts =
+        tokens.is(at, "insert") && (tokens.is(at + 1, "into") || tokens.is(at - 1, "then"));
     int list = tokens.is(at + 1, "into") ? tokens.endOfName(at + 2) + 1 : at + 1;
     list += tokens.is(list, "as") ? 2 : 0;
-    if (inserts && !tokens.is(list, "default") && (!tokens.is(list, "(") || tokens.is(list + 1, "select", "values", "with", "("))) {
+    if (inserts
+        && !tokens.is(list, "default")
+        && (!tokens.is(list, "(") || tokens.is(list + 1, "select", "values", "with", "("))) {
       throw SqlErrors.of("0A000", "with encryptedColumns, INSERT must list its columns");
     }
     if (at == 0 && tokens.is(0, "copy")) {
-      throw SqlErrors.of("0A000", "with encryptedColumns, COPY is not supported; use a batch of INSERT");
+      throw SqlErrors.of(
+          "0A000", "with encryptedColumns, COPY is not supported; use a batch of INSERT");
     }
-    if (tokens.text(at).startsWith("$") || (tokens.text(at).startsWith("'") && tokens.is(at - 1, "do", "as"))) {
+    if (tokens.text(at).startsWith("$")
+        || (tokens.text(at).startsWith("'") && tokens.is(at - 1, "do", "as"))) {
       for (String word : tokens.text(at).split("[^\\p{L}\\d_]+", -1)) {
         EncryptedColumn column = columns.get(word);
         if (column != null) {
@@ -111,7 +155,9 @@ final class StatementAnalysis {
   }
 
   private boolean startsSelectItem(int at) {
-    return tokens.opener(at) < 0 && tokens.isIn(at, "select", "returning") && tokens.is(at - 1, "select", "distinct", "returning", ",")
+    return tokens.opener(at) < 0
+        && tokens.isIn(at, "select", "returning")
+        && tokens.is(at - 1, "select", "distinct", "returning", ",")
         && (tokens.isIn(at, "returning") || tokens.is(0, "select", "with", "explain"));
   }
 
@@ -132,20 +178,25 @@ final class StatementAnalysis {
       return start;
     }
     EncryptedColumn column = form == null ? column(last) : form.result();
-    String label = named ? tokens.name(alias) : form == null ? column.name() : "encrypted_" + labels.size();
+    String label =
+        named ? tokens.name(alias) : form == null ? column.name() : "encrypted_" + labels.size();
     if (form != null) {
-      sql.append(tokens.source(copied, start)).append(form.sql()).append(named ? " " : " AS " + label + " ");
+      sql.append(tokens.source(copied, start))
+          .append(form.sql())
+          .append(named ? " " : " AS " + label + " ");
       copied = end;
       vectorParameters.addAll(form.vectorParameters());
     }
-    if (!column.equals(labels.computeIfAbsent(label, unused -> column)) || (named && !columns.containsKey(label) && isUsedAfter(alias))) {
+    if (!column.equals(labels.computeIfAbsent(label, unused -> column))
+        || (named && !columns.containsKey(label) && isUsedAfter(alias))) {
       throw refused(column, "needs an alias that the statement uses for nothing else");
     }
     return named ? alias + 1 : end;
   }
 
   private boolean isUsedAfter(int alias) {
-    return IntStream.range(alias + 1, tokens.size()).anyMatch(at -> tokens.name(at).equals(tokens.name(alias)));
+    return IntStream.range(alias + 1, tokens.size())
+        .anyMatch(at -> tokens.name(at).equals(tokens.name(alias)));
   }
 
   /** Checks a mention outside of a select item; returns the token behind what it has checked. */
@@ -161,13 +212,24 @@ final class StatementAnalysis {
       return value(at + 2, column);
     }
     boolean counted = tokens.is(opener - 1, "count") && tokens.is(at + 1, ")");
-    boolean tested = tokens.is(before, BEFORE_CONDITION) && tokens.is(at + 1, "is") && tokens.is(tokens.is(at + 2, "not") ? at + 3 : at + 2, "null");
+    boolean tested =
+        tokens.is(before, BEFORE_CONDITION)
+            && tokens.is(at + 1, "is")
+            && tokens.is(tokens.is(at + 2, "not") ? at + 3 : at + 2, "null");
     if (tested || (counted && before == opener) || isDefinition(at, column)) {
       return at;
     }
     if (column.mode() == Mode.DETERMINISTIC) {
-      boolean key = listed && (tokens.is(opener - 1, "key", "unique", "conflict", "using") || (tokens.is(0, "create") && tokens.is(targetStart(opener) - 1, "on", "references")));
-      boolean grouped = tokens.isIn(at, "group") && tokens.is(before, "by", ",") && opener < 0 && tokens.is(at + 1, AFTER_VALUE);
+      boolean key =
+          listed
+              && (tokens.is(opener - 1, "key", "unique", "conflict", "using")
+                  || (tokens.is(0, "create")
+                      && tokens.is(targetStart(opener) - 1, "on", "references")));
+      boolean grouped =
+          tokens.isIn(at, "group")
+              && tokens.is(before, "by", ",")
+              && opener < 0
+              && tokens.is(at + 1, AFTER_VALUE);
       if (key || grouped || (counted && tokens.is(before, "distinct") && before == opener + 1)) {
         return at;
       }
@@ -224,8 +286,11 @@ final class StatementAnalysis {
   /** Takes a parameter, NULL or a column of the same name; returns the token behind it. */
   private int value(int at, EncryptedColumn column) throws SQLException {
     int last = tokens.endOfName(at);
-    if (!(tokens.is(at, "?", "null") || tokens.name(last).equals(column.name())) || !tokens.is(last + 1, AFTER_VALUE)) {
-      throw refused(column, "takes only a parameter (?), NULL or a column of the same name; the server would see any other value");
+    if (!(tokens.is(at, "?", "null") || tokens.name(last).equals(column.name()))
+        || !tokens.is(last + 1, AFTER_VALUE)) {
+      throw refused(
+          column,
+          "takes only a parameter (?), NULL or a column of the same name; the server would see any other value");
     }
     if (tokens.is(at, "?")) {
       parameters.put(tokens.parameter(at), column);
@@ -238,12 +303,17 @@ final class StatementAnalysis {
     if (!tokens.is(0, "create", "alter")) {
       return false;
     }
-    for (int next = at + 1; next < tokens.size() && tokens.opener(next) >= tokens.opener(at) && !tokens.is(next, ","); next++) {
-      if (tokens.is(next, "default", "generated") || (tokens.is(next, "unique", "primary", "references") && column.mode() != Mode.DETERMINISTIC)) {
+    for (int next = at + 1;
+        next < tokens.size() && tokens.opener(next) >= tokens.opener(at) && !tokens.is(next, ",");
+        next++) {
+      if (tokens.is(next, "default", "generated")
+          || (tokens.is(next, "unique", "primary", "references")
+              && column.mode() != Mode.DETERMINISTIC)) {
         return false;
       }
     }
-    return tokens.is(at + 1, BINARY_TYPES) || tokens.is(tokens.is(at - 1, "column") ? at - 2 : at - 1, "drop");
+    return tokens.is(at + 1, BINARY_TYPES)
+        || tokens.is(tokens.is(at - 1, "column") ? at - 2 : at - 1, "drop");
   }
 
   private static SQLException unsupported(EncryptedColumn column) {
@@ -251,9 +321,11 @@ final class StatementAnalysis {
         switch (column.mode()) {
           case RANDOMIZED -> "";
           case DETERMINISTIC -> ", grouped, or compared as column = ?";
-          case ADDITIVE -> ", or used in SUM, linear forms and INNER_PRODUCT in the outermost select list";
+          case ADDITIVE ->
+              ", or used in SUM, linear forms and INNER_PRODUCT in the outermost select list";
         };
-    return refused(column, "can only be declared as BYTEA, stored, selected, counted, tested for NULL" + more);
+    return refused(
+        column, "can only be declared as BYTEA, stored, selected, counted, tested for NULL" + more);
   }
 
   private static SQLException refused(EncryptedColumn column, String rule) {

@@ -1,18 +1,35 @@
 package io.phenixdb.jdbc.encryption;
 
+import io.phenixdb.jdbc.rollout.SqlTokens;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import io.phenixdb.jdbc.rollout.SqlTokens;
-/** The tokens of a statement, with the clause and the parentheses that each stands in. Immutable. */
+import java.util.stream.IntStream;
+
+/**
+ * The tokens of a statement, with the clause and the parentheses that each stands in. Immutable.
+ */
 final class StatementTokens {
-  private static final Set<String> CLAUSES = Set.of("select", "returning", "from", "where", "set", "group", "having", "order", "on", "values", "limit", "partition", "window");
+  private static final Set<String> CLAUSES =
+      Set.of(
+          "select",
+          "returning",
+          "from",
+          "where",
+          "set",
+          "group",
+          "having",
+          "order",
+          "on",
+          "values",
+          "limit",
+          "partition",
+          "window");
 
   private final String sql;
   private final List<int[]> spans;
@@ -60,7 +77,8 @@ final class StatementTokens {
   }
 
   boolean isName(int at) {
-    return !text(at).isEmpty() && (Character.isLetter(text(at).charAt(0)) || "_\"`".indexOf(text(at).charAt(0)) >= 0);
+    return !text(at).isEmpty()
+        && (Character.isLetter(text(at).charAt(0)) || "_\"`".indexOf(text(at).charAt(0)) >= 0);
   }
 
   boolean isNumber(int at) {
@@ -96,7 +114,10 @@ final class StatementTokens {
 
   /** The first token of each item of a list in parentheses. */
   List<Integer> items(int opener) {
-    return IntStream.range(opener + 1, closer(opener)).filter(at -> opener(at) == opener && (at == opener + 1 || is(at - 1, ","))).boxed().toList();
+    return IntStream.range(opener + 1, closer(opener))
+        .filter(at -> opener(at) == opener && (at == opener + 1 || is(at - 1, ",")))
+        .boxed()
+        .toList();
   }
 
   /** The first token of the qualified name that ends at a token. */

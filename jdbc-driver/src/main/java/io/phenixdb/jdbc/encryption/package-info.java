@@ -1,6 +1,6 @@
 /**
- * Columns that the driver encrypts with a key that the server never gets: the ciphers, the analysis of
- * statements, and the connection that applies both.
+ * Columns that the driver encrypts with a key that the server never gets: the ciphers, the analysis
+ * of statements, and the connection that applies both.
  *
  * <p>Internal: not part of the public API.
  */

@@ -29,7 +29,10 @@ public enum ConnectionProperty {
       "",
       "file of the master keys that a database in a directory is encrypted with"),
   COLUMN_KEY_FILE("columnKeyFile", "", "file of the key that the driver encrypts columns with"),
-  ENCRYPTED_COLUMNS("encryptedColumns", "", "the columns that the driver encrypts, such as ssn:deterministic,pay:additive"),
+  ENCRYPTED_COLUMNS(
+      "encryptedColumns",
+      "",
+      "the columns that the driver encrypts, such as ssn:deterministic,pay:additive"),
   DATABASE("database", "", "a database that CREATE DATABASE has made; the main one if empty"),
   SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
   SSL("ssl", "false", "whether the server is reached over TLS"),

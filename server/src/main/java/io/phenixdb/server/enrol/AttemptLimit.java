@@ -1,9 +1,10 @@
 package io.phenixdb.server.enrol;
 
-import java.util.ArrayList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+
 /** Limits guesses of the join secret. An attempt counts until it succeeds. Thread-safe. */
 final class AttemptLimit {
   static final int PER_ADDRESS = 5;
@@ -18,7 +19,8 @@ final class AttemptLimit {
   /** Counts an attempt; false if the last minute has had too many. */
   synchronized boolean begin(Attempt attempt) {
     attempts.removeIf(earlier -> !earlier.at().plus(WINDOW).isAfter(attempt.at()));
-    long own = attempts.stream().filter(earlier -> earlier.address().equals(attempt.address())).count();
+    long own =
+        attempts.stream().filter(earlier -> earlier.address().equals(attempt.address())).count();
     return own < PER_ADDRESS && attempts.size() < IN_ALL && attempts.add(attempt);
   }
 

@@ -1,21 +1,21 @@
 package io.phenixdb.server.enrol;
 
-import java.math.BigInteger;
 import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateFactory;
-import java.time.Duration;
-import java.security.GeneralSecurityException;
 import java.io.IOException;
-import java.time.Instant;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.util.UUID;
-import java.security.cert.X509Certificate;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Date;
+import java.util.UUID;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -49,7 +49,8 @@ record Authority(PrivateKey key, X509Certificate certificate) {
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
   private static final int SERIAL_BITS = 127;
-  private static final AlgorithmIdentifier ECDSA = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
+  private static final AlgorithmIdentifier ECDSA =
+      new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
 
   static KeyPair newKeys() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -67,19 +68,25 @@ record Authority(PrivateKey key, X509Certificate certificate) {
     V3TBSCertificateGenerator fields = fields(name, keys.getPublic(), now, OWN_LIFETIME);
     fields.setIssuer(name);
     fields.setExtensions(extensions.generate());
-    return new Authority(keys.getPrivate(), sign(fields.generateTBSCertificate(), keys.getPrivate()));
+    return new Authority(
+        keys.getPrivate(), sign(fields.generateTBSCertificate(), keys.getPrivate()));
   }
 
   /** A certificate with which a node is both a TLS server and a TLS client. */
-  X509Certificate issue(String nodeId, String host, PublicKey nodeKey, Instant now) throws GeneralSecurityException, IOException {
+  X509Certificate issue(String nodeId, String host, PublicKey nodeKey, Instant now)
+      throws GeneralSecurityException, IOException {
     String address = host.replace("[", "").replace("]", "");
     int kind = IPAddress.isValid(address) ? GeneralName.iPAddress : GeneralName.dNSName;
     ExtensionsGenerator extensions = new ExtensionsGenerator();
     extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
     extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-    extensions.addExtension(Extension.extendedKeyUsage, false,
-        new ExtendedKeyUsage(new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
-    extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(kind, address)));
+    extensions.addExtension(
+        Extension.extendedKeyUsage,
+        false,
+        new ExtendedKeyUsage(
+            new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+    extensions.addExtension(
+        Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(kind, address)));
     V3TBSCertificateGenerator fields = fields(name("node " + nodeId), nodeKey, now, NODE_LIFETIME);
     fields.setIssuer(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
     fields.setExtensions(extensions.generate());
@@ -90,9 +97,11 @@ record Authority(PrivateKey key, X509Certificate certificate) {
     return new X500NameBuilder().addRDN(BCStyle.CN, commonName).build();
   }
 
-  private static V3TBSCertificateGenerator fields(X500Name subject, PublicKey key, Instant now, Duration lifetime) {
+  private static V3TBSCertificateGenerator fields(
+      X500Name subject, PublicKey key, Instant now, Duration lifetime) {
     V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
-    fields.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE)));
+    fields.setSerialNumber(
+        new ASN1Integer(new BigInteger(SERIAL_BITS, new SecureRandom()).add(BigInteger.ONE)));
     fields.setSignature(ECDSA);
     fields.setSubject(subject);
     fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
@@ -101,16 +110,20 @@ record Authority(PrivateKey key, X509Certificate certificate) {
     return fields;
   }
 
-  private static X509Certificate sign(TBSCertificate fields, PrivateKey key) throws GeneralSecurityException, IOException {
+  private static X509Certificate sign(TBSCertificate fields, PrivateKey key)
+      throws GeneralSecurityException, IOException {
     Signature signature = Signature.getInstance("SHA256withECDSA");
     signature.initSign(key);
     signature.update(fields.getEncoded(ASN1Encoding.DER));
-    return decode(new DERSequence(new ASN1Encodable[] {fields, ECDSA, new DERBitString(signature.sign())}).getEncoded(ASN1Encoding.DER));
+    return decode(
+        new DERSequence(new ASN1Encodable[] {fields, ECDSA, new DERBitString(signature.sign())})
+            .getEncoded(ASN1Encoding.DER));
   }
 
   /** The certificate of its DER encoding. */
   static X509Certificate decode(byte[] der) throws GeneralSecurityException {
-    return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
   }
 
   @Override

@@ -1,24 +1,27 @@
 package io.phenixdb.server.enrol;
 
-import java.util.Base64;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.manifest.DurableFiles;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.io.IOException;
-import io.phenixdb.storage.file.LocalDisk;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import io.phenixdb.storage.crypt.PemIdentity;
-import java.security.PrivateKey;
+import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.replication.ClusterOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.cert.X509Certificate;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
-/** The PEM files of an enrolled node. Each is replaced atomically, and only its owner can read it. */
+/**
+ * The PEM files of an enrolled node. Each is replaced atomically, and only its owner can read it.
+ */
 record Credentials(Path folder) {
   ClusterOptions.Tls files() {
-    return new ClusterOptions.Tls(folder.resolve("node.key"), folder.resolve("node.crt"), folder.resolve("ca.crt"));
+    return new ClusterOptions.Tls(
+        folder.resolve("node.key"), folder.resolve("node.crt"), folder.resolve("ca.crt"));
   }
 
   private Path authorityKey() {
@@ -39,7 +42,8 @@ record Credentials(Path folder) {
   }
 
   /** The node's certificate comes last: with it, all files are there. */
-  void store(Authority authority, PrivateKey key, X509Certificate certificate) throws IOException, GeneralSecurityException {
+  void store(Authority authority, PrivateKey key, X509Certificate certificate)
+      throws IOException, GeneralSecurityException {
     Files.createDirectories(folder);
     write(authorityKey(), "PRIVATE KEY", authority.key().getEncoded());
     write(files().authority(), "CERTIFICATE", authority.certificate().getEncoded());
@@ -52,13 +56,27 @@ record Credentials(Path folder) {
   }
 
   private static void write(Path file, String label, byte[] der) throws IOException {
-    String text = "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der) + "\n-----END " + label + "-----\n";
+    String text =
+        "-----BEGIN "
+            + label
+            + "-----\n"
+            + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der)
+            + "\n-----END "
+            + label
+            + "-----\n";
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     Files.deleteIfExists(temporary);
     if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      Files.createFile(
+          temporary,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
-    Files.writeString(temporary, text, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    Files.writeString(
+        temporary,
+        text,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.SYNC);
     DurableFiles.rename(new LocalDisk(), temporary, file);
   }
 }

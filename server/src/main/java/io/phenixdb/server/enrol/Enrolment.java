@@ -1,34 +1,34 @@
 package io.phenixdb.server.enrol;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.error.DatabaseException;
-import java.time.Duration;
-import java.security.GeneralSecurityException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.schedule.Scheduler;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.security.KeyFactory;
-import java.lang.System.Logger.Level;
-import java.util.List;
-import java.lang.System.Logger;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import javax.net.ssl.SSLContext;
-import io.phenixdb.storage.schedule.Scheduler;
-import io.phenixdb.storage.error.SqlState;
 import java.security.cert.X509Certificate;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
-import java.security.KeyPair;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets a node its certificate, renews it, and enrols other nodes. Thread-safe.
@@ -68,7 +68,8 @@ public final class Enrolment implements AutoCloseable {
     public Options {
       nodes = List.copyOf(nodes);
       if (secret.length() < MIN_SECRET_CHARACTERS) {
-        throw new IllegalArgumentException("the join secret needs at least " + MIN_SECRET_CHARACTERS + " characters");
+        throw new IllegalArgumentException(
+            "the join secret needs at least " + MIN_SECRET_CHARACTERS + " characters");
       }
       if (nodes.stream().noneMatch(node -> node.id().equals(nodeId))) {
         throw new IllegalArgumentException("node " + nodeId + " is not among the nodes");
@@ -85,13 +86,19 @@ public final class Enrolment implements AutoCloseable {
     }
   }
 
-  private Enrolment(Options options, InstantSource clock) throws IOException, GeneralSecurityException {
+  private Enrolment(Options options, InstantSource clock)
+      throws IOException, GeneralSecurityException {
     this.options = options;
     this.clock = clock;
     this.credentials = new Credentials(options.folder());
     this.authority = credentials.authority();
     this.tls = AnonymousTls.context(clock.instant());
-    this.port = new EnrolmentPort(this, tls, new InetSocketAddress(InetAddress.getByName(options.self().host()), options.self().port()));
+    this.port =
+        new EnrolmentPort(
+            this,
+            tls,
+            new InetSocketAddress(
+                InetAddress.getByName(options.self().host()), options.self().port()));
   }
 
   /**
@@ -130,7 +137,8 @@ public final class Enrolment implements AutoCloseable {
 
   /** Asks each other node once; returns the pause before the next round. */
   private Duration askAll(KeyPair keys, Level report) throws IOException, GeneralSecurityException {
-    List<Node> others = options.nodes().stream().filter(node -> !node.equals(options.self())).toList();
+    List<Node> others =
+        options.nodes().stream().filter(node -> !node.equals(options.self())).toList();
     int withoutAuthority = 0;
     DatabaseException refusal = null;
     for (Node other : others) {
@@ -138,10 +146,24 @@ public final class Enrolment implements AutoCloseable {
       try {
         issued = ask(other, keys.getPublic());
       } catch (IOException e) {
-        LOG.log(report, "waiting to enrol with node {0} ({1}): {2}", other.id(), other.address(), e.getMessage());
+        LOG.log(
+            report,
+            "waiting to enrol with node {0} ({1}): {2}",
+            other.id(),
+            other.address(),
+            e.getMessage());
         continue;
       } catch (DatabaseException e) {
-        refusal = new DatabaseException(e.state(), "cannot enrol with node " + other.id() + " (" + other.address() + "): " + e.getMessage(), e);
+        refusal =
+            new DatabaseException(
+                e.state(),
+                "cannot enrol with node "
+                    + other.id()
+                    + " ("
+                    + other.address()
+                    + "): "
+                    + e.getMessage(),
+                e);
         LOG.log(Level.WARNING, refusal.getMessage());
         continue;
       }
@@ -155,7 +177,8 @@ public final class Enrolment implements AutoCloseable {
     }
     if (withoutAuthority == others.size() && options.nodes().getFirst().equals(options.self())) {
       Authority created = Authority.create(now());
-      X509Certificate own = created.issue(options.nodeId(), options.self().host(), keys.getPublic(), now());
+      X509Certificate own =
+          created.issue(options.nodeId(), options.self().host(), keys.getPublic(), now());
       return adopt(new Issued(own, created), keys, "created the certificate authority");
     }
     return refusal == null ? PAUSE : PAUSE_AFTER_REFUSAL;
@@ -163,7 +186,8 @@ public final class Enrolment implements AutoCloseable {
 
   private record Issued(X509Certificate certificate, Authority authority) {}
 
-  private Duration adopt(Issued issued, KeyPair keys, String event) throws IOException, GeneralSecurityException {
+  private Duration adopt(Issued issued, KeyPair keys, String event)
+      throws IOException, GeneralSecurityException {
     credentials.store(issued.authority(), keys.getPrivate(), issued.certificate());
     authority = issued.authority();
     audit("node " + options.nodeId(), event);
@@ -171,17 +195,21 @@ public final class Enrolment implements AutoCloseable {
   }
 
   /** Null if the other node has no authority yet. */
-  private @Nullable Issued ask(Node other, PublicKey key) throws IOException, GeneralSecurityException {
+  private @Nullable Issued ask(Node other, PublicKey key)
+      throws IOException, GeneralSecurityException {
     try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
       socket.setEnabledProtocols(new String[] {EnrolmentPort.PROTOCOL});
       socket.setSoTimeout(EnrolmentPort.TIMEOUT_MILLIS);
       socket.setTcpNoDelay(true);
-      socket.connect(new InetSocketAddress(other.host(), other.port()), EnrolmentPort.TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(other.host(), other.port()), EnrolmentPort.TIMEOUT_MILLIS);
       ProvenChannel channel = new ProvenChannel(socket);
       String greeting = channel.readText();
       if (!greeting.equals(EnrolmentPort.GREETING)) {
         throw greeting.equals(EnrolmentPort.BUSY)
-            ? new DatabaseException(SqlState.TOO_MANY_CONNECTIONS, "too many attempts have failed; try again in a minute")
+            ? new DatabaseException(
+                SqlState.TOO_MANY_CONNECTIONS,
+                "too many attempts have failed; try again in a minute")
             : new DatabaseException(SqlState.PROTOCOL_VIOLATION, "it speaks another protocol");
       }
       channel.prove(ProvenChannel.Side.JOINER, options.secret());
@@ -193,7 +221,8 @@ public final class Enrolment implements AutoCloseable {
         return null;
       }
       X509Certificate issuer = Authority.decode(channel.read());
-      PrivateKey issuerKey = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(channel.read()));
+      PrivateKey issuerKey =
+          KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(channel.read()));
       return new Issued(Authority.decode(certificate), new Authority(issuerKey, issuer));
     }
   }
@@ -202,11 +231,20 @@ public final class Enrolment implements AutoCloseable {
   void renewIfDue() {
     try {
       X509Certificate old = credentials.certificate();
-      X509Certificate renewed = Objects.requireNonNull(authority).issue(options.nodeId(), options.self().host(), old.getPublicKey(), now());
-      boolean moved = !List.copyOf(old.getSubjectAlternativeNames()).equals(List.copyOf(renewed.getSubjectAlternativeNames()));
-      if (moved || now().plus(Authority.NODE_LIFETIME.dividedBy(3)).isAfter(old.getNotAfter().toInstant())) {
+      X509Certificate renewed =
+          Objects.requireNonNull(authority)
+              .issue(options.nodeId(), options.self().host(), old.getPublicKey(), now());
+      boolean moved =
+          !List.copyOf(old.getSubjectAlternativeNames())
+              .equals(List.copyOf(renewed.getSubjectAlternativeNames()));
+      if (moved
+          || now()
+              .plus(Authority.NODE_LIFETIME.dividedBy(3))
+              .isAfter(old.getNotAfter().toInstant())) {
         credentials.store(renewed);
-        audit("node " + options.nodeId(), "renewed its certificate until " + renewed.getNotAfter().toInstant());
+        audit(
+            "node " + options.nodeId(),
+            "renewed its certificate until " + renewed.getNotAfter().toInstant());
       }
     } catch (IOException | GeneralSecurityException e) {
       throw failed("renew the certificate in " + options.folder(), e);
@@ -245,7 +283,8 @@ public final class Enrolment implements AutoCloseable {
   }
 
   private static DatabaseException failed(String what, Exception cause) {
-    return new DatabaseException(SqlState.IO_ERROR, "cannot " + what + ": " + cause.getMessage(), cause);
+    return new DatabaseException(
+        SqlState.IO_ERROR, "cannot " + what + ": " + cause.getMessage(), cause);
   }
 
   @Override

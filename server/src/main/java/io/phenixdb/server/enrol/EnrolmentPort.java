@@ -1,17 +1,17 @@
 package io.phenixdb.server.enrol;
 
 import io.phenixdb.storage.error.DatabaseException;
-import java.security.GeneralSecurityException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.security.KeyFactory;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.PublicKey;
-import javax.net.ssl.SSLContext;
-import java.util.concurrent.Semaphore;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
@@ -36,7 +36,10 @@ final class EnrolmentPort implements AutoCloseable {
 
   EnrolmentPort(Enrolment node, SSLContext tls, InetSocketAddress address) throws IOException {
     this.node = node;
-    this.listener = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket(address.getPort(), 0, address.getAddress());
+    this.listener =
+        (SSLServerSocket)
+            tls.getServerSocketFactory()
+                .createServerSocket(address.getPort(), 0, address.getAddress());
     listener.setEnabledProtocols(new String[] {PROTOCOL});
   }
 
@@ -77,7 +80,8 @@ final class EnrolmentPort implements AutoCloseable {
       socket.setTcpNoDelay(true);
       socket.startHandshake();
       ProvenChannel channel = new ProvenChannel(socket);
-      AttemptLimit.Attempt attempt = new AttemptLimit.Attempt(socket.getInetAddress().getHostAddress(), node.now());
+      AttemptLimit.Attempt attempt =
+          new AttemptLimit.Attempt(socket.getInetAddress().getHostAddress(), node.now());
       if (limit.begin(attempt)) {
         enrol(channel, attempt);
         return;
@@ -98,13 +102,21 @@ final class EnrolmentPort implements AutoCloseable {
       limit.succeeded(attempt);
       String id = channel.readText();
       String host = channel.readText();
-      PublicKey key = KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(channel.read()));
+      PublicKey key =
+          KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(channel.read()));
       if (!(node.authority() instanceof Authority authority)) {
         channel.write(new byte[0]);
         return;
       }
       X509Certificate certificate = authority.issue(id, host, key, node.now());
-      node.audit(attempt.address(), "issued certificate " + certificate.getSerialNumber().toString(16) + " to node " + id + " at " + host);
+      node.audit(
+          attempt.address(),
+          "issued certificate "
+              + certificate.getSerialNumber().toString(16)
+              + " to node "
+              + id
+              + " at "
+              + host);
       channel.write(certificate.getEncoded());
       channel.write(authority.certificate().getEncoded());
       channel.write(authority.key().getEncoded());

@@ -1,18 +1,18 @@
 package io.phenixdb.server.enrol;
 
-import java.math.BigInteger;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import io.phenixdb.storage.error.DatabaseException;
-import java.security.GeneralSecurityException;
 import java.io.IOException;
-import javax.crypto.Mac;
-import java.security.MessageDigest;
-import javax.crypto.spec.SecretKeySpec;
-import io.phenixdb.storage.error.SqlState;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLSocket;
 import org.bouncycastle.crypto.CryptoException;
@@ -32,8 +32,8 @@ import org.bouncycastle.crypto.agreement.jpake.JPAKERound3Payload;
  *       terminates TLS has two connections with different values.
  * </ol>
  *
- * <p>A message is a sequence of fields, each a 16-bit length and its bytes. docs/formats/enrolment.md
- * lists them.
+ * <p>A message is a sequence of fields, each a 16-bit length and its bytes.
+ * docs/formats/enrolment.md lists them.
  */
 final class ProvenChannel {
   private static final int MAX_FIELD_BYTES = 4_096;
@@ -73,7 +73,9 @@ final class ProvenChannel {
     }
     write(binding(key, side.name()));
     if (!MessageDigest.isEqual(read(), binding(key, other))) {
-      throw new DatabaseException(SqlState.INVALID_AUTHORIZATION, "a relay between the nodes terminates TLS; connect them directly");
+      throw new DatabaseException(
+          SqlState.INVALID_AUTHORIZATION,
+          "a relay between the nodes terminates TLS; connect them directly");
     }
   }
 
@@ -83,7 +85,8 @@ final class ProvenChannel {
       write(first.getGx1(), first.getGx2());
       write(first.getKnowledgeProofForX1());
       write(first.getKnowledgeProofForX2());
-      own.validateRound1PayloadReceived(new JPAKERound1Payload(other, number(), number(), proof(), proof()));
+      own.validateRound1PayloadReceived(
+          new JPAKERound1Payload(other, number(), number(), proof(), proof()));
       JPAKERound2Payload second = own.createRound2PayloadToSend();
       write(second.getA());
       write(second.getKnowledgeProofForX2s());
@@ -96,9 +99,12 @@ final class ProvenChannel {
 
   private byte[] binding(BigInteger key, String side) throws IOException, GeneralSecurityException {
     Mac mac = Mac.getInstance(HMAC);
-    mac.init(new SecretKeySpec(MessageDigest.getInstance("SHA-256").digest(key.toByteArray()), HMAC));
+    mac.init(
+        new SecretKeySpec(MessageDigest.getInstance("SHA-256").digest(key.toByteArray()), HMAC));
     mac.update(side.getBytes(StandardCharsets.US_ASCII));
-    return mac.doFinal(((ExtendedSSLSession) socket.getSession()).exportKeyingMaterialData("EXPORTER-Channel-Binding", new byte[0], 32));
+    return mac.doFinal(
+        ((ExtendedSSLSession) socket.getSession())
+            .exportKeyingMaterialData("EXPORTER-Channel-Binding", new byte[0], 32));
   }
 
   private BigInteger[] proof() throws IOException {
@@ -132,7 +138,9 @@ final class ProvenChannel {
   byte[] read() throws IOException {
     int length = in.readUnsignedShort();
     if (length > MAX_FIELD_BYTES) {
-      throw new DatabaseException(SqlState.PROTOCOL_VIOLATION, "a field has " + length + " bytes; the limit is " + MAX_FIELD_BYTES);
+      throw new DatabaseException(
+          SqlState.PROTOCOL_VIOLATION,
+          "a field has " + length + " bytes; the limit is " + MAX_FIELD_BYTES);
     }
     byte[] field = new byte[length];
     in.readFully(field);

@@ -1,17 +1,17 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.server.enrol.Enrolment;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.phenixdb.executor.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.server.enrol.Enrolment;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +57,19 @@ final class ClusterFlags {
       description = "PEM file of the authority that has signed the certificates of all nodes")
   private @Nullable Path authority;
 
-  @Option(names = "--cluster-secret-file", paramLabel = "FILE",
-      description = "file with the join secret, by which this node gets its certificate from the cluster")
+  @Option(
+      names = "--cluster-secret-file",
+      paramLabel = "FILE",
+      description =
+          "file with the join secret, by which this node gets its certificate from the cluster")
   private @Nullable Path secretFile;
 
-  @Option(names = "--cluster-enrol-offset", paramLabel = "N", defaultValue = "100",
-      description = "nodes enrol at their port in --cluster-peers plus N (default: ${DEFAULT-VALUE})")
+  @Option(
+      names = "--cluster-enrol-offset",
+      paramLabel = "N",
+      defaultValue = "100",
+      description =
+          "nodes enrol at their port in --cluster-peers plus N (default: ${DEFAULT-VALUE})")
   private int enrolOffset;
 
   @Option(
@@ -109,18 +116,25 @@ final class ClusterFlags {
     }
     Path directory = alone.directory();
     if (nodeId == null || peers == null || directory == null || plain || tls() != null) {
-      throw new IllegalArgumentException("--cluster-secret-file needs --node-id, --cluster-peers and a directory in --data,"
-          + " and takes the place of --cluster-certificate and --cluster-plain");
+      throw new IllegalArgumentException(
+          "--cluster-secret-file needs --node-id, --cluster-peers and a directory in --data,"
+              + " and takes the place of --cluster-certificate and --cluster-plain");
     }
-    List<Node> nodes = ClusterOptions.parse(peers).stream().map(node -> new Node(node.id(), node.host(), node.port() + enrolOffset)).toList();
-    return Enrolment.listen(new Enrolment.Options(directory.resolve("cluster"), nodeId, nodes, secret(secretFile)), alone.clock());
+    List<Node> nodes =
+        ClusterOptions.parse(peers).stream()
+            .map(node -> new Node(node.id(), node.host(), node.port() + enrolOffset))
+            .toList();
+    return Enrolment.listen(
+        new Enrolment.Options(directory.resolve("cluster"), nodeId, nodes, secret(secretFile)),
+        alone.clock());
   }
 
   private static String secret(Path file) {
     try {
       return Files.readString(file).replace("\uFEFF", "").strip();
     } catch (IOException e) {
-      throw new IllegalArgumentException("cannot read the join secret: " + file + " is not a readable file of UTF-8 text", e);
+      throw new IllegalArgumentException(
+          "cannot read the join secret: " + file + " is not a readable file of UTF-8 text", e);
     }
   }
 
@@ -130,7 +144,8 @@ final class ClusterFlags {
    *
    * @throws IllegalArgumentException when options are missing
    */
-  StorageOptions join(StorageOptions alone, @Nullable Enrolment enrolment) throws InterruptedException {
+  StorageOptions join(StorageOptions alone, @Nullable Enrolment enrolment)
+      throws InterruptedException {
     if (nodeId == null && peers == null && !forwardWrites) {
       return alone;
     }

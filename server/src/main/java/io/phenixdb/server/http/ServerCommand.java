@@ -1,9 +1,9 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.server.enrol.Enrolment;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SettingSource;
+import io.phenixdb.server.enrol.Enrolment;
 import io.phenixdb.server.monitoring.ServerLog;
 import io.phenixdb.server.oidc.OpenIdFlags;
 import io.phenixdb.server.oidc.OpenIdProvider;
@@ -280,13 +280,18 @@ public final class ServerCommand implements Callable<Integer> {
     Thread hook = Thread.ofPlatform().name("phenix-stop").unstarted(this::stopAndWait);
     try (StopSignals signals = new StopSignals(this::stop);
         Enrolment enrolment = cluster.enrolment(alone.storage());
-        Database database = cluster.forClients(opener.apply(new DatabaseOptions(cluster.join(alone.storage(), enrolment), alone.memoryBytes())));
+        Database database =
+            cluster.forClients(
+                opener.apply(
+                    new DatabaseOptions(
+                        cluster.join(alone.storage(), enrolment), alone.memoryBytes())));
         PhenixServer server = PhenixServer.start(database, options, this::source)) {
       if (provider != null) {
         server.trust(provider);
       }
       if (enrolment != null) {
-        enrolment.auditTo((actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
+        enrolment.auditTo(
+            (actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
       openOthers(database);
       log.follow(database, source("log_statements"));

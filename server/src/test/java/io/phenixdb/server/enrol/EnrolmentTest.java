@@ -1,48 +1,48 @@
 package io.phenixdb.server.enrol;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.BlockingQueue;
-import java.nio.charset.Charset;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterProvider;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.executor.session.DatabaseOptions;
-import java.util.Deque;
-import java.time.Duration;
-import io.phenixdb.executor.EmbeddedDatabase;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.nio.file.Files;
-import java.util.concurrent.Future;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.time.Instant;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Random;
-import javax.net.ssl.SSLContext;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.security.cert.X509Certificate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.replication.ClusterProvider;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class EnrolmentTest {
@@ -50,7 +50,8 @@ class EnrolmentTest {
   private static final String HOST = "127.0.0.1";
 
   @TempDir private Path folder;
-  private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now().minus(Duration.ofDays(25)));
+  private final AtomicReference<Instant> now =
+      new AtomicReference<>(Instant.now().minus(Duration.ofDays(25)));
   private final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
   private final BlockingQueue<String> audit = new LinkedBlockingQueue<>();
 
@@ -73,7 +74,10 @@ class EnrolmentTest {
   }
 
   private Enrolment listen(String id, List<Node> nodes, String secret) {
-    return closing(Enrolment.listen(new Enrolment.Options(folder.resolve(id).resolve("cluster"), id, nodes, secret), now::get));
+    return closing(
+        Enrolment.listen(
+            new Enrolment.Options(folder.resolve(id).resolve("cluster"), id, nodes, secret),
+            now::get));
   }
 
   /** A cluster of one node, whose events go to {@link #audit}. */
@@ -89,7 +93,8 @@ class EnrolmentTest {
   private static void assertHoldsNoSecret(String capture) {
     assertTrue(capture.length() > 2_000, capture.length() + " bytes");
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE)) {
-      assertFalse(capture.contains(new String(SECRET.getBytes(charset), StandardCharsets.ISO_8859_1)));
+      assertFalse(
+          capture.contains(new String(SECRET.getBytes(charset), StandardCharsets.ISO_8859_1)));
     }
   }
 
@@ -99,17 +104,27 @@ class EnrolmentTest {
     List<Node> ports = List.of(node(1), node(2), node(3));
     List<RecordingRelay> relays = new ArrayList<>();
     for (Node port : ports) {
-      relays.add(closing(new RecordingRelay(port.port(), ServerSocketFactory.getDefault(), SocketFactory.getDefault())));
+      relays.add(
+          closing(
+              new RecordingRelay(
+                  port.port(), ServerSocketFactory.getDefault(), SocketFactory.getDefault())));
     }
     List<Enrolment> enrolments = new ArrayList<>();
     for (Node own : ports) {
-      List<Node> seen = ports.stream().map(other -> other.equals(own) ? own : new Node(other.id(), HOST, relays.get(ports.indexOf(other)).port())).toList();
+      List<Node> seen =
+          ports.stream()
+              .map(other ->
+                  other.equals(own)
+                      ? own
+                      : new Node(other.id(), HOST, relays.get(ports.indexOf(other)).port()))
+              .toList();
       enrolments.add(listen(own.id(), seen, SECRET));
     }
     List<Future<Database>> started = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Node node : raft) {
-        started.add(threads.submit(() -> open(node, raft, enrolments.get(raft.indexOf(node)).certify())));
+        started.add(
+            threads.submit(() -> open(node, raft, enrolments.get(raft.indexOf(node)).certify())));
       }
     }
     for (Future<Database> database : started) {
@@ -124,19 +139,26 @@ class EnrolmentTest {
     enrolments.get(1).renewIfDue();
     assertNotEquals(old, second.certificate());
     assertEquals(second.certificate(), shownBy(raft.get(1)));
-    assertThrows(IOException.class, () -> {
-      try (SSLSocket stranger = connect(AnonymousTls.context(now.get()), raft.get(1))) {
-        stranger.getInputStream().readNBytes(1);
-        throw new AssertionError("a node has accepted the certificate of another authority");
-      }
-    });
+    assertThrows(
+        IOException.class,
+        () -> {
+          try (SSLSocket stranger = connect(AnonymousTls.context(now.get()), raft.get(1))) {
+            stranger.getInputStream().readNBytes(1);
+            throw new AssertionError("a node has accepted the certificate of another authority");
+          }
+        });
   }
 
   private Database open(Node node, List<Node> nodes, ClusterOptions.Tls tls) {
     Path data = folder.resolve(node.id());
     DatabaseOptions alone = DatabaseOptions.at(data);
-    ClusterOptions cluster = new ClusterOptions(data, node.id(), nodes, tls, ClusterOptions.DEFAULT_ELECTION_MILLIS);
-    return closing(EmbeddedDatabase.open(new DatabaseOptions(alone.storage().sharedBy(ClusterProvider.joinCluster(cluster)), alone.memoryBytes())));
+    ClusterOptions cluster =
+        new ClusterOptions(data, node.id(), nodes, tls, ClusterOptions.DEFAULT_ELECTION_MILLIS);
+    return closing(
+        EmbeddedDatabase.open(
+            new DatabaseOptions(
+                alone.storage().sharedBy(ClusterProvider.joinCluster(cluster)),
+                alone.memoryBytes())));
   }
 
   private static SSLSocket connect(SSLContext context, Node node) throws IOException {
@@ -171,7 +193,10 @@ class EnrolmentTest {
   @Test
   void aRelayThatTerminatesTlsIsRefusedAndSeesNoSecret() throws Exception {
     SSLContext tls = AnonymousTls.context(now.get());
-    RecordingRelay relay = closing(new RecordingRelay(founder().port(), tls.getServerSocketFactory(), tls.getSocketFactory()));
+    RecordingRelay relay =
+        closing(
+            new RecordingRelay(
+                founder().port(), tls.getServerSocketFactory(), tls.getSocketFactory()));
     Enrolment joiner = listen("2", List.of(new Node("1", HOST, relay.port()), node(2)), SECRET);
     assertEquals("28000", assertThrows(DatabaseException.class, joiner::certify).code());
     assertTrue(audit.take().startsWith("refused: a relay"));

@@ -18,18 +18,20 @@ final class RecordingRelay implements AutoCloseable {
   RecordingRelay(int target, ServerSocketFactory front, SocketFactory back) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     listener = front.createServerSocket(0, 0, loopback);
-    Thread.ofPlatform().daemon().start(() -> {
-      while (!listener.isClosed()) {
-        try {
-          Socket client = listener.accept();
-          Socket server = back.createSocket(loopback, target);
-          Thread.ofPlatform().daemon().start(() -> copy(client, server));
-          Thread.ofPlatform().daemon().start(() -> copy(server, client));
-        } catch (IOException closed) {
-          return;
-        }
-      }
-    });
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> {
+          while (!listener.isClosed()) {
+            try {
+              Socket client = listener.accept();
+              Socket server = back.createSocket(loopback, target);
+              Thread.ofPlatform().daemon().start(() -> copy(client, server));
+              Thread.ofPlatform().daemon().start(() -> copy(server, client));
+            } catch (IOException closed) {
+              return;
+            }
+          }
+        });
   }
 
   private void copy(Socket from, Socket to) {

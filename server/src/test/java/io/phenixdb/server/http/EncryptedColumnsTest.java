@@ -1,39 +1,39 @@
 package io.phenixdb.server.http;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Base64;
-import org.junit.jupiter.api.BeforeEach;
-import java.math.BigDecimal;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
-import java.sql.DriverManager;
-import io.phenixdb.executor.EmbeddedDatabase;
-import java.nio.file.Files;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Properties;
-import java.util.Random;
-import java.sql.SQLException;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Columns that the driver encrypts, beside a table with the same values in plain columns. */
 @Tag("long")
 class EncryptedColumnsTest {
-  private static final String COLUMNS = "ssn:deterministic,note:randomized,pay:additive,bonus:additive,traits:additive:vector";
+  private static final String COLUMNS =
+      "ssn:deterministic,note:randomized,pay:additive,bonus:additive,traits:additive:vector";
 
   @TempDir private Path folder;
   private Database database;
@@ -45,7 +45,10 @@ class EncryptedColumnsTest {
     byte[] key = new byte[32];
     new Random(seed).nextBytes(key);
     Properties properties = new Properties();
-    properties.setProperty("columnKeyFile", Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(key) + "\r\n").toString());
+    properties.setProperty(
+        "columnKeyFile",
+        Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(key) + "\r\n")
+            .toString());
     properties.setProperty("encryptedColumns", COLUMNS);
     return DriverManager.getConnection(server.jdbcUrl(), properties);
   }
@@ -57,9 +60,17 @@ class EncryptedColumnsTest {
     server = PhenixServer.start(database, ServerOptions.onLoopback(0));
     connection = connect(1);
     rows("SET log_min_duration_statement = 0");
-    rows("CREATE TABLE staff (id INT PRIMARY KEY, team TEXT, ssn BYTEA UNIQUE, note BYTEA, pay BYTEA, bonus BYTEA, traits BYTEA)");
-    rows("INSERT INTO staff (id, team, ssn, note, pay, traits) VALUES (1, 'visible team', ?, ?, ?, ?), (2, 'b', ?, NULL, ?, ?)",
-        "secret-ssn-1", "secret note", new BigDecimal("987654321.25"), new float[] {1, -2.5f}, "secret-ssn-2", -7, new double[] {0.5, 4});
+    rows(
+        "CREATE TABLE staff (id INT PRIMARY KEY, team TEXT, ssn BYTEA UNIQUE, note BYTEA, pay BYTEA, bonus BYTEA, traits BYTEA)");
+    rows(
+        "INSERT INTO staff (id, team, ssn, note, pay, traits) VALUES (1, 'visible team', ?, ?, ?, ?), (2, 'b', ?, NULL, ?, ?)",
+        "secret-ssn-1",
+        "secret note",
+        new BigDecimal("987654321.25"),
+        new float[] {1, -2.5f},
+        "secret-ssn-2",
+        -7,
+        new double[] {0.5, 4});
   }
 
   @AfterEach
@@ -75,9 +86,13 @@ class EncryptedColumnsTest {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
       }
-      for (ResultSet rows = statement.execute() ? statement.getResultSet() : null; rows != null && rows.next(); ) {
+      for (ResultSet rows = statement.execute() ? statement.getResultSet() : null;
+          rows != null && rows.next(); ) {
         for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-          values.add(rows.getObject(i) instanceof BigDecimal number ? number.stripTrailingZeros().toPlainString() : String.valueOf(rows.getString(i)));
+          values.add(
+              rows.getObject(i) instanceof BigDecimal number
+                  ? number.stripTrailingZeros().toPlainString()
+                  : String.valueOf(rows.getString(i)));
         }
       }
     }
@@ -86,9 +101,27 @@ class EncryptedColumnsTest {
 
   @Test
   void valuesComeBackAndTheServerKeepsNoPlaintext() throws Exception {
-    assertEquals(List.of("1", "visible team", "secret-ssn-1", "secret note", "987654321.25", "null", "[1.0, -2.5]"), rows("SELECT * FROM staff WHERE ssn = ?", "secret-ssn-1"));
-    assertEquals(List.of("secret change"), rows("UPDATE staff SET note = ? WHERE id > ? AND ssn IN (?, ?) RETURNING note AS n", "secret change", 1, "secret-ssn-2", "secret-ssn-1"));
-    assertEquals(List.of("2"), rows("SELECT COUNT(DISTINCT a.ssn) FROM staff a JOIN staff b ON a.ssn = b.ssn"));
+    assertEquals(
+        List.of(
+            "1",
+            "visible team",
+            "secret-ssn-1",
+            "secret note",
+            "987654321.25",
+            "null",
+            "[1.0, -2.5]"),
+        rows("SELECT * FROM staff WHERE ssn = ?", "secret-ssn-1"));
+    assertEquals(
+        List.of("secret change"),
+        rows(
+            "UPDATE staff SET note = ? WHERE id > ? AND ssn IN (?, ?) RETURNING note AS n",
+            "secret change",
+            1,
+            "secret-ssn-2",
+            "secret-ssn-1"));
+    assertEquals(
+        List.of("2"),
+        rows("SELECT COUNT(DISTINCT a.ssn) FROM staff a JOIN staff b ON a.ssn = b.ssn"));
     StringBuilder stored = new StringBuilder(log);
     for (String step : List.of("SELECT 1", "CHECKPOINT")) {
       rows(step);
@@ -104,33 +137,70 @@ class EncryptedColumnsTest {
 
   @Test
   void homomorphicResultsEqualThePlainOnes() throws Exception {
-    assertEquals(List.of("[1.5, 1.5]", "5.25"), rows("SELECT SUM(traits), SUM(INNER_PRODUCT(traits, ?)) FROM staff", new float[] {3, 0.5f}));
+    assertEquals(
+        List.of("[1.5, 1.5]", "5.25"),
+        rows(
+            "SELECT SUM(traits), SUM(INNER_PRODUCT(traits, ?)) FROM staff", new float[] {3, 0.5f}));
     rows("DELETE FROM staff");
     rows("CREATE TABLE plain (id INT, team TEXT, a DECIMAL(20, 3), b DECIMAL(20, 3))");
     Random random = new Random(1);
     for (int id = 0; id < 12; id++) {
-      Object[] row = {id, "t" + id % 3, BigDecimal.valueOf(random.nextInt(), random.nextInt(4)), id % 3 == 0 ? null : BigDecimal.valueOf(random.nextInt(), 2)};
+      Object[] row = {
+        id,
+        "t" + id % 3,
+        BigDecimal.valueOf(random.nextInt(), random.nextInt(4)),
+        id % 3 == 0 ? null : BigDecimal.valueOf(random.nextInt(), 2)
+      };
       rows("INSERT INTO staff (id, team, pay, bonus) VALUES (?, ?, ?, ?)", row);
       rows("INSERT INTO plain (id, team, a, b) VALUES (?, ?, ?, ?)", row);
     }
-    for (String query : List.of("SELECT team, SUM(pay), SUM(bonus) AS extra FROM staff GROUP BY team ORDER BY team",
-        "SELECT 2.5 * pay - bonus * 3 FROM staff ORDER BY id", "SELECT SUM(-s.pay + id * bonus) FROM staff s", "SELECT SUM(pay) FROM staff WHERE id < 0")) {
-      assertEquals(rows(query.replace("pay", "a").replace("bonus", "b").replace("staff", "plain")), rows(query), query);
+    for (String query :
+        List.of(
+            "SELECT team, SUM(pay), SUM(bonus) AS extra FROM staff GROUP BY team ORDER BY team",
+            "SELECT 2.5 * pay - bonus * 3 FROM staff ORDER BY id",
+            "SELECT SUM(-s.pay + id * bonus) FROM staff s",
+            "SELECT SUM(pay) FROM staff WHERE id < 0")) {
+      assertEquals(
+          rows(query.replace("pay", "a").replace("bonus", "b").replace("staff", "plain")),
+          rows(query),
+          query);
     }
   }
 
   @Test
   void whatWouldSendPlaintextOrGiveAWrongAnswerIsRefused() {
-    for (String sql : List.of(
-        "SELECT id FROM staff WHERE ssn = 'secret'", "SELECT id FROM staff WHERE 'secret' = \"ssn\"", "SELECT id FROM staff WHERE ssn > ?",
-        "SELECT id FROM staff WHERE ssn LIKE ?", "SELECT id FROM staff WHERE ssn = ? || 'secret'", "SELECT id FROM staff WHERE note = ?",
-        "SELECT id FROM staff WHERE ssn IN (?, 'secret')", "SELECT id FROM staff WHERE ? IN (SELECT ssn FROM staff)", "SELECT id FROM staff ORDER BY ssn",
-        "SELECT * FROM staff ORDER BY 3", "SELECT pay AS p FROM staff ORDER BY p", "SELECT DISTINCT note FROM staff", "SELECT MAX(pay) FROM staff",
-        "SELECT SUM(pay) + 1 FROM staff", "SELECT SUM(pay * bonus) FROM staff", "SELECT SUM(DISTINCT pay) FROM staff", "SELECT length(note) FROM staff",
-        "SELECT 1 FROM staff GROUP BY note", "SELECT team FROM staff GROUP BY team HAVING SUM(pay) > 1", "UPDATE staff SET note = 'secret'", "UPDATE staff SET note = ssn",
-        "UPDATE staff SET (id, note) = (1, 'secret')", "INSERT INTO staff VALUES (3, 'c', 'secret')", "INSERT INTO staff (id, note) VALUES (3, ?), (4, 'secret')",
-        "INSERT INTO staff (id, note) SELECT 3, 'secret'", "COPY staff FROM STDIN", "DO $$ BEGIN UPDATE staff SET note = 'secret'; END $$",
-        "CREATE TABLE other (note TEXT)", "CREATE TABLE other (note BYTEA DEFAULT 'secret')", "CREATE UNIQUE INDEX ON staff (note)")) {
+    for (String sql :
+        List.of(
+            "SELECT id FROM staff WHERE ssn = 'secret'",
+            "SELECT id FROM staff WHERE 'secret' = \"ssn\"",
+            "SELECT id FROM staff WHERE ssn > ?",
+            "SELECT id FROM staff WHERE ssn LIKE ?",
+            "SELECT id FROM staff WHERE ssn = ? || 'secret'",
+            "SELECT id FROM staff WHERE note = ?",
+            "SELECT id FROM staff WHERE ssn IN (?, 'secret')",
+            "SELECT id FROM staff WHERE ? IN (SELECT ssn FROM staff)",
+            "SELECT id FROM staff ORDER BY ssn",
+            "SELECT * FROM staff ORDER BY 3",
+            "SELECT pay AS p FROM staff ORDER BY p",
+            "SELECT DISTINCT note FROM staff",
+            "SELECT MAX(pay) FROM staff",
+            "SELECT SUM(pay) + 1 FROM staff",
+            "SELECT SUM(pay * bonus) FROM staff",
+            "SELECT SUM(DISTINCT pay) FROM staff",
+            "SELECT length(note) FROM staff",
+            "SELECT 1 FROM staff GROUP BY note",
+            "SELECT team FROM staff GROUP BY team HAVING SUM(pay) > 1",
+            "UPDATE staff SET note = 'secret'",
+            "UPDATE staff SET note = ssn",
+            "UPDATE staff SET (id, note) = (1, 'secret')",
+            "INSERT INTO staff VALUES (3, 'c', 'secret')",
+            "INSERT INTO staff (id, note) VALUES (3, ?), (4, 'secret')",
+            "INSERT INTO staff (id, note) SELECT 3, 'secret'",
+            "COPY staff FROM STDIN",
+            "DO $$ BEGIN UPDATE staff SET note = 'secret'; END $$",
+            "CREATE TABLE other (note TEXT)",
+            "CREATE TABLE other (note BYTEA DEFAULT 'secret')",
+            "CREATE UNIQUE INDEX ON staff (note)")) {
       SQLException refused = assertThrows(SQLException.class, () -> rows(sql), sql);
       assertEquals("0A000", refused.getSQLState(), sql);
       assertTrue(refused.getMessage().contains("encrypted"), sql);
@@ -142,11 +212,20 @@ class EncryptedColumnsTest {
   void aWrongKeyAndADamagedValueAreDetected() throws Exception {
     assertEquals("28000", assertThrows(SQLException.class, () -> connect(2)).getSQLState());
     try (Connection plain = DriverManager.getConnection(server.jdbcUrl())) {
-      plain.createStatement().execute("UPDATE staff SET note = note || X'00', pay = X'00' WHERE id = 1");
+      plain
+          .createStatement()
+          .execute("UPDATE staff SET note = note || X'00', pay = X'00' WHERE id = 1");
     }
-    assertEquals("XX001", assertThrows(SQLException.class, () -> rows("SELECT note FROM staff")).getSQLState());
-    assertEquals("22023", assertThrows(SQLException.class, () -> rows("SELECT SUM(pay) FROM staff")).getSQLState());
-    assertEquals("22023", assertThrows(SQLException.class, () -> rows("UPDATE staff SET pay = ?", Double.NaN)).getSQLState());
+    assertEquals(
+        "XX001",
+        assertThrows(SQLException.class, () -> rows("SELECT note FROM staff")).getSQLState());
+    assertEquals(
+        "22023",
+        assertThrows(SQLException.class, () -> rows("SELECT SUM(pay) FROM staff")).getSQLState());
+    assertEquals(
+        "22023",
+        assertThrows(SQLException.class, () -> rows("UPDATE staff SET pay = ?", Double.NaN))
+            .getSQLState());
   }
 
   @Test
@@ -154,7 +233,8 @@ class EncryptedColumnsTest {
     rows("DROP TABLE staff");
     String page = Files.readString(Path.of("../docs/guides/encrypted-columns.md"));
     assertTrue(page.contains(COLUMNS));
-    List<String> statements = List.of(page.split("```sql\n", -1)[1].split(";\n```", -1)[0].split(";\n", -1));
+    List<String> statements =
+        List.of(page.split("```sql\n", -1)[1].split(";\n```", -1)[0].split(";\n", -1));
     rows(statements.get(0));
     rows(statements.get(1), 1, "078-05-1120", "on leave", 4_000, 500, new float[] {1, 2});
     assertEquals(List.of("on leave"), rows(statements.get(2), "078-05-1120"));

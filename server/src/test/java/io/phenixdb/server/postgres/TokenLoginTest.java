@@ -197,8 +197,14 @@ class TokenLoginTest {
   void aRestoredBackupAcceptsItsTokens() throws Exception {
     String token = asAdmin(NORTH);
     asAdmin("BACKUP DATABASE TO '" + folder.resolve("backup") + "'");
-    asAdmin("RESTORE DATABASE FROM '" + folder.resolve("backup") + "' TO '" + folder.resolve("restored") + "'");
-    try (Connection restored = DriverManager.getConnection("jdbc:phenix:" + folder.resolve("restored"), "", token)) {
+    asAdmin(
+        "RESTORE DATABASE FROM '"
+            + folder.resolve("backup")
+            + "' TO '"
+            + folder.resolve("restored")
+            + "'");
+    try (Connection restored =
+        DriverManager.getConnection("jdbc:phenix:" + folder.resolve("restored"), "", token)) {
       assertEquals("north", value(restored, "SELECT string_agg(tenant, ',') FROM ticket"));
     }
   }

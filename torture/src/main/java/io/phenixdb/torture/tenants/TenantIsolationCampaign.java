@@ -1,10 +1,10 @@
 package io.phenixdb.torture.tenants;
 
-import io.phenixdb.executor.session.Login;
-import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Login;
+import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.error.DatabaseException;
@@ -141,7 +141,8 @@ public final class TenantIsolationCampaign implements Campaign {
       Database shared = databases.getFirst();
       for (String tenant : TenantSchema.TENANTS) {
         String token = schema.token(administrator, tenant);
-        ofTokens.put(tenant, shared.connect(new Login(shared, LoginRule.SERVER).authenticate("", token)));
+        ofTokens.put(
+            tenant, shared.connect(new Login(shared, LoginRule.SERVER).authenticate("", token)));
       }
     }
 

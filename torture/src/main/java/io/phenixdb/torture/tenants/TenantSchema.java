@@ -1,14 +1,14 @@
 package io.phenixdb.torture.tenants;
 
-import io.phenixdb.executor.value.BoxedValues;
-import java.util.Objects;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.torture.campaign.SessionRows;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 
 /**
@@ -57,8 +57,13 @@ record TenantSchema(
   String token(Session administrator, String tenant) {
     SessionRows.of(administrator, "ALTER ROLE " + role(tenant) + " LOGIN");
     String sql = "CREATE TOKEN FOR ROLE %s SET app.tenant = '%s'".formatted(role(tenant), tenant);
-    try (PreparedStatement create = administrator.prepare(sql); Result result = create.execute(List.of(), 0, 0)) {
-      return new String((byte[]) Objects.requireNonNull(BoxedValues.get(Objects.requireNonNull(result.next()).column(0), 0)), StandardCharsets.UTF_8);
+    try (PreparedStatement create = administrator.prepare(sql);
+        Result result = create.execute(List.of(), 0, 0)) {
+      return new String(
+          (byte[])
+              Objects.requireNonNull(
+                  BoxedValues.get(Objects.requireNonNull(result.next()).column(0), 0)),
+          StandardCharsets.UTF_8);
     }
   }
 

@@ -37,7 +37,9 @@ class TenantIsolationTest {
   @Test
   @Tag("long")
   void tenantsSeeOnlyTheirRowsThroughTokens() {
-    run(new TenantIsolationCampaign(true), new TenantSchema(false, Form.FUNCTION_WITH_TABLE, "RPI", true, true, true));
+    run(
+        new TenantIsolationCampaign(true),
+        new TenantSchema(false, Form.FUNCTION_WITH_TABLE, "RPI", true, true, true));
   }
 
   private static void run(TenantSchema schema) {
