@@ -11,11 +11,13 @@ import com.google.protobuf.ByteString;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.server.http.ServerTls;
+import io.phenixdb.storage.batch.BytesColumn;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.apache.arrow.flight.Action;
 import org.apache.arrow.flight.CancelFlightInfoRequest;
 import org.apache.arrow.flight.CancelStatus;
@@ -242,6 +245,47 @@ class FlightSqlTest {
           "name", first(jdbc.getMetaData().getColumns(null, "main", "lamp", "n%"), "COLUMN_NAME"));
     }
     assertTrue(rows(client.getXdbcTypeInfo()).contains("VARCHAR"));
+  }
+
+  @Test
+  void aTokenIsABearerTokenOrAPasswordUntilItIsRevoked() throws Exception {
+    try (Database main = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        PhenixServer own =
+            PhenixServer.start(
+                main,
+                ServerOptions.onLoopback(0).withInterfaces(new OptionalInterfaces(0, false)));
+        Session owner = main.connect("")) {
+      for (String sql :
+          List.of(
+              "CREATE USER ann PASSWORD 'a long password' SUPERUSER",
+              "CREATE TABLE t AS SELECT 'x' AS a")) {
+        owner.prepare(sql).execute(List.of(), 0, 0).close();
+      }
+      String token;
+      try (Result created =
+          owner
+              .prepare("CREATE TOKEN reader FOR ROLE ann ON t ALLOW SELECT")
+              .execute(List.of(), 0, 0)) {
+        token = ((BytesColumn) Objects.requireNonNull(created.next()).column(0)).string(0);
+      }
+      String url = "jdbc:arrow-flight-sql://127.0.0.1:" + own.flightPort() + "?useEncryption=false";
+      try (Connection bearer = DriverManager.getConnection(url + "&token=" + token);
+          Connection password = DriverManager.getConnection(url, "ann", token)) {
+        for (Connection jdbc : List.of(bearer, password)) {
+          try (Statement statement = jdbc.createStatement()) {
+            assertEquals("x", first(statement.executeQuery("SELECT a FROM t"), "a"));
+            assertTrue(
+                assertThrows(SQLException.class, () -> statement.executeUpdate("DELETE FROM t"))
+                    .getMessage()
+                    .contains("42501"));
+          }
+        }
+        owner.prepare("REVOKE TOKEN reader").execute(List.of(), 0, 0).close();
+        assertThrows(
+            SQLException.class, () -> bearer.createStatement().executeQuery("SELECT a FROM t"));
+        assertThrows(SQLException.class, () -> DriverManager.getConnection(url, "ann", token));
+      }
+    }
   }
 
   private static String first(ResultSet rows, String column) throws SQLException {

@@ -94,6 +94,9 @@ final class CatalogModel {
     return ACTIONS.stream()
         .filter(
             action -> reachable && access.has(session.role(), action, SecuredObject.of(kind, id)))
+        // A token limits the tables of a graph, not the graph.
+        .filter(action ->
+            kind == SecuredObject.Kind.GRAPH || session.identity().limits().allows(action, name))
         .collect(Collectors.toSet());
   }
 

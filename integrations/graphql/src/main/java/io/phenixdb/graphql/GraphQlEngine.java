@@ -12,6 +12,7 @@ import graphql.validation.QueryComplexityLimits;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.spi.GraphQlService;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -36,7 +37,8 @@ public final class GraphQlEngine implements GraphQlService {
       Caffeine.newBuilder().maximumSize(CACHED_SCHEMAS).build();
 
   /** All that a schema depends on. */
-  private record SchemaKey(Database database, long catalogVersion, String role, String schema) {}
+  private record SchemaKey(
+      Database database, long catalogVersion, String role, String schema, TokenLimits token) {}
 
   @Override
   public Map<String, @Nullable Object> execute(
@@ -44,7 +46,12 @@ public final class GraphQlEngine implements GraphQlService {
     Catalog catalog = database.engine().catalog();
     GraphQL graphQl =
         schemas.get(
-            new SchemaKey(database, catalog.version(), session.role(), session.schema()),
+            new SchemaKey(
+                database,
+                catalog.version(),
+                session.role(),
+                session.schema(),
+                session.identity().limits()),
             _ ->
                 GraphQL.newGraphQL(SchemaBuilder.build(CatalogModel.read(catalog, session)))
                     .defaultDataFetcherExceptionHandler(GraphQlEngine::report)

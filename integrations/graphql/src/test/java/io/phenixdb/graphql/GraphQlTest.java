@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.storage.batch.BytesColumn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,6 +28,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,6 +175,39 @@ class GraphQlTest {
     assertEquals(
         Set.of("_role", "lamp", "lamp_by_key", "lamp_count"),
         Set.copyOf(schema.findValuesAsText("name")));
+  }
+
+  @Test
+  void aTokenNarrowsTheSchemaAndPinsItsSettings() throws Exception {
+    sql("CREATE USER ann PASSWORD 'a long password'", "GRANT ALL ON room, lamp TO ann");
+    String token;
+    try (Session owner = database.connect("ann");
+        Result created =
+            owner
+                .prepare("CREATE TOKEN ON room ALLOW SELECT SET app.tenant = 'north'")
+                .execute(List.of(), 0, 0)) {
+      token = ((BytesColumn) Objects.requireNonNull(created.next()).column(0)).string(0);
+    }
+    String password =
+        Base64.getEncoder().encodeToString(("ann:" + token).getBytes(StandardCharsets.UTF_8));
+    for (String login : List.of("Bearer " + token, "Basic " + password)) {
+      assertEquals(
+          List.of("hall"),
+          post("{ room { name } }", "Authorization", login).findValuesAsText("name"));
+      JsonNode schema =
+          post(
+              "{ __schema { queryType { fields { name } } mutationType { name } } }",
+              "Authorization",
+              login);
+      assertEquals(
+          Set.of("_role", "room", "room_by_key", "room_count"),
+          Set.copyOf(schema.findValuesAsText("name")));
+      assertEquals(
+          "42501",
+          post("{ room { name } }", "Authorization", login, "Phenix-Settings", "app.tenant=south")
+              .at("/errors/0/extensions/state")
+              .asText());
+    }
   }
 
   @Test

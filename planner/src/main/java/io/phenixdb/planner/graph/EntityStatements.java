@@ -24,6 +24,7 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
@@ -349,7 +350,9 @@ public final class EntityStatements {
   }
 
   private boolean mayRead(TableDefinition table) {
-    return mayRead(table.name(), SecuredObject.Kind.TABLE, table.id());
+    TokenLimits token = context.token();
+    return mayRead(table.name(), SecuredObject.Kind.TABLE, table.id())
+        && (token == null || token.allows(Privilege.SELECT, table.name()));
   }
 
   private boolean mayRead(QualifiedName name, SecuredObject.Kind kind, long id) {
