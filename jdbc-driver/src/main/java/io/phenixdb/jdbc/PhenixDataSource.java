@@ -98,7 +98,7 @@ public class PhenixDataSource implements DataSource, ConnectionPoolDataSource {
       return new PhenixPooledConnection(physical);
     }
     connection.close();
-    throw SqlErrors.unsupported("a PooledConnection for a rollout URL");
+    throw SqlErrors.unsupported("a PooledConnection for a rollout URL or encrypted columns");
   }
 
   @Override
