@@ -162,7 +162,13 @@ final class TokenCommands {
                 + name);
       }
     }
-    return new TokenLimits(create.tables(), create.actions(), settings, rate);
+    return new TokenLimits(
+        create.tables().stream()
+            .map(name -> new TokenLimits.Relation(name.schema(), name.name()))
+            .toList(),
+        create.actions(),
+        settings,
+        rate);
   }
 
   private static long lifetimeMillis(long micros) {

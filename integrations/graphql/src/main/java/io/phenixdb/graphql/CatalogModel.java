@@ -96,7 +96,8 @@ final class CatalogModel {
             action -> reachable && access.has(session.role(), action, SecuredObject.of(kind, id)))
         // A token limits the tables of a graph, not the graph.
         .filter(action ->
-            kind == SecuredObject.Kind.GRAPH || session.identity().limits().allows(action, name))
+            kind == SecuredObject.Kind.GRAPH
+                || session.identity().limits().allows(action, name.schema(), name.name()))
         .collect(Collectors.toSet());
   }
 

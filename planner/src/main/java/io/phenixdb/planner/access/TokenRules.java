@@ -35,8 +35,10 @@ final class TokenRules {
     boolean allowed =
         switch (kind) {
           case TABLE, VIEW ->
-              (inDefinition && privilege == Privilege.SELECT) || token.allows(privilege, name);
-          case SEQUENCE -> inDefinition || token.allows(Privilege.INSERT, name);
+              (inDefinition && privilege == Privilege.SELECT)
+                  || token.allows(privilege, name.schema(), name.name());
+          case SEQUENCE ->
+              inDefinition || token.allows(Privilege.INSERT, name.schema(), name.name());
           // The tables of a graph and the statements of a function are checked by themselves.
           case GRAPH, FUNCTION, SCHEMA, SERVER -> true;
         };

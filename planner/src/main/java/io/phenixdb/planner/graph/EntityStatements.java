@@ -352,7 +352,8 @@ public final class EntityStatements {
   private boolean mayRead(TableDefinition table) {
     TokenLimits token = context.token();
     return mayRead(table.name(), SecuredObject.Kind.TABLE, table.id())
-        && (token == null || token.allows(Privilege.SELECT, table.name()));
+        && (token == null
+            || token.allows(Privilege.SELECT, table.name().schema(), table.name().name()));
   }
 
   private boolean mayRead(QualifiedName name, SecuredObject.Kind kind, long id) {

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.access;
 
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +16,20 @@ import java.util.Map;
  * @param rate statements a second; 0 for any number
  */
 public record TokenLimits(
-    List<QualifiedName> tables, List<Privilege> actions, Map<String, String> settings, int rate) {
+    List<Relation> tables, List<Privilege> actions, Map<String, String> settings, int rate) {
   /** The limits of a token that has all privileges of its role. */
   public static final TokenLimits NONE = new TokenLimits(List.of(), List.of(), Map.of(), 0);
 
+  /** The name of a table, view or sequence. */
+  public record Relation(String schema, String name) {
+    @Override
+    public String toString() {
+      return schema + "." + name;
+    }
+  }
+
   public TokenLimits {
-    tables = tables.stream().distinct().sorted().toList();
+    tables = tables.stream().distinct().sorted(Comparator.comparing(Relation::toString)).toList();
     actions = actions.stream().distinct().sorted().toList();
     settings = Map.copyOf(settings);
   }
@@ -32,9 +40,9 @@ public record TokenLimits(
   }
 
   /** Whether an action is allowed on a table or view. */
-  public boolean allows(Privilege action, QualifiedName table) {
+  public boolean allows(Privilege action, String schema, String name) {
     return (actions.isEmpty() || actions.contains(action))
-        && (tables.isEmpty() || tables.contains(table));
+        && (tables.isEmpty() || tables.contains(new Relation(schema, name)));
   }
 
   /**
