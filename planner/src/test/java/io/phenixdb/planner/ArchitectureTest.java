@@ -83,6 +83,7 @@ class ArchitectureTest {
           List.of("ddl.access"),
           List.of("ddl.session"),
           List.of("dump"),
+          List.of("advice"),
           List.of("ddl"));
 
   private static JavaClasses classes;
