@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -160,7 +161,7 @@ public final class PlanLearningBenchmark implements Benchmark {
 
   private static double seconds(Connection connection, String sql) throws SQLException {
     long start = System.nanoTime();
-    try (java.sql.Statement statement = connection.createStatement()) {
+    try (Statement statement = connection.createStatement()) {
       if (statement.execute(sql)) {
         ResultSet rows = statement.getResultSet();
         while (rows.next()) {

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -134,7 +135,7 @@ public final class ArrowCommand implements Callable<Integer> {
 
   private static long pgjdbc(Connection connection) throws SQLException {
     long sum = 0;
-    try (java.sql.PreparedStatement select = connection.prepareStatement(QUERY)) {
+    try (PreparedStatement select = connection.prepareStatement(QUERY)) {
       select.setFetchSize(FETCH_ROWS);
       try (ResultSet result = select.executeQuery()) {
         while (result.next()) {

@@ -9,8 +9,10 @@ import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -31,11 +33,10 @@ final class StatisticsCostBenchmark implements Benchmark {
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:" + name());
-        java.sql.Statement statement = connection.createStatement()) {
+        Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (id BIGINT PRIMARY KEY, v BIGINT)");
       statement.execute("INSERT INTO t SELECT i, i FROM generate_series(1, " + ROWS + ") AS g (i)");
-      try (java.sql.PreparedStatement lookup =
-          connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {
+      try (PreparedStatement lookup = connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {
         Random random = new Random(1);
         Operation lookups = () -> look(lookup, random);
         double[] costs = new double[WARM_UPS + (bench.scale().isQuick() ? 3 : 101)];
@@ -53,7 +54,7 @@ final class StatisticsCostBenchmark implements Benchmark {
     }
   }
 
-  private static void look(java.sql.PreparedStatement lookup, Random random) throws SQLException {
+  private static void look(PreparedStatement lookup, Random random) throws SQLException {
     for (int i = 0; i < LOOKUPS; i++) {
       long id = 1 + random.nextInt(ROWS);
       lookup.setLong(1, id);

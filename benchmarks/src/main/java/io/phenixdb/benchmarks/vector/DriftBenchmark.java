@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -56,10 +58,9 @@ public final class DriftBenchmark implements Benchmark {
 
   private static Measurement drift(String order, List<float[]> images) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:drift");
-        java.sql.Statement statement = connection.createStatement()) {
+        Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE image (pixels VECTOR(784))");
-      try (java.sql.PreparedStatement insert =
-          connection.prepareStatement("INSERT INTO image VALUES (?)")) {
+      try (PreparedStatement insert = connection.prepareStatement("INSERT INTO image VALUES (?)")) {
         for (float[] image : images) {
           insert.setObject(1, image);
           insert.addBatch();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +120,7 @@ public record VectorHealth(
 
   /** The ids of committed rows, which ascend in the order of their writing. */
   private static long[] rowIds(TableReader table) {
-    java.util.stream.LongStream.Builder ids = java.util.stream.LongStream.builder();
+    LongStream.Builder ids = LongStream.builder();
     ScanRequest request =
         new ScanRequest(
             new int[] {ScanRequest.ROW_ID}, List.of(), Set.of(Tier.HOT, Tier.WARM), MAX_BLOCKS);

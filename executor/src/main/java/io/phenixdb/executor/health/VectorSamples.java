@@ -1,6 +1,7 @@
 package io.phenixdb.executor.health;
 
 import io.phenixdb.storage.vector.Distance;
+import io.phenixdb.storage.vector.Distances;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,8 +45,7 @@ final class VectorSamples {
   }
 
   static double squaredDistance(float[] a, float[] b) {
-    return io.phenixdb.storage.vector.Distances.distance(
-        Distance.EUCLIDEAN_SQUARED, a, 0, b, 0, a.length);
+    return Distances.distance(Distance.EUCLIDEAN_SQUARED, a, 0, b, 0, a.length);
   }
 
   static double norm(float[] vector) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.workload;
 
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record StatementSample(String sql, List<Object> values, StatementOrigin o
       case Number number -> number;
       case String text -> text.substring(0, Math.min(text.length(), MAX_VALUE_CHARACTERS));
       case java.util.Date time -> time.toString();
-      case java.time.temporal.Temporal time -> time.toString();
+      case Temporal time -> time.toString();
       case null, default -> "";
     };
   }

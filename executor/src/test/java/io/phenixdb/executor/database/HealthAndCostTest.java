@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class HealthAndCostTest {
   }
 
   /** Loads 1,000 vectors of 32 dimensions, whose components lie around a centre. */
-  private void load(java.util.function.IntToDoubleFunction centre, int copies) {
+  private void load(IntToDoubleFunction centre, int copies) {
     run(session, "CREATE TABLE t (e VECTOR(32))");
     Random random = new Random(1);
     List<List<float[]>> rows = new ArrayList<>();

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -224,8 +225,7 @@ class FlightSqlTest {
                 "any");
         Statement statement = jdbc.createStatement()) {
       statement.executeUpdate("CREATE TABLE lamp (id INT PRIMARY KEY, name TEXT)");
-      try (java.sql.PreparedStatement insert =
-          jdbc.prepareStatement("INSERT INTO lamp VALUES (?, ?)")) {
+      try (PreparedStatement insert = jdbc.prepareStatement("INSERT INTO lamp VALUES (?, ?)")) {
         for (int id = 1; id <= 2; id++) {
           insert.setInt(1, id);
           insert.setString(2, "lamp " + id);
@@ -233,8 +233,7 @@ class FlightSqlTest {
         }
         assertEquals(2, Arrays.stream(insert.executeBatch()).sum());
       }
-      try (java.sql.PreparedStatement select =
-          jdbc.prepareStatement("SELECT name FROM lamp WHERE id = ?")) {
+      try (PreparedStatement select = jdbc.prepareStatement("SELECT name FROM lamp WHERE id = ?")) {
         select.setInt(1, 2);
         assertEquals("lamp 2", first(select.executeQuery(), "name"));
       }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +158,7 @@ final class Execution {
     return result;
   }
 
-  private long execute(Sql sql, java.util.function.ObjIntConsumer<Batch> reader) {
+  private long execute(Sql sql, ObjIntConsumer<Batch> reader) {
     long leftMillis =
         timeoutMillis == 0
             ? 0

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -188,7 +189,7 @@ final class SchemaBuilder {
               "nearest",
               input(
                   table.name() + "_nearest",
-                  new java.util.TreeMap<>(
+                  new TreeMap<>(
                       Map.of(
                           "vector",
                           nonNull(ColumnTypes.VECTOR),
@@ -205,7 +206,7 @@ final class SchemaBuilder {
               "search",
               input(
                   table.name() + "_search",
-                  new java.util.TreeMap<>(
+                  new TreeMap<>(
                       Map.of(
                           "query",
                           nonNull(Scalars.GraphQLString),

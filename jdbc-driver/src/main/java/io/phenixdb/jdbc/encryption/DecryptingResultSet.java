@@ -2,6 +2,7 @@ package io.phenixdb.jdbc.encryption;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -95,9 +96,7 @@ final class DecryptingResultSet extends Interceptor {
       throws SQLException {
     byte[] stored = plain.getBytes(index);
     if (stored == null) {
-      return wanted.isPrimitive()
-          ? java.lang.reflect.Array.get(java.lang.reflect.Array.newInstance(wanted, 1), 0)
-          : null;
+      return wanted.isPrimitive() ? Array.get(Array.newInstance(wanted, 1), 0) : null;
     }
     Object value = keys.decrypt(column, stored);
     Class<?> boxed = MethodType.methodType(wanted).wrap().returnType();

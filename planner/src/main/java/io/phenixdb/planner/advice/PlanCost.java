@@ -11,6 +11,7 @@ import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class PlanCost {
   private static final double MATCHED_TEXTS = 0.01;
 
   private final TableStatistics statistics;
-  private final java.util.function.ToDoubleFunction<PhysicalPlan> output;
+  private final ToDoubleFunction<PhysicalPlan> output;
 
   /** Costs for tables of the given sizes. */
   public PlanCost(TableStatistics statistics) {
@@ -42,8 +43,7 @@ public final class PlanCost {
   }
 
   /** Costs for given numbers of rows that the operators return. */
-  public PlanCost(
-      TableStatistics statistics, java.util.function.ToDoubleFunction<PhysicalPlan> output) {
+  public PlanCost(TableStatistics statistics, ToDoubleFunction<PhysicalPlan> output) {
     this.statistics = statistics;
     this.output = output;
   }

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /** Shows a slow query, the advice for it, and the same query after the advice was followed. */
 record AdviceDemo(Connection connection, TourChecks checks, PrintStream out) {
@@ -48,7 +49,7 @@ record AdviceDemo(Connection connection, TourChecks checks, PrintStream out) {
   }
 
   private void execute(String sql) throws SQLException {
-    try (java.sql.Statement statement = connection.createStatement()) {
+    try (Statement statement = connection.createStatement()) {
       if (statement.execute(sql)) {
         var unused = ResultTable.of(statement.getResultSet());
       }
@@ -56,7 +57,7 @@ record AdviceDemo(Connection connection, TourChecks checks, PrintStream out) {
   }
 
   private ResultTable query(String sql) throws SQLException {
-    try (java.sql.Statement statement = connection.createStatement();
+    try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       return ResultTable.of(rows);
     }

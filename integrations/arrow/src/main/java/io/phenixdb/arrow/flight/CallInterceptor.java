@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.apache.arrow.flight.grpc.StatusUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Admits each call under the server's limits, finds its session and times it. Thread-safe. */
@@ -73,9 +74,7 @@ final class CallInterceptor implements ServerInterceptor {
           headers,
           next);
     } catch (DatabaseException e) {
-      call.close(
-          org.apache.arrow.flight.grpc.StatusUtils.toGrpcStatus(FlightErrors.of(e).status()),
-          new Metadata());
+      call.close(StatusUtils.toGrpcStatus(FlightErrors.of(e).status()), new Metadata());
       return new ServerCall.Listener<>() {};
     }
   }

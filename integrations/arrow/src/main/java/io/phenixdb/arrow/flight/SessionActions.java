@@ -18,6 +18,7 @@ import org.apache.arrow.flight.FlightProducer.StreamListener;
 import org.apache.arrow.flight.GetSessionOptionsRequest;
 import org.apache.arrow.flight.GetSessionOptionsResult;
 import org.apache.arrow.flight.NoOpSessionOptionValueVisitor;
+import org.apache.arrow.flight.Result;
 import org.apache.arrow.flight.SessionOptionValue;
 import org.apache.arrow.flight.SessionOptionValueFactory;
 import org.apache.arrow.flight.SetSessionOptionsRequest;
@@ -42,8 +43,7 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
   private static final String SCHEMA = "schema";
 
   @Override
-  public void doAction(
-      CallContext context, Action action, StreamListener<org.apache.arrow.flight.Result> listener) {
+  public void doAction(CallContext context, Action action, StreamListener<Result> listener) {
     try {
       super.doAction(context, action, listener);
     } catch (RuntimeException e) {
@@ -60,7 +60,7 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
   public void createPreparedStatement(
       ActionCreatePreparedStatementRequest request,
       CallContext context,
-      StreamListener<org.apache.arrow.flight.Result> listener) {
+      StreamListener<Result> listener) {
     FlightSession session = CallInterceptor.session();
     if (request.hasTransactionId()) {
       session.requireTransaction(request.getTransactionId());
@@ -78,14 +78,14 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
                     ByteString.copyFrom(
                         ArrowTypes.parameters(statement.parameters()).serializeAsMessage()))
                 .build());
-    answer(listener, new org.apache.arrow.flight.Result(Any.pack(result).toByteArray()));
+    answer(listener, new Result(Any.pack(result).toByteArray()));
   }
 
   @Override
   public void closePreparedStatement(
       ActionClosePreparedStatementRequest request,
       CallContext context,
-      StreamListener<org.apache.arrow.flight.Result> listener) {
+      StreamListener<Result> listener) {
     CallInterceptor.session().closePrepared(request.getPreparedStatementHandle());
     listener.onCompleted();
   }
@@ -104,9 +104,7 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
 
   @Override
   public void endTransaction(
-      ActionEndTransactionRequest request,
-      CallContext context,
-      StreamListener<org.apache.arrow.flight.Result> listener) {
+      ActionEndTransactionRequest request, CallContext context, StreamListener<Result> listener) {
     boolean commit =
         switch (request.getAction()) {
           case END_TRANSACTION_COMMIT -> true;
@@ -136,9 +134,7 @@ abstract class SessionActions extends NoOpFlightSqlProducer {
 
   @Override
   public void endSavepoint(
-      ActionEndSavepointRequest request,
-      CallContext context,
-      StreamListener<org.apache.arrow.flight.Result> listener) {
+      ActionEndSavepointRequest request, CallContext context, StreamListener<Result> listener) {
     String name = request.getSavepointId().toStringUtf8();
     CallInterceptor.session()
         .run(engine -> {

@@ -6,6 +6,7 @@ import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class Upload {
     position += Math.min(rowCount - from, Batch.TARGET_ROWS);
     try {
       return ArrowValues.rows(stream.getRoot(), dictionaries(), from, position);
-    } catch (IndexOutOfBoundsException | ArithmeticException | java.time.DateTimeException e) {
+    } catch (IndexOutOfBoundsException | ArithmeticException | DateTimeException e) {
       throw malformed(e);
     }
   }

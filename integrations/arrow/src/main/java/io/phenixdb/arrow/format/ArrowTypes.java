@@ -17,6 +17,7 @@ import org.apache.arrow.vector.dictionary.DictionaryProvider;
 import org.apache.arrow.vector.types.DateUnit;
 import org.apache.arrow.vector.types.FloatingPointPrecision;
 import org.apache.arrow.vector.types.IntervalUnit;
+import org.apache.arrow.vector.types.TimeUnit;
 import org.apache.arrow.vector.types.pojo.ArrowType;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
@@ -25,8 +26,7 @@ import org.apache.arrow.vector.types.pojo.Schema;
 /** Maps SQL types to Arrow's types and back. Stateless. */
 public final class ArrowTypes {
   private static final String EXTENSION = "ARROW:extension:name";
-  private static final org.apache.arrow.vector.types.TimeUnit MICROS =
-      org.apache.arrow.vector.types.TimeUnit.MICROSECOND;
+  private static final TimeUnit MICROS = TimeUnit.MICROSECOND;
 
   private ArrowTypes() {}
 

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -156,7 +157,7 @@ public final class ArrowValues {
         switch (type.getUnit()) {
           case SECOND -> Instant.ofEpochSecond(value);
           case MILLISECOND -> Instant.ofEpochMilli(value);
-          case MICROSECOND -> Instant.EPOCH.plus(value, java.time.temporal.ChronoUnit.MICROS);
+          case MICROSECOND -> Instant.EPOCH.plus(value, ChronoUnit.MICROS);
           case NANOSECOND -> Instant.EPOCH.plusNanos(value);
         };
     return type.getTimezone() == null
