@@ -1,5 +1,7 @@
 package io.phenixdb.graphql;
 
+import io.phenixdb.executor.session.Result;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -99,6 +101,23 @@ class GraphQlTest {
     assertEquals(5, requests.size());
     for (int i = 0; i < requests.size(); i++) {
       assertEquals(JSON.readTree(blocks("json").get(i)), post(requests.get(i)), requests.get(i));
+    }
+  }
+
+  @Test
+  void aFieldTakesOneStatementHoweverManyParentsItHas() throws Exception {
+    sql(
+        "INSERT INTO room SELECT x, 'room' FROM generate_series(10, 59) AS g(x)",
+        "INSERT INTO lamp (id, name, room_id) SELECT x, 'lamp', 10 + x % 50 FROM generate_series(10, 209) AS g(x)",
+        "SELECT pg_stat_statements_reset()");
+    assertEquals(202, post("{ room { lamp { room { id } } } }").findValues("id").size());
+    try (Session session = database.connect("");
+        Result calls =
+            session
+                .prepare(
+                    "SELECT CAST(SUM(calls) AS BIGINT) FROM pg_stat_statements WHERE query NOT LIKE '%reset%'")
+                .execute(List.of(), 0, 0)) {
+      assertEquals(3L, database.values().toJava(calls.next().column(0), 0));
     }
   }
 
