@@ -1,7 +1,5 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.executor.session.PreparingSession;
-
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,6 +10,7 @@ import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;

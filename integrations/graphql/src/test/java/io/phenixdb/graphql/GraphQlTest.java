@@ -1,7 +1,5 @@
 package io.phenixdb.graphql;
 
-import io.phenixdb.executor.session.Result;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
