@@ -21,7 +21,7 @@ import java.util.zip.GZIPInputStream;
 
 /** The drift that is reported when Fashion-MNIST's classes arrive one by one, and shuffled. */
 public final class DriftBenchmark implements Benchmark {
-  private static final Path FOLDER = Path.of("/usr/share/datasets/fashion-mnist");
+  private static final Path FOLDER = VectorData.FASHION_FOLDER;
   private static final int LABELS_HEADER_BYTES = 8;
 
   /** The score from which {@code sys.vector_health} reports drift. */

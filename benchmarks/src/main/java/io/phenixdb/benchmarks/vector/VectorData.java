@@ -17,6 +17,9 @@ import java.util.zip.GZIPInputStream;
  * @param name with sizes
  */
 record VectorData(String name, float[][] vectors, float[][] queries, NearestNeighbours truth) {
+  /** Where Debian's package dataset-fashion-mnist installs its files. */
+  static final Path FASHION_FOLDER = Path.of("/usr/share/datasets/fashion-mnist");
+
   private static final int DIMENSION = 128;
   private static final int IMAGES_INDEXED = 9_000;
   private static final String IMAGES = "t10k-images-idx3-ubyte.gz";
@@ -50,12 +53,11 @@ record VectorData(String name, float[][] vectors, float[][] queries, NearestNeig
 
   /** Fashion-MNIST with test images as queries; empty unless Debian's package is installed. */
   static Optional<VectorData> fashion(int queries, int neighbours) throws IOException {
-    Path folder = Path.of("/usr/share/datasets/fashion-mnist");
-    if (!Files.isDirectory(folder)) {
+    if (!Files.isDirectory(FASHION_FOLDER)) {
       return Optional.empty();
     }
-    float[][] training = images(folder.resolve("train-images-idx3-ubyte.gz"));
-    float[][] test = Arrays.copyOf(images(folder.resolve(IMAGES)), queries);
+    float[][] training = images(FASHION_FOLDER.resolve("train-images-idx3-ubyte.gz"));
+    float[][] test = Arrays.copyOf(images(FASHION_FOLDER.resolve(IMAGES)), queries);
     return Optional.of(of("Fashion-MNIST", training, test, neighbours));
   }
 
