@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -246,6 +247,11 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public List<SegmentHeat> heat() {
     return call(engine -> engine.heat());
+  }
+
+  @Override
+  public List<TableStorage> storageOf(long tableId) {
+    return call(engine -> engine.storageOf(tableId));
   }
 
   @Override

@@ -35,6 +35,16 @@ record ForwardingSettings(Supplier<EngineSettings> target) implements EngineSett
   }
 
   @Override
+  public byte[] usageHistory() {
+    return target.get().usageHistory();
+  }
+
+  @Override
+  public void keepUsageHistory(byte[] content) {
+    target.get().keepUsageHistory(content);
+  }
+
+  @Override
   public void change(OperationSetting setting, String value) {
     target.get().change(setting, value);
   }

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.manifest.DurableFiles;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
@@ -12,12 +15,16 @@ import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.KeptSettings;
 import io.phenixdb.storage.manifest.SettingsFile;
 import java.nio.file.Path;
+import org.slf4j.Logger;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of an open database; parts that follow them ask for {@link #current} each time. */
 final class LiveSettings implements EngineSettings {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LiveSettings.class);
+  private static final String USAGE_FILE = "usage.bin";
+
   private final StorageOptions options;
   private final @Nullable DatabaseDirectory directory;
   private final SettingsFile.Settings read;
@@ -68,6 +75,31 @@ final class LiveSettings implements EngineSettings {
       KeptSettings.write(directory.disk(), directory.path(), values);
     }
     kept = Map.copyOf(values);
+  }
+
+  @Override
+  public byte[] usageHistory() {
+    Path file = home().resolve(USAGE_FILE);
+    try {
+      if (directory != null && directory.disk().exists(file)) {
+        return directory.disk().read(file, 0, Math.toIntExact(directory.disk().sizeBytes(file)));
+      }
+    } catch (IOException | DatabaseException | ArithmeticException e) {
+      LOGGER.info("{} is not read, so forecasts start again: {}", file, e.toString());
+    }
+    return new byte[0];
+  }
+
+  @Override
+  public synchronized void keepUsageHistory(byte[] content) {
+    Path file = home().resolve(USAGE_FILE);
+    try {
+      if (directory != null && !options.readOnly()) {
+        DurableFiles.replace(directory.disk(), file, content);
+      }
+    } catch (IOException e) {
+      LOGGER.info("{} is not written: {}", file, e.toString());
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -89,6 +90,7 @@ final class StorageDatabase implements StorageEngine {
   private final Maintenance maintenance;
   private final HeatWatch heatWatch;
   private final HeatLayout heatLayout;
+  private final TableStorages storages;
   private final MoveLog moves = new MoveLog();
   private final StorageOptions options;
   private final LongAdder backgroundFailures = new LongAdder();
@@ -151,6 +153,7 @@ final class StorageDatabase implements StorageEngine {
             moves,
             budget);
     this.maintenance = new Maintenance(parts, compaction);
+    this.storages = new TableStorages(parts, tiering, moves);
   }
 
   private boolean writesFiles() {
@@ -511,6 +514,11 @@ final class StorageDatabase implements StorageEngine {
   @Override
   public List<SegmentHeat> heat() {
     return heatWatch.report();
+  }
+
+  @Override
+  public List<TableStorage> storageOf(long tableId) {
+    return storages.of(tableId);
   }
 
   @Override

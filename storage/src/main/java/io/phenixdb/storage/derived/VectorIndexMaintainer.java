@@ -119,6 +119,16 @@ final class VectorIndexMaintainer implements DerivedIndex {
   }
 
   @Override
+  public long addedSinceTraining() {
+    return index.addedSinceTraining();
+  }
+
+  @Override
+  public void retrain() {
+    index.retrain();
+  }
+
+  @Override
   public void follow(StoredRows rows) {
     storedRows = rows;
     long cold = rows.coldRows(tableId);

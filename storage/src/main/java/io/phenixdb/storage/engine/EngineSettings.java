@@ -31,6 +31,15 @@ public interface EngineSettings {
    */
   void keep(Map<String, String> values);
 
+  /** What {@link #keepUsageHistory} has kept; empty if there is none or it cannot be read. */
+  byte[] usageHistory();
+
+  /**
+   * Keeps the history of the database's size for the next opening. It is advisory: a database in
+   * memory or one that is only read keeps nothing, and a failure to write is only logged.
+   */
+  void keepUsageHistory(byte[] content);
+
   /**
    * Puts a value in force.
    *

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import java.util.List;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -66,4 +67,7 @@ public interface TierControl {
    * @return rows that were written anew
    */
   long placeByHeat();
+
+  /** The storage of a table, one for each engine that keeps its rows; none for an unknown table. */
+  List<TableStorage> storageOf(long tableId);
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.heat;
 
+import java.time.Duration;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.report.HeatClass;
@@ -29,6 +30,9 @@ public final class SegmentReads {
 
   /** Half-lives since 1970 whose ends have been taken into account. */
   private long halvings;
+
+  /** Unlike {@code sinceMillis}, it is not taken over from the segments that the rows were in. */
+  private long firstObservedMillis;
 
   private long lastScanMillis;
   private long seenScannedBlocks;
@@ -90,6 +94,9 @@ public final class SegmentReads {
     if (sinceMillis == 0) {
       sinceMillis = nowMillis;
       lastScanMillis = nowMillis;
+    }
+    if (firstObservedMillis == 0) {
+      firstObservedMillis = nowMillis;
     }
     each((reads, block) -> reads.observe(nowMillis));
     long scanned = scannedBlocks;
@@ -153,6 +160,20 @@ public final class SegmentReads {
   /** How often all blocks were scanned, on average. */
   public synchronized double scans() {
     return blockRows.length == 0 ? 0 : scanBlocks / blockRows.length;
+  }
+
+  /** Whether reads have been counted for a half-life. */
+  public synchronized boolean isSettled(long nowMillis) {
+    return firstObservedMillis != 0 && nowMillis - firstObservedMillis >= HALF_LIFE_MILLIS;
+  }
+
+  /**
+   * Lookups and scanned blocks per hour, as of {@link #observe}. At a steady rate the counts hold
+   * the reads of one half-life right after a halving, and those of two right before the next.
+   */
+  public synchronized double readsPerHour(long nowMillis) {
+    long countedMillis = HALF_LIFE_MILLIS + nowMillis % HALF_LIFE_MILLIS;
+    return (lookups() + scanBlocks) * Duration.ofHours(1).toMillis() / countedMillis;
   }
 
   /** When a row was looked up last, or since when none has been. */
@@ -243,6 +264,7 @@ public final class SegmentReads {
     }
     placedAs = HeatClass.values()[heat];
     sinceMillis = in.getLong();
+    firstObservedMillis = sinceMillis;
     lastScanMillis = in.getLong();
     scanBlocks = Double.longBitsToDouble(in.getLong());
     misses = Double.longBitsToDouble(in.getLong());

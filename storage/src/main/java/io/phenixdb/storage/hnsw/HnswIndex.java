@@ -169,6 +169,17 @@ public final class HnswIndex implements VectorIndex {
     }
   }
 
+  /** A graph needs no training, so only the effort of its searches is measured again. */
+  @Override
+  public void retrain() {
+    upkeep.lock();
+    try {
+      upkeep.rebuilt(0);
+    } finally {
+      upkeep.unlock();
+    }
+  }
+
   @Override
   public void maintain() {
     int @Nullable [] measured = null;

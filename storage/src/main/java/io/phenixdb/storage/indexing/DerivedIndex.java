@@ -47,6 +47,14 @@ public interface DerivedIndex extends AutoCloseable {
    */
   void maintain();
 
+  /** The entries that came after it was trained; 0 if it needs no training. */
+  default long addedSinceTraining() {
+    return 0;
+  }
+
+  /** Makes {@link #maintain} train and calibrate it again, while searches go on. */
+  default void retrain() {}
+
   /**
    * Tells it, before {@link #restore} and after each {@link #maintain}, where rows are that it need
    * not hold itself.

@@ -60,6 +60,7 @@ public final class DatabaseDirectory implements AutoCloseable {
       databases/     (only after CREATE DATABASE) one folder like this for each other database.
       cluster/       (only on nodes of a cluster) the log that they share.
       heat.bin       how often rows are read on this machine. Losing it costs speed alone.
+      usage.bin      past sizes of the database. Losing it restarts the forecasts of its costs.
       LOCK           held by the process that has the database open.
       settings.properties  (only if you write one) settings for whoever opens the database.
       settings.auto.properties  (only if needed) settings that ALTER SYSTEM has set.

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The tree is built in bulk when more is fresh than it holds. Many vectors come into it step
  *       by step, with searches, changes and {@link #save} in between, so that a build that is
  *       interrupted goes on where it was saved.
- *   <li>When it has doubled, {@link #maintain} makes a {@link Successor}, for which nobody waits.
+ *   <li>When it has doubled or is to be retrained, {@link #maintain} makes a {@link Successor}, for which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
  *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered
  *       searches.
@@ -101,6 +101,9 @@ public final class RpiIndex implements VectorIndex {
 
   /** Fresh vectors that {@link #maintain} takes up: writers need not make room for them. */
   private volatile int backlog;
+
+  /** Whether {@link #retrain} has asked for a successor. */
+  private volatile boolean retrainingDue;
 
   private final int[] recentSlots = new int[RECENT_SLOTS];
 
@@ -393,7 +396,8 @@ public final class RpiIndex implements VectorIndex {
     if (isComplete() && filling) {
       return refining();
     }
-    return insertedSinceBuild >= builtSize || isOutgrown() ? rebuilding() : null;
+    boolean due = insertedSinceBuild >= builtSize || isOutgrown() || (retrainingDue && isComplete());
+    return due ? rebuilding() : null;
   }
 
   private boolean isComplete() {
@@ -411,7 +415,23 @@ public final class RpiIndex implements VectorIndex {
         });
   }
 
+  @Override
+  public long addedSinceTraining() {
+    upkeep.lock();
+    try {
+      return builtSize == 0 ? 0 : Math.max(0, insertedSinceBuild + state.fresh().live());
+    } finally {
+      upkeep.unlock();
+    }
+  }
+
+  @Override
+  public void retrain() {
+    retrainingDue = true;
+  }
+
   private Runnable rebuilding() {
+    retrainingDue = false;
     int[] slots = editor.slots();
     long insertedBefore = insertedSinceBuild;
     return succeeding(

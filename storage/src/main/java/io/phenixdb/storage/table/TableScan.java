@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -32,6 +33,7 @@ public final class TableScan implements BatchCursor {
   private final ScanRequest request;
   private final ScanStatistics statistics;
   private final int[] rangeColumnIds;
+  private final ScanFilters filters;
   private boolean counted;
   private int next;
   private @Nullable FetchAhead ahead;
@@ -54,6 +56,7 @@ public final class TableScan implements BatchCursor {
         request.ranges().stream()
             .mapToInt(range -> table.columns().get(range.column()).id())
             .toArray();
+    this.filters = store.filters();
     this.snapshot = snapshot;
     this.hidden = hidden;
     this.request = request;
@@ -65,6 +68,7 @@ public final class TableScan implements BatchCursor {
   private TableScan(TableScan whole, List<Slice> slices, ScanStatistics statistics) {
     this.columns = whole.columns;
     this.rangeColumnIds = whole.rangeColumnIds;
+    this.filters = whole.filters;
     this.snapshot = whole.snapshot;
     this.hidden = whole.hidden;
     this.request = whole.request;
@@ -76,6 +80,7 @@ public final class TableScan implements BatchCursor {
   /** The same scan, which counts for the heat of the segments that it reads. */
   public TableScan counted() {
     counted = true;
+    filters.add(rangeColumnIds, request.ranges());
     return this;
   }
 
@@ -110,9 +115,11 @@ public final class TableScan implements BatchCursor {
     ScanStatistics skipped = new ScanStatistics();
     TableScan whole =
         new TableScan(store, table, columns, snapshot, null, request, skipped)
-            .from(request.firstRowId())
-            .counted();
+            .from(request.firstRowId());
     int[] starts = whole.starts(most);
+    if (starts.length > 2) {
+      whole.counted();
+    }
     return starts.length <= 2
         ? null
         : new PartitionedScan() {

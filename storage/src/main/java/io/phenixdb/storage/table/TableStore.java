@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -47,6 +48,7 @@ public final class TableStore {
   private volatile long liveRows;
   private final RecentTombstones recentEnds = new RecentTombstones();
   private volatile long deadRows;
+  private final ScanFilters filters = new ScanFilters();
 
   /** No snapshot is older, now or later; kept by whoever applies commits. */
   private volatile long oldestSnapshot;
@@ -410,6 +412,11 @@ public final class TableStore {
           TierUsage::and);
     }
     return usage.values().stream().filter(one -> one.rows() > 0 || one.segments() > 0).toList();
+  }
+
+  /** The filters of the scans that statements have run. */
+  public ScanFilters filters() {
+    return filters;
   }
 
   /** The segments, by ascending smallest row id. */

@@ -57,6 +57,14 @@ public interface VectorIndex extends AutoCloseable {
    */
   void maintain();
 
+  /** The entries that came after it was trained; 0 if it needs no training. */
+  default long addedSinceTraining() {
+    return 0;
+  }
+
+  /** Makes {@link #maintain} train and calibrate it again, while searches go on. */
+  default void retrain() {}
+
   /**
    * Lets the index read the vectors of COLD rows from the table instead of keeping copies. Called
    * by the background thread whenever rows have come to that tier or left it; an index that reads

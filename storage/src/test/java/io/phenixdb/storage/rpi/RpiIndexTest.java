@@ -1,5 +1,6 @@
 package io.phenixdb.storage.rpi;
 
+import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -48,6 +49,49 @@ class RpiIndexTest implements VectorIndexConformance {
     VectorMatches matches = wide.nearest(vector, 2, 90, RowFilter.ALL);
     assertArrayEquals(new long[] {1, 2}, matches.rowIds());
     assertArrayEquals(new double[] {0, 2}, matches.distances());
+  }
+
+  /** The new vectors lie between all clusters, so their neighbours are in many leaves. */
+  @Test
+  void retrainingRestoresTheRecallForVectorsThatHaveDrifted() {
+    int dimension = 16;
+    Random random = new Random(1);
+    VectorIndex index = create(dimension, Distance.EUCLIDEAN);
+    float[] clustered = new float[8_000 * dimension];
+    for (int i = 0; i < clustered.length; i++) {
+      int cluster = i / dimension % (2 * dimension);
+      int centre = cluster / 2 != i % dimension ? 0 : cluster % 2 == 0 ? 100 : -100;
+      clustered[i] = centre + (float) random.nextGaussian() / 10;
+    }
+    index.add(LongStream.rangeClosed(1, 8_000).toArray(), clustered, 8_000);
+    index.maintain();
+    float[] drifted = new float[700 * dimension];
+    for (int i = 0; i < drifted.length; i++) {
+      drifted[i] = (float) random.nextGaussian();
+    }
+    index.add(LongStream.rangeClosed(8_001, 8_700).toArray(), drifted, 700);
+    index.maintain();
+    assertEquals(700, index.addedSinceTraining());
+    double before = recall(index, drifted);
+
+    index.retrain();
+    index.maintain();
+    check(index);
+    assertEquals(0, index.addedSinceTraining());
+    double after = recall(index, drifted);
+    assertTrue(before < 0.85 && after > 0.9, before + " and then " + after);
+  }
+
+  private static double recall(VectorIndex index, float[] queries) {
+    long hits = 0;
+    for (int i = 0; i < 50; i++) {
+      float[] query =
+          Arrays.copyOfRange(queries, i * index.dimension(), (i + 1) * index.dimension());
+      double bound = index.nearest(query, 10, 100, RowFilter.ALL).distances()[9];
+      double[] found = index.nearest(query, 10, 95, RowFilter.ALL).distances();
+      hits += Arrays.stream(found).filter(distance -> distance <= bound).count();
+    }
+    return hits / 500.0;
   }
 
   @Test
