@@ -4,14 +4,14 @@ SqlNode ExplainAnyStatement() :
 {
     final Span s;
     ExplainOptions options = ExplainOptions.DEFAULT;
-    final SqlIdentifier policy;
+    SqlIdentifier policy = null;
     final SqlNode statement;
 }
 {
     <EXPLAIN> { s = span(); }
     (
         LOOKAHEAD(2)
-        <TIER> <POLICY> policy = SimpleIdentifier()
+        <TIER> <POLICY> [ policy = SimpleIdentifier() ]
         { return new ExplainTierPolicy(s.end(this), policy); }
     |
         (

@@ -121,6 +121,9 @@ SqlNode SqlStmt() :
         LOOKAHEAD({ wordAhead("REINDEX") })
         statement = ReindexStatement()
     |
+        LOOKAHEAD({ wordAhead("CLUSTER") })
+        statement = ClusterStatement()
+    |
         statement = OperationStatement()
     |
         statement = RefreshStatement()
@@ -381,6 +384,25 @@ LockTables.Mode LockMode() :
         throw ParseError.syntax(word.getParserPosition(), "\"" + words + "\" is no mode of a lock",
             "the modes begin with ACCESS SHARE and end with ACCESS EXCLUSIVE");
     }
+}
+
+/** CLUSTER table [USING index | BY (column)]. */
+SqlNode ClusterStatement() :
+{
+    final Span s;
+    final SqlIdentifier table;
+    SqlIdentifier index = null;
+    SqlIdentifier column = null;
+}
+{
+    SimpleIdentifier() { s = span(); }
+    table = CompoundIdentifier()
+    [
+        <USING> index = SimpleIdentifier()
+    |
+        <BY> <LPAREN> column = SimpleIdentifier() <RPAREN>
+    ]
+    { return new ClusterTable(s.end(this), table, index, column); }
 }
 
 /** REINDEX [(VERBOSE)] {INDEX | TABLE | SCHEMA} [CONCURRENTLY] name. */

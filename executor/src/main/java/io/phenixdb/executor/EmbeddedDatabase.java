@@ -1,5 +1,7 @@
 package io.phenixdb.executor;
 
+import io.phenixdb.executor.cost.Accounting;
+import io.phenixdb.executor.monitor.Monitor;
 import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,7 +19,6 @@ import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
-import io.phenixdb.executor.cost.Costs;
 import io.phenixdb.executor.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.foreign.ForeignServers;
 import io.phenixdb.executor.forwarding.ForwardedSession;
@@ -101,6 +102,7 @@ public final class EmbeddedDatabase implements Database {
   private final TierMirrors mirrors;
   private final ForeignServers foreignServers;
   private final Scheduler aggregates;
+  private final Monitor monitor;
   private final EmbeddingBacklog embeddings;
   private final SessionServices services;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -200,6 +202,8 @@ public final class EmbeddedDatabase implements Database {
                 tuner.log().addPlan(options.storage().clock().millis(), statement, verdict));
     settings.add(learning.setting());
     Advisor advisor = new Advisor(engine, statements, workload, options.storage().clock());
+    Accounting accounting = new Accounting(engine, statements, options.storage().clock());
+    this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), meters);
     MemoryBudget memory =
         ofMain == null
             ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory)
@@ -223,10 +227,8 @@ public final class EmbeddedDatabase implements Database {
                 engine,
                 registry,
                 statements,
-                new TuningRows(
-                    advisor,
-                    tuner.log(),
-                    new Costs(engine, statements, settings, options.storage().clock())),
+                new TuningRows(advisor, tuner.log()),
+                monitor,
                 meters,
                 settings,
                 mirrors,
@@ -249,7 +251,7 @@ public final class EmbeddedDatabase implements Database {
             defaults);
     TierPolicyRun policies = new TierPolicyRun(engine, sessions);
     this.aggregates = new Scheduler(countFailure);
-    engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run());
+    engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run() + monitor.placement().apply());
     engine.retentionAppliesRules(new RetentionRowRules(services));
     EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);
@@ -258,6 +260,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
     engine.answerCalls(channel -> new ForwardedSession(this, channel));
+    monitor.start(ofMain == null);
     if (options.storage().background()) {
       mirrors.start();
       aggregates.schedule(
@@ -421,6 +424,7 @@ public final class EmbeddedDatabase implements Database {
     embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();
+    monitor.close();
     services.writerTurns().close();
     mirrors.close();
     foreignServers.close();

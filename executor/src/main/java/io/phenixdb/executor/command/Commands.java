@@ -112,6 +112,7 @@ public final class Commands implements CommandRunner {
       case Command.VerifyBackup ignored -> Placement.OUTSIDE;
       case Command.RestoreDatabase ignored -> Placement.OUTSIDE;
       case Command.Analyze ignored -> Placement.OUTSIDE;
+      case Command.Cluster ignored -> Placement.OUTSIDE;
       case Command.AnalyzeCompression ignored -> Placement.OUTSIDE;
     };
   }
@@ -196,6 +197,7 @@ public final class Commands implements CommandRunner {
         context.setTransaction(set.isolation(), set.readOnly(), set.session());
         yield Outcome.DONE;
       }
+      case Command.Cluster cluster -> maintenance.cluster(cluster, context);
       case Command.SetTier move -> maintenance.setTier(move, parameters, context);
       case Command.CreateToken create -> tokens.create(create, parameters, context);
       case Command.RevokeToken revoke -> TokenCommands.revoke(revoke.name(), context);

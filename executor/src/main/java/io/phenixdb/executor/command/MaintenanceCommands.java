@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command;
 
+import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
@@ -77,6 +78,27 @@ final class MaintenanceCommands {
             ? List.of()
             : List.of(uncommitted + " rows of the open transaction stay hot until it commits");
     return new Outcome(moved, List.of(), warnings);
+  }
+
+  /** Rewrites committed rows. Like a move between tiers, it stands even after a rollback. */
+  Outcome cluster(Command.Cluster cluster, CommandContext context) {
+    long total = context.engine().rowCount(cluster.table().id());
+    long rows = 0;
+    for (TableStorage storage : context.engine().storageOf(cluster.table().id())) {
+      long before = rows;
+      rows +=
+          storage.cluster(
+              cluster.columnId(),
+              done -> {
+                context.activity().cancellation().check();
+                context.activity().tell(Math.min(total, before + done), total);
+              });
+    }
+    return rows > 0
+        ? Outcome.count(rows)
+        : Outcome.warning(
+            "table %s was not rewritten: it has too few HOT and WARM rows, or is already clustered"
+                .formatted(cluster.table().name()));
   }
 
   /** Brings the database to rest: the delta into segments, rows into the tiers they belong to. */

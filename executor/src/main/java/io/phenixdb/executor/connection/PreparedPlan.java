@@ -274,7 +274,7 @@ record PreparedPlan(
       case Command.ShowOption ignored -> StatementKind.OTHER;
       case Command.SetSchema ignored -> StatementKind.OTHER;
       case Command.SetRole ignored -> StatementKind.OTHER;
-      case Command.SetTier ignored -> StatementKind.OTHER;
+      case Command.SetTier _, Command.Cluster _ -> StatementKind.OTHER;
       case Command.CreateToken _, Command.RevokeToken _ -> StatementKind.DEFINITION;
       case Command.Checkpoint ignored -> StatementKind.OTHER;
       case Command.RotateEncryptionKey ignored -> StatementKind.OTHER;

@@ -1,5 +1,6 @@
 /**
- * The hourly cost of storage and statements, at prices that the operator sets.
+ * What a database costs at the prices that its operator sets: by schema and role, in the future,
+ * and with other placements of its segments. Also its energy.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,9 +1,14 @@
 package io.phenixdb.executor.health;
 
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Collectors;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.Distances;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -15,6 +20,12 @@ final class VectorSamples {
   private static final double NORM_GAP = 2;
   private static final double UNIT_TOLERANCE = 0.001;
   private static final double CLEARLY_NOT_UNIT = 0.1;
+
+  /** With fewer dimensions, unrelated vectors are not nearly orthogonal. */
+  private static final int MIN_CONE_DIMENSION = 64;
+
+  private static final double SIMILAR_WITHIN = 0.8;
+  private static final double ORTHOGONAL_ACROSS = 0.95;
 
   private VectorSamples() {}
 
@@ -50,6 +61,43 @@ final class VectorSamples {
 
   static double norm(float[] vector) {
     return Math.sqrt(squaredDistance(vector, new float[vector.length]));
+  }
+
+  /**
+   * Whether the directions form two groups, whose members are similar within each and orthogonal
+   * across. Most models put their vectors into a narrow cone, and those of two models are unrelated.
+   */
+  static boolean hasTwoCones(List<float[]> sample) {
+    List<float[]> vectors = sample.stream().filter(vector -> norm(vector) > 0).toList();
+    if (vectors.isEmpty() || vectors.getFirst().length < MIN_CONE_DIMENSION) {
+      return false;
+    }
+    // Three standard deviations of the cosine of random directions.
+    double chance = 3 / Math.sqrt(vectors.getFirst().length);
+    float[] one = vectors.getFirst();
+    float[] other = Collections.min(vectors, Comparator.comparingDouble(each -> cosine(one, each)));
+    Map<Boolean, List<float[]>> groups =
+        vectors.stream()
+            .collect(Collectors.partitioningBy(each -> cosine(one, each) > cosine(other, each)));
+    List<float[]> first = groups.getOrDefault(true, List.of());
+    List<float[]> second = groups.getOrDefault(false, List.of());
+    return Math.min(first.size(), second.size()) >= LEAST_GROUP * vectors.size()
+        && share(first, second, cosine -> Math.abs(cosine) < chance) >= ORTHOGONAL_ACROSS
+        && share(first, first, cosine -> cosine > chance) >= SIMILAR_WITHIN
+        && share(second, second, cosine -> cosine > chance) >= SIMILAR_WITHIN;
+  }
+
+  /** The share of the pairs whose cosine passes a test. */
+  private static double share(List<float[]> left, List<float[]> right, DoublePredicate test) {
+    long passed =
+        left.stream()
+            .mapToLong(a -> right.stream().filter(b -> test.test(cosine(a, b))).count())
+            .sum();
+    return (double) passed / left.size() / right.size();
+  }
+
+  private static double cosine(float[] a, float[] b) {
+    return 1 - Distances.distance(Distance.COSINE, a, 0, b, 0, a.length);
   }
 
   /** Whether the norms form two groups: unit and other vectors, or two with a wide gap. */

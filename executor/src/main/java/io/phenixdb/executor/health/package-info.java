@@ -1,5 +1,7 @@
 /**
- * Statistical checks of stored vectors: drift, mixed models and near-duplicates.
+ * The health of stored data: compression, unread rows, embedding drift, near-duplicates and rows
+ * that are read together. {@link io.phenixdb.executor.health.DataHealth} checks it in the background,
+ * retrains vector indexes and clusters tables.
  *
  * <p>Internal: not part of the public API.
  */

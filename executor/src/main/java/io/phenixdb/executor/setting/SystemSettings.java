@@ -1,5 +1,7 @@
 package io.phenixdb.executor.setting;
 
+import java.util.HashMap;
+import java.util.function.Supplier;
 import io.phenixdb.executor.setting.SystemSetting.Context;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.error.DatabaseException;
@@ -22,6 +24,9 @@ public final class SystemSettings {
   private final EngineSettings engine;
   private final Map<String, SystemSetting> settings = new ConcurrentSkipListMap<>();
 
+  /** By the name of their setting. Guarded by this. */
+  private final Map<String, Supplier<@Nullable String>> warnings = new HashMap<>();
+
   /** Settings over the values that an engine keeps. */
   public SystemSettings(EngineSettings engine) {
     this.engine = engine;
@@ -39,6 +44,16 @@ public final class SystemSettings {
       setting.change().accept(setting.canonical().apply(kept));
     }
     settings.put(setting.name(), setting);
+  }
+
+  /**
+   * Adds a setting that the system may refuse.
+   *
+   * @param warning tells after a change why it has no effect, or null
+   */
+  public synchronized void add(SystemSetting setting, Supplier<@Nullable String> warning) {
+    warnings.put(setting.name(), warning);
+    add(setting);
   }
 
   /** Takes settings away, as a server does that stops; what was kept for them stays. */
@@ -132,6 +147,9 @@ public final class SystemSettings {
           : List.of();
     }
     setting.change().accept(value);
+    if (warnings.getOrDefault(setting.name(), () -> null).get() instanceof String warning) {
+      return List.of(warning);
+    }
     SystemSetting.Given given = setting.given();
     return given.source().goesFirst() && !value.equals(given.value())
         ? List.of(

@@ -1,44 +1,126 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.health.AccessClusters;
+import io.phenixdb.executor.health.TableHealth;
+import io.phenixdb.executor.health.VectorColumns;
 import io.phenixdb.executor.health.VectorHealth;
+import io.phenixdb.executor.value.CastText;
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TableStorage;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.report.ClusteringAdvice;
+import io.phenixdb.storage.report.ColumnProfile;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+/** The rows about the health of committed data. */
+record HealthRows(StorageEngine engine) {
+  private static final double BITS_PER_BYTE = 8;
 
-/** The rows of {@code sys.vector_health}. */
-final class HealthRows {
-  private HealthRows() {}
-
-  static void vectors(SystemRows.Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
-      for (int column = 0; column < table.columns().size() && !table.isForeign(); column++) {
-        if (table.columns().get(column).type().kind() == TypeKind.VECTOR) {
-          reading.execution().checkCancelled();
-          vector(table, column, reading, sink);
+  void segments(SystemRows.Reading reading, RowSink sink) {
+    for (TableDefinition table : engine.catalog().tables().values()) {
+      for (TableStorage storage : engine.storageOf(table.id())) {
+        for (ColumnProfile column : storage.profile(reading.execution()::checkCancelled)) {
+          sink.add(
+              table.name().schema(),
+              table.name().name(),
+              column.segmentId(),
+              column.place().name(),
+              column.column().title(),
+              column.codec(),
+              column.values(),
+              column.bytes(),
+              BITS_PER_BYTE * column.bytes() / column.values(),
+              column.entropyBits(),
+              TableHealth.compressionRatio(List.of(column)));
         }
       }
     }
   }
 
-  private static void vector(
-      TableDefinition table, int column, SystemRows.Reading reading, RowSink sink) {
-    VectorIndexDefinition index =
-        reading.catalog().vectorIndexesOf(table.id()).stream()
-            .filter(each -> each.column() == column)
-            .findFirst()
-            .orElse(null);
-    VectorHealth health = VectorHealth.of(reading.execution().transaction(), table, column, index);
-    if (health != null) {
+  void tables(SystemRows.Reading reading, RowSink sink) {
+    long now = reading.execution().statementStart().toEpochMilli();
+    for (TableDefinition table : engine.catalog().tables().values()) {
+      TableHealth health = TableHealth.of(engine, table, now, reading.execution()::checkCancelled);
+      ClusteringAdvice clustering = health.clustering();
+      if (!health.columns().isEmpty()) {
+        sink.add(
+            table.name().schema(),
+            table.name().name(),
+            health.bytes(),
+            TableHealth.compressionRatio(health.columns()),
+            health.unread().rows(),
+            health.unread().bytes(),
+            clustering == null ? null : clustering.column().title(),
+            clustering == null ? null : clustering.scans(),
+            clustering == null ? null : clustering.saving(),
+            health.advice());
+      }
+    }
+  }
+
+  void vectors(SystemRows.Reading reading, RowSink sink) {
+    for (VectorHealth health :
+        new VectorColumns(engine).examineAll(reading.execution()::checkCancelled)) {
       sink.add(
-          table.name().schema(),
-          table.name().name(),
-          table.columns().get(column).title(),
-          index == null ? null : index.name().name(),
+          health.table().name().schema(),
+          health.table().name().name(),
+          health.table().columns().get(health.column()).title(),
+          health.index() instanceof VectorIndexDefinition index ? index.name().name() : null,
           health.drift(),
           health.drifted(),
           health.recall(),
           health.nearDuplicates(),
-          health.warning());
+          health.warning(),
+          health.sinceTraining() ? "index" : "older rows",
+          health.mixture() != null);
     }
+  }
+
+  void accessClusters(SystemRows.Reading reading, RowSink sink) {
+    List<List<AccessClusters.Member>> clusters =
+        AccessClusters.of(engine.journal(), reading.execution()::checkCancelled);
+    try (Transaction transaction = engine.beginUnrecorded()) {
+      for (int i = 0; i < clusters.size(); i++) {
+        for (AccessClusters.Member member : clusters.get(i)) {
+          AccessClusters.Item item = member.item();
+          if (transaction.catalog().table(item.tableId()) instanceof TableDefinition table) {
+            sink.add(
+                i + 1,
+                item.isTable() ? "tables" : "rows",
+                table.name().schema(),
+                table.name().name(),
+                item.isTable()
+                    ? null
+                    : key(transaction.read(table), item.rowId(), reading.execution().zone()),
+                member.transactions(),
+                member.affinity());
+          }
+        }
+      }
+    }
+  }
+
+  /** The primary key of a row; null if there is none, or the row has changed since it was read. */
+  private static @Nullable String key(TableReader table, long rowId, ZoneId zone) {
+    KeyDefinition key = table.table().primaryKey();
+    if (key == null || !table.visible(rowId)) {
+      return null;
+    }
+    int[] columns = key.columns().stream().mapToInt(Integer::intValue).toArray();
+    Batch row = table.peek(new long[] {rowId}, 1, columns, new ScanStatistics());
+    String text =
+        IntStream.range(0, columns.length)
+            .mapToObj(i -> CastText.text(row.column(i), 0, zone))
+            .collect(Collectors.joining(","));
+    return columns.length == 1 ? text : "(" + text + ")";
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.monitor.Monitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.embedding.FillStatus;
 import io.phenixdb.executor.expression.CatalogCalls;
@@ -42,6 +43,7 @@ public final class SystemTableProvider implements SystemTables {
       SessionRegistry sessions,
       StatementStatistics statements,
       TuningRows tuning,
+      Monitor monitor,
       MeterRegistry meters,
       SystemSettings settings,
       TierMirrors mirrors,
@@ -63,9 +65,7 @@ public final class SystemTableProvider implements SystemTables {
     own("upkeep_failures", new UpkeepRows(engine)::failures);
     own("advice", tuning::advice);
     own("decisions", tuning::decisions);
-    own("costs", tuning::costs);
-    own("vector_health", HealthRows::vectors);
-    own("hardware", new HardwareRows(Path.of("/sys"))::hardware);
+    health(new HealthRows(engine), new CostRows(monitor));
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
   }
@@ -137,6 +137,18 @@ public final class SystemTableProvider implements SystemTables {
     own("heat_map_segment", rows::segments);
     own("tier_moves", rows::moves);
     own("cache_use", rows::cacheUse);
+  }
+
+  private void health(HealthRows health, CostRows costs) {
+    own("segment_health", health::segments);
+    own("table_health", health::tables);
+    own("vector_health", health::vectors);
+    own("access_clusters", health::accessClusters);
+    own("costs", costs::costs);
+    own("cost_forecast", costs::forecast);
+    own("tier_prices", costs::tierPrices);
+    own("placement", (reading, sink) -> costs.placement(sink));
+    own("hardware", (reading, sink) -> costs.hardware(sink));
   }
 
   private void standard(String table, SystemRows rows) {

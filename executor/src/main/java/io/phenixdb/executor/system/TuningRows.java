@@ -1,27 +1,11 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.cost.Costs;
 import io.phenixdb.executor.tuning.Advisor;
 import io.phenixdb.executor.tuning.DecisionLog;
 import io.phenixdb.executor.value.DateTimes;
 
-/** The rows of the advisor, the tuner and the cost report. */
-public record TuningRows(Advisor advisor, DecisionLog log, Costs costs) {
-
-  void costs(SystemRows.Reading reading, RowSink sink) {
-    costs
-        .usage(reading.catalog())
-        .forEach((account, usage) ->
-            sink.add(
-                account.schema(),
-                account.role(),
-                usage.memoryBytes(),
-                usage.diskBytes(),
-                usage.objectBytes(),
-                usage.requestsPerHour(),
-                usage.cores(),
-                costs.hourly(usage)));
-  }
+/** The rows of the advisor and the tuner. */
+public record TuningRows(Advisor advisor, DecisionLog log) {
 
   void advice(SystemRows.Reading reading, RowSink sink) {
     for (Advisor.Advice advice :

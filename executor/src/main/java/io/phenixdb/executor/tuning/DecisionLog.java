@@ -42,7 +42,8 @@ public final class DecisionLog {
             verdict.newNanos() / 1e6));
   }
 
-  synchronized void add(Decision decision) {
+  /** Notes a decision. */
+  public synchronized void add(Decision decision) {
     if (decisions.size() == CAPACITY) {
       decisions.removeFirst();
     }

@@ -145,6 +145,7 @@ public final class StatementAuthorization {
         changes(change.after());
       }
       case Command.CreateTableAs create -> changes(create.changes());
+      case Command.Cluster cluster -> owner(cluster.table());
       case Command.SetTier move -> owner(move.table());
       case Command.RefreshView refresh -> owner(refresh.view());
       case Command.RefreshContinuous refresh -> owner(refresh.view());

@@ -127,6 +127,9 @@ public sealed interface Command extends PlannedStatement {
   record SetTier(TableDefinition table, TierPlace target, PlannedStatement.Query rows)
       implements Command {}
 
+  /** CLUSTER, by the column with an id. */
+  record Cluster(TableDefinition table, int columnId) implements Command {}
+
   /**
    * TRUNCATE, with the sequences that RESTART IDENTITY sets back.
    *

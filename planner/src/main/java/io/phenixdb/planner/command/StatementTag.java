@@ -101,6 +101,7 @@ public final class StatementTag {
       case Command.ShowOption ignored -> "SHOW";
       case Command.SetSchema ignored -> SET;
       case Command.SetRole ignored -> SET;
+      case Command.Cluster ignored -> "CLUSTER";
       case Command.SetTier ignored -> "ALTER TABLE";
       case Command.CreateToken ignored -> "CREATE TOKEN";
       case Command.RevokeToken ignored -> "REVOKE TOKEN";

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.ddl;
 
+import io.phenixdb.parser.tier.ClusterTable;
+import io.phenixdb.planner.ddl.alter.ClusterPlanner;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.CreateToken;
@@ -174,6 +176,7 @@ public final class CommandPlanner {
       case AlterTable alter -> new AlterTablePlanner(scope).plan(alter);
       case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
       case AdvanceConsumer advance -> firstConsumer(advance, scope);
+      case ClusterTable cluster -> ClusterPlanner.plan(cluster, scope);
       case Reindex reindex -> new IndexRenewal(scope).plan(reindex);
       case DatabaseStatement database -> DatabasePlanner.plan(database, scope);
       case CreateIndex create -> new IndexPlanner(scope).plan(create);

@@ -25,6 +25,7 @@ final class SysTables {
     tables.addAll(heat());
     tables.addAll(access());
     tables.addAll(tuning());
+    tables.addAll(HealthTables.tables());
     return tables;
   }
 
@@ -421,32 +422,10 @@ final class SysTables {
             text("outcome"),
             text("reason"),
             real("millis_without"),
-            real("millis_with")),
-        table("hardware", text("name"), text("value"), text("effect")),
-        table(
-            "costs",
-            text("schema_name"),
-            text("role_name"),
-            bigint("memory_bytes"),
-            bigint("disk_bytes"),
-            bigint("object_store_bytes"),
-            real("requests_per_hour"),
-            real("cpu_cores"),
-            real("hourly_cost")),
-        table(
-            "vector_health",
-            text("schema_name"),
-            text("table_name"),
-            text("column_name"),
-            text("index_name"),
-            real("drift"),
-            flag("drifted"),
-            real("recall"),
-            real("near_duplicates"),
-            text("warning")));
+            real("millis_with")));
   }
 
-  private static SystemTable table(String name, Column... columns) {
+  static SystemTable table(String name, Column... columns) {
     return new SystemTable(SystemTableDefinitions.SYS, name, List.of(columns));
   }
 }

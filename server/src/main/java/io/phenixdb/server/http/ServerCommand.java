@@ -1,5 +1,6 @@
 package io.phenixdb.server.http;
 
+import io.phenixdb.executor.hardware.Hardware;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SettingSource;
@@ -308,6 +309,7 @@ public final class ServerCommand implements Callable<Integer> {
         out.println("GraphQL is at " + server.httpUrl() + "/graphql");
       }
       out.flush();
+      LOG.info(new Hardware(Path.of("/"), database.engine().directory()).summary());
       stop.await();
       LOG.info("stopping: running statements have " + drainSeconds + " s to end");
       new ShutdownLimit(database::sessionCount, Runtime.getRuntime()::halt)

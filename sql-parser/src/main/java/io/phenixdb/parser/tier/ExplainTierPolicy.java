@@ -1,5 +1,6 @@
 package io.phenixdb.parser.tier;
 
+import java.util.Collections;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
@@ -11,19 +12,19 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code EXPLAIN TIER POLICY name}: the dry run of a policy. */
+/** {@code EXPLAIN TIER POLICY [name]}: the dry run of a policy, or of placement by cost. */
 public final class ExplainTierPolicy extends Statement {
 
-  private final SqlIdentifier name;
+  private final @Nullable SqlIdentifier name;
 
   /** Creates the node. */
-  public ExplainTierPolicy(SqlParserPos position, SqlIdentifier name) {
+  public ExplainTierPolicy(SqlParserPos position, @Nullable SqlIdentifier name) {
     super(position);
     this.name = name;
   }
 
-  /** Returns the policy. */
-  public SqlIdentifier name() {
+  /** Returns the policy, or null. */
+  public @Nullable SqlIdentifier name() {
     return name;
   }
 
@@ -34,16 +35,20 @@ public final class ExplainTierPolicy extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return List.of(name);
+    return Collections.singletonList(name);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ExplainTierPolicy(position, children.name(0));
+    return new ExplainTierPolicy(position, children.findName(0));
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    Texts.clause(writer, title(), name);
+    writer.keyword("EXPLAIN TIER");
+    if (name == null) {
+      writer.keyword("POLICY");
+    }
+    Texts.clause(writer, "POLICY", name);
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
+import io.phenixdb.planner.syntax.SelectBuilder;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
@@ -7,6 +8,7 @@ import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.divided;
 import static io.phenixdb.planner.syntax.Trees.equal;
 import static io.phenixdb.planner.syntax.Trees.greater;
+import static io.phenixdb.planner.syntax.Trees.minus;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.ordered;
@@ -186,16 +188,23 @@ public final class TierPolicyPlanner {
     return found[0];
   }
 
-  /** Plans EXPLAIN TIER POLICY, as a query: one row a table that has a policy of this name. */
+  /**
+   * Plans EXPLAIN TIER POLICY, as a query: one row for each table that has a policy of this name.
+   * Without a name it shows the placements by cost.
+   */
   public PlannedStatement explain(ExplainTierPolicy statement) {
-    String name = CatalogNames.last(statement.name());
+    SqlIdentifier written = statement.name();
+    if (written == null) {
+      return scope.queries().query(select(star()).from(name("sys", "placement")).build());
+    }
+    String name = CatalogNames.last(written);
     List<SqlNode> parts =
         scope.catalog().tierPolicies().stream()
             .filter(policy -> policy.name().equals(name))
             .map(this::explanation)
             .toList();
     if (parts.isEmpty()) {
-      throw undefined(statement.name());
+      throw undefined(written);
     }
     return scope.queries().query(ordered(unionAll(parts), number(1), null));
   }
@@ -214,21 +223,46 @@ public final class TierPolicyPlanner {
         select(as(text(table.name().toString()), "table_name"))
             .item(text(policy.target().name()), "target")
             .item(rows, "row_count")
-            .item(movedBytes(table), "bytes")
+            .item(select(total(name("m", "bytes"))).from(sources(table), "m").build(), "bytes")
             .item(text(TierRules.words(policy)), "reason")
+            .item(hourlySaving(table, policy), "hourly_saving")
+            .item(addedMillis(policy), "added_read_millis")
             .build();
     return select(star()).from(with("moved", List.of(), moved, explained), "explained").build();
   }
 
-  /** A moved row is taken to have the average size of the rows in its tier. */
-  private static SqlNode movedBytes(TableDefinition table) {
+  /** The tiers that rows leave. A moved row is taken to have the average size in its tier. */
+  private static SqlNode sources(TableDefinition table) {
     SqlNode weighted = times(name("moved", "row_count"), cast(name("s", "bytes"), DataType.DOUBLE));
-    return select(total(divided(weighted, name("s", "row_count"))))
+    return select(name("s", "tier"))
+        .item(divided(weighted, name("s", "row_count")), "bytes")
         .from(name("sys", "tiers"), "s")
         .join(name("moved"), equal(name("moved", "tier"), name("s", "tier")))
         .where(greater(name("s", "row_count"), number(0)))
         .where(equal(name("s", "schema_name"), text(table.name().schema())))
         .where(equal(name("s", "table_name"), text(table.name().name())))
+        .build();
+  }
+
+  /** What the bytes cost less in the target. Compression and requests are left out. */
+  private static SqlNode hourlySaving(TableDefinition table, TierPolicy policy) {
+    SqlNode price = minus(name("a", "hourly_price_per_gib"), name("b", "hourly_price_per_gib"));
+    SqlNode saving = call("sum", divided(times(name("m", "bytes"), price), number(1L << 30)));
+    return withPrices(select(call("coalesce", saving, number(0))).from(sources(table), "m"), policy);
+  }
+
+  /** How much longer the uncached read of a moved row takes, at worst. */
+  private static SqlNode addedMillis(TierPolicy policy) {
+    SqlNode added = call("max", minus(name("b", "read_millis"), name("a", "read_millis")));
+    return withPrices(select(call("coalesce", added, number(0))).from(name("moved"), "m"), policy);
+  }
+
+  /** Joins the rows {@code m} with the prices {@code a} of their tier and {@code b} of the target. */
+  private static SqlNode withPrices(SelectBuilder rows, TierPolicy policy) {
+    return rows.join(as(name("sys", "tier_prices"), "a"), equal(name("a", "tier"), name("m", "tier")))
+        .join(
+            as(name("sys", "tier_prices"), "b"),
+            equal(name("b", "tier"), text(policy.target().name())))
         .build();
   }
 

@@ -7,15 +7,16 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 
-/** A price that {@code ALTER SYSTEM} sets, in any currency; 0 until then. Thread-safe. */
-final class Price {
+/** A price or another number from 0 up that {@code ALTER SYSTEM} sets. Thread-safe. */
+final class NumberSetting {
   private static final BigDecimal LARGEST = new BigDecimal("1e12");
   private static final int MAX_SCALE = 18;
 
-  private volatile String text = "0";
+  private volatile String text;
 
-  /** Adds the price to the settings. */
-  Price(SystemSettings settings, String name, String description) {
+  /** Adds it to the settings. */
+  NumberSetting(SystemSettings settings, String name, String standard, String description) {
+    this.text = standard;
     settings.add(
         new SystemSetting(
             name,
@@ -33,11 +34,11 @@ final class Price {
 
   private static String canonical(String name, String given) {
     try {
-      BigDecimal price = new BigDecimal(given.strip());
-      if (price.signum() >= 0
-          && price.compareTo(LARGEST) <= 0
-          && Math.abs(price.scale()) <= MAX_SCALE) {
-        return price.toPlainString();
+      BigDecimal number = new BigDecimal(given.strip());
+      if (number.signum() >= 0
+          && number.compareTo(LARGEST) <= 0
+          && Math.abs(number.scale()) <= MAX_SCALE) {
+        return number.toPlainString();
       }
     } catch (NumberFormatException e) {
       // The same error as for a number out of range.

@@ -1,0 +1,4 @@
+package io.phenixdb.executor.cost;
+
+/** Who is charged. */
+public record Account(String schema, String role) {}
