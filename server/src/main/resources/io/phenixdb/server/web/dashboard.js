@@ -1,5 +1,8 @@
 import {call} from './api.js';
+import {CostPanels} from './costs.js';
 import {bytesText, button, countText, h, timeText} from './dom.js';
+import {HealthPanels} from './health.js';
+import {panel, percentText, showFailure, table, total} from './panels.js';
 
 const PERIOD_MILLIS = 2000;
 const SAMPLES = 90;
@@ -83,6 +86,8 @@ export class Dashboard {
   #running = h('div', {class: 'panel-body'});
   #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
+  #costs = new CostPanels();
+  #health = new HealthPanels();
   #slowKey = '';
   #heat = new Map();
   #heatAt = -Infinity;
@@ -97,7 +102,9 @@ export class Dashboard {
       panel('Rows that have moved', this.#moves),
       panel('Running statements', this.#running),
       panel('Slow and failed statements', this.#slow),
-      panel('Statements by total time', this.#top));
+      panel('Statements by total time', this.#top),
+      this.#costs.elements,
+      this.#health.elements);
     document.addEventListener('visibilitychange', () => this.element.isConnected && this.start());
   }
 
@@ -122,10 +129,11 @@ export class Dashboard {
       try {
         await draw(await this.#connection.rows(queries[query]));
       } catch (e) {
-        element.replaceChildren(h('p', {class: 'hint'},
-          e.state === '42501' ? 'Only superusers see this.' : e.message));
+        showFailure(element, e);
       }
     }
+    await this.#costs.refresh(this.#connection);
+    await this.#health.refresh(this.#connection);
     if (turn === this.#turn) { // Else a later call goes on.
       this.#timer = setTimeout(() => this.start(), PERIOD_MILLIS);
     }
@@ -278,19 +286,6 @@ function nodeLag(row, followed) {
       : `${countText(row.lag_entries)} entries, ${timeText(Number(row.lag_millis))}`;
 }
 
-function panel(title, body) {
-  return h('section', {class: 'panel'}, h('h2', {}, title), body);
-}
-
-function table(names, rows) {
-  return h('table', {}, h('thead', {}, h('tr', {}, names.map(name => h('th', {scope: 'col'}, name)))),
-    h('tbody', {}, rows.map(row => h('tr', {}, row.map(cell => h('td', {}, cell))))));
-}
-
-function total(rows, name) {
-  return rows.reduce((all, row) => all + Number(row[name]), 0);
-}
-
 function tierBar(tiers, most) {
   const bar = h('div', {class: 'tier-bar'}, tiers.filter(one => Number(one.row_count) > 0).map(one => {
     const text = `${one.tier}: ${countText(one.row_count)} rows, ${bytesText(one.bytes)}, ${one.segments} segments`;
@@ -304,10 +299,6 @@ function tierBar(tiers, most) {
 }
 
 const heatNames = ['BUSY', 'REGULAR', 'OCCASIONAL', 'IDLE'];
-
-function percentText(share) {
-  return `${(100 * share).toFixed(1)} %`;
-}
 
 /** A part for each class of heat of a table's segments, the busiest first. */
 function heatBar(classes) {

@@ -1,5 +1,9 @@
 package io.phenixdb.server.web;
 
+import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.StorageOptions;
+import java.time.Clock;
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -452,6 +456,47 @@ class ConsolePageTest {
     browser.evaluate("(document.querySelector('td .danger').click(), 1)");
     click("Query");
     browser.await("document.querySelector('.error b').textContent === '57014'");
+  }
+
+  @Test
+  void theDashboardDrawsCostsTheirForecastAndTheHealthOfData() throws Exception {
+    Path directory = folder.resolve("growing");
+    for (int daysAgo = 9; daysAgo >= 0; daysAgo -= 3) {
+      Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(-daysAgo));
+      StorageOptions storage =
+          new StorageOptions(directory, true, Durability.OFF, 10, 4_096, null, false, clock);
+      try (Database growing = EmbeddedDatabase.open(new DatabaseOptions(storage, 64L << 20));
+          PhenixServer other = PhenixServer.start(growing, ServerOptions.onLoopback(0));
+          Connection connection = DriverManager.getConnection(other.jdbcUrl())) {
+        run(
+            connection,
+            "ALTER SYSTEM SET disk_price_per_gib = 800",
+            "CREATE TABLE IF NOT EXISTS reading (note VARCHAR, e VECTOR(2))",
+            "INSERT INTO reading SELECT 'reading number ' || x, CAST(ARRAY[x, 1] AS VECTOR(2))"
+                + " FROM generate_series(1, 4000) AS g (x)",
+            "CHECKPOINT",
+            "SELECT * FROM sys.costs");
+        if (daysAgo == 0) {
+          lookAtCosts(other);
+        }
+      }
+    }
+  }
+
+  private void lookAtCosts(PhenixServer other) throws Exception {
+    browser.open("http://127.0.0.1:" + other.port() + "/");
+    browser.await("document.querySelector('.place')");
+    click("Dashboard");
+    browser.await("document.querySelectorAll('.trends .forecast').length === 3");
+    click("Examine");
+    for (String text :
+        List.of("Power (", "rows from HOT to COLD", "reading.e", " : 1", "disk_sync_micros")) {
+      browser.await("document.querySelector('.dashboard').textContent.includes('" + text + "')");
+    }
+    browser.look(1280, 1200, false);
+    browser.evaluate("(document.querySelector('.costs').parentNode.scrollIntoView(), 1)");
+    keep("costs");
+    browser.open("about:blank");
   }
 
   @Test
