@@ -1,7 +1,5 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.executor.cost.Accounting;
-import io.phenixdb.executor.monitor.Monitor;
 import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,6 +17,7 @@ import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.copy.LocalFiles;
+import io.phenixdb.executor.cost.Accounting;
 import io.phenixdb.executor.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.foreign.ForeignServers;
 import io.phenixdb.executor.forwarding.ForwardedSession;
@@ -26,6 +25,7 @@ import io.phenixdb.executor.metrics.EngineMeters;
 import io.phenixdb.executor.metrics.StatementMetrics;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.modify.ReferentialUpdates;
+import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.PlanRunner;
@@ -251,7 +251,8 @@ public final class EmbeddedDatabase implements Database {
             defaults);
     TierPolicyRun policies = new TierPolicyRun(engine, sessions);
     this.aggregates = new Scheduler(countFailure);
-    engine.policiesAreAppliedBy(() -> closed.get() ? 0 : policies.run() + monitor.placement().apply());
+    engine.policiesAreAppliedBy(
+        () -> closed.get() ? 0 : policies.run() + monitor.placement().apply());
     engine.retentionAppliesRules(new RetentionRowRules(services));
     EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);

@@ -22,6 +22,7 @@ import io.phenixdb.benchmarks.oltp.UnseenJoinBenchmark;
 import io.phenixdb.benchmarks.remote.ClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ManyConnectionsBenchmark;
 import io.phenixdb.benchmarks.remote.PgbenchBenchmark;
+import io.phenixdb.benchmarks.remote.PinningBenchmark;
 import io.phenixdb.benchmarks.remote.PostgresPortBenchmark;
 import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
@@ -155,7 +156,7 @@ public final class BenchmarkSuites {
             Stream.of(
                     AutoTuneBenchmark.all(),
                     PlanLearningBenchmark.all(),
-                    List.<Benchmark>of(new DriftBenchmark()))
+                    List.<Benchmark>of(new DriftBenchmark(), new PinningBenchmark()))
                 .flatMap(List::stream)
                 .toList()),
         new BenchmarkSuite(

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
@@ -13,6 +12,7 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
+import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.report.CheckReport;
 import io.phenixdb.storage.type.DataType;

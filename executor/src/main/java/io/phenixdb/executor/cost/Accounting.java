@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+
 /**
  * Attributes storage to the schemas and owners of tables, and CPU time and requests to the schemas
  * and roles that statements ran with. Thread-safe.

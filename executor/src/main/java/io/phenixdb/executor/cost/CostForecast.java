@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+
 /**
- * Continues the present sizes with the trend of their history. The trend is the median of the slopes
- * between all pairs of samples (the Theil-Sen estimator), so a few outliers do not bend it. CPU time
- * and requests stay as they are.
+ * Continues the present sizes with the trend of their history. The trend is the median of the
+ * slopes between all pairs of samples (the Theil-Sen estimator), so a few outliers do not bend it.
+ * CPU time and requests stay as they are.
  *
  * @param history the oldest first, at different times
  */

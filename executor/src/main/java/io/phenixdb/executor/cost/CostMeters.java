@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Costs, their forecast and the power as gauges. A scrape reads the last {@link #show}, and NaN
  * before the first. They name no schema or role, because metrics need no login. Thread-safe.

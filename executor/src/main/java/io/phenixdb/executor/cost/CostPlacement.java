@@ -1,6 +1,5 @@
 package io.phenixdb.executor.cost;
 
-import java.util.SequencedMap;
 import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSettings;
@@ -11,11 +10,13 @@ import io.phenixdb.storage.report.SegmentLoad;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 /**
- * Places segments in tiers for the least cost under a latency target, or for the least latency under
- * a budget. Thread-safe.
+ * Places segments in tiers for the least cost under a latency target, or for the least latency
+ * under a budget. Thread-safe.
  */
 public final class CostPlacement {
   private static final String GOAL = "placement_goal";

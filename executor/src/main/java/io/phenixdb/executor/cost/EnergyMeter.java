@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The power that this process draws. With readable RAPL counters it is the energy of the processors
  * and their memory, shared among all processes by CPU time. Otherwise it is an estimate: the

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.report.SegmentLoad;
 import java.util.List;
+
 /**
  * A placement of all segments.
  *

@@ -4,10 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+
 /**
- * Chooses one option for each segment: a multiple-choice knapsack problem, solved greedily. From the
- * fastest placement, it takes the changes that save most money per added waiting first. The result
- * is within one segment's change of the optimum. Stateless.
+ * Chooses one option for each segment: a multiple-choice knapsack problem, solved greedily. From
+ * the fastest placement, it takes the changes that save most money per added waiting first. The
+ * result is within one segment's change of the optimum. Stateless.
  */
 final class PlacementSolver {
   /**

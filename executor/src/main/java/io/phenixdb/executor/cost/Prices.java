@@ -10,6 +10,7 @@ import io.phenixdb.storage.tier.RemoteStores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /** The prices that the operator has set, in any currency. Thread-safe. */
 public final class Prices {
   /** Bytes of a GiB. */

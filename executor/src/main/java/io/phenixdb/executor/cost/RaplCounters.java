@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Reads the energy counters of Linux's power capping framework, and the busy time of all cores.
  *
@@ -29,7 +30,8 @@ record RaplCounters(Path root) {
       long microjoules = 0;
       for (Map.Entry<Path, Zone> entry : zones.entrySet()) {
         Zone now = entry.getValue();
-        long used = now.microjoules() - earlier.zones.getOrDefault(entry.getKey(), now).microjoules();
+        long used =
+            now.microjoules() - earlier.zones.getOrDefault(entry.getKey(), now).microjoules();
         microjoules += used < 0 ? used + now.rangeMicrojoules() : used;
       }
       // Some virtual machines have counters that stand still.

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.cost;
 
 import java.util.Collection;
+
 /**
  * What is stored now, and what statements have used on average since their statistics were reset.
  *

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /** The content of {@code usage.bin}: docs/formats/usage.md. Stateless. */
 final class UsageFormat {
   private static final Logger LOGGER = LoggerFactory.getLogger(UsageFormat.class);
@@ -28,14 +29,16 @@ final class UsageFormat {
       out.putLong(sample.atMillis());
       out.putLong(sample.freeBytes());
       out.putVarLong(sample.accounts().size());
-      sample.accounts().forEach((account, usage) -> {
-        out.putString(account.schema());
-        out.putString(account.role());
-        out.putVarLong(usage.memoryBytes());
-        out.putVarLong(usage.diskBytes());
-        out.putVarLong(usage.objectBytes());
-        out.putDoubles(new double[] {usage.requestsPerHour(), usage.cores()}, 0, 2);
-      });
+      sample
+          .accounts()
+          .forEach((account, usage) -> {
+            out.putString(account.schema());
+            out.putString(account.role());
+            out.putVarLong(usage.memoryBytes());
+            out.putVarLong(usage.diskBytes());
+            out.putVarLong(usage.objectBytes());
+            out.putDoubles(new double[] {usage.requestsPerHour(), usage.cores()}, 0, 2);
+          });
     }
     out.putInt(checksum(out.array(), out.size()));
     return out.toByteArray();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /** Samples of a database's usage over the last 30 days, which survive a restart. Thread-safe. */
 public final class UsageHistory {
   private static final Duration SAMPLE_EVERY = Duration.ofHours(1);

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.cost;
 
 import java.util.Map;
+
 /**
  * The usage of a database at one time.
  *

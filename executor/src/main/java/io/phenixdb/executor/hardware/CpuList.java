@@ -3,6 +3,7 @@ package io.phenixdb.executor.hardware;
 import java.util.BitSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** Reads Linux's lists of cores and nodes, such as {@code 0-3,8}. Stateless. */
 final class CpuList {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");

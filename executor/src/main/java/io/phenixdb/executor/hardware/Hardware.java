@@ -1,6 +1,5 @@
 package io.phenixdb.executor.hardware;
 
-import java.util.UUID;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,8 +11,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** Describes the machine, and what was chosen because of it. Thread-safe. */
 public final class Hardware {
   private static final int SYNCS = 5;

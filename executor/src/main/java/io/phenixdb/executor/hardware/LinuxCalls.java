@@ -6,6 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.StructLayout;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.BitSet;
@@ -13,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import java.lang.foreign.StructLayout;
 
-/** Makes the calls through the C library, which is looked at when one is first made. Thread-safe. */
+/**
+ * Makes the calls through the C library, which is looked at when one is first made. Thread-safe.
+ */
 final class LinuxCalls implements SystemCalls {
   private static final int MLOCK_ONFAULT = 1;
 

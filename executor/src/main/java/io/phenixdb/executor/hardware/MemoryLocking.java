@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
- * Keeps the heap and the other anonymous memory of the process from being swapped out. Unlike {@code
- * mlockall}, it leaves mapped files alone, which can be larger than the machine's memory.
+ * Keeps the heap and the other anonymous memory of the process from being swapped out. Unlike
+ * {@code mlockall}, it leaves mapped files alone, which can be larger than the machine's memory.
  */
 final class MemoryLocking implements ProcessControl {
   /** A writable private mapping without a file or a name. */

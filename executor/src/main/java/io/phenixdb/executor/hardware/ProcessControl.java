@@ -1,6 +1,7 @@
 package io.phenixdb.executor.hardware;
 
 import java.io.IOException;
+
 /** A change of the whole process that has to be renewed as the process grows. Not thread-safe. */
 interface ProcessControl {
   /**

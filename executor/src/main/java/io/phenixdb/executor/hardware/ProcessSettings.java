@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * The settings {@code pin_threads} and {@code lock_memory}. Where the system refuses one, the
  * database warns and runs without it. Thread-safe.
@@ -113,7 +114,8 @@ public final class ProcessSettings implements AutoCloseable {
     }
 
     Hardware.Fact fact() {
-      return new Hardware.Fact(name, effect == null ? "off" : "on", effect == null ? warning : effect);
+      return new Hardware.Fact(
+          name, effect == null ? "off" : "on", effect == null ? warning : effect);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.hardware;
 
 import java.io.IOException;
 import java.util.BitSet;
+
 /** The calls of Linux that pin threads and lock memory. Each throws if the system refuses it. */
 interface SystemCalls {
   /** Lets the thread with an id of the operating system run on some cores only. */

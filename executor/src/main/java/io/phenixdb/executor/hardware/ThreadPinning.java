@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * Pins each thread that runs statements to one of the cores that the process may use. It finds the
  * threads by their names in {@code /proc}, so their pools need not know of it.
@@ -30,7 +31,9 @@ final class ThreadPinning implements ProcessControl {
   /** The core of each pinned thread, by its id. */
   private final Map<Integer, Integer> pinned = new HashMap<>();
 
-  /** The threads of the last pass. Those that are not pinned have the cores that they should have. */
+  /**
+   * The threads of the last pass. Those that are not pinned have the cores that they should have.
+   */
   private final Set<Integer> seen = new HashSet<>();
 
   /**

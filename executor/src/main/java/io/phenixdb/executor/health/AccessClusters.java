@@ -1,6 +1,5 @@
 package io.phenixdb.executor.health;
 
-import java.util.SequencedMap;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import java.util.ArrayList;
@@ -12,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
+
 /**
  * Finds the tables, and the rows, that the latest transactions nearly always read together.
  *
@@ -71,7 +72,7 @@ public final class AccessClusters {
   }
 
   private void add(AccessEvent event) {
-    long id = event.transactionId() == 0 ? -++lookups : event.transactionId();
+    long id = event.transactionId() == 0 ? - ++lookups : event.transactionId();
     Set<Item> items = transactions.computeIfAbsent(id, key -> new HashSet<>());
     reads -= items.size();
     for (AccessEvent.TableAccess table : event.tables()) {

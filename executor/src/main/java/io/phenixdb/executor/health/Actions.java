@@ -1,9 +1,9 @@
 package io.phenixdb.executor.health;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.tuning.DecisionLog;
 import java.time.Clock;
-import io.micrometer.core.instrument.Counter;
 
 /** Notes what is done for the health of data, in {@code sys.decisions} and in counters. */
 final class Actions {

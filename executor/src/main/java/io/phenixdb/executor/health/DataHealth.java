@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * The background work for the health of data. It inspects the database for the metrics, retrains
  * vector indexes whose recall has fallen, and clusters tables. Confined to one thread.

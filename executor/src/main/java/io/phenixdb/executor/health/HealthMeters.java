@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+
 /**
  * The results of the last inspection as gauges, which are NaN before the first. They sum over all
  * tables and name none, because metrics need no login. Thread-safe.

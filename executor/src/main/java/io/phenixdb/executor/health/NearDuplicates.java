@@ -10,6 +10,7 @@ import io.phenixdb.storage.vector.Distances;
 import io.phenixdb.storage.vector.VectorMatches;
 import java.util.Arrays;
 import java.util.List;
+
 /**
  * Finds the share of some vectors of a column that have a near-duplicate in it.
  *
@@ -34,7 +35,8 @@ record NearDuplicates(TableReader table, int column, Runnable check) {
       VectorMatches nearest = index.nearest(probe, 2, ACCURACY_PERCENT, null);
       double bound = squaredBound(probe);
       long close =
-          VectorColumnSample.vectors(table, column, Arrays.copyOf(nearest.rowIds(), nearest.count()))
+          VectorColumnSample.vectors(
+                  table, column, Arrays.copyOf(nearest.rowIds(), nearest.count()))
               .stream()
               .filter(other -> VectorSamples.squaredDistance(probe, other) <= bound)
               .count();

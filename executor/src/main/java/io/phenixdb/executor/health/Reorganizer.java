@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+
 /** Clusters segments where the recent scans show that this pays. Confined to one thread. */
 final class Reorganizer {
   private static final Duration RETRY_AFTER = Duration.ofDays(1);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Random vectors of a column's HOT and WARM rows. The same rows give the same sample.
  *

@@ -9,6 +9,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** Finds and examines the vector columns of a database. Its reads are not counted. Thread-safe. */
 public final class VectorColumns {
   private final StorageEngine engine;

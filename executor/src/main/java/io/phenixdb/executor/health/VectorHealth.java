@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The state of a vector column, from samples of its HOT and WARM rows.
  *
@@ -69,7 +70,9 @@ public record VectorHealth(
         mixture(drift, sample));
   }
 
-  /** The recall of an index. The queries are its own vectors, at least {@value #CONFIRMING_QUERIES}. */
+  /**
+   * The recall of an index. The queries are its own vectors, at least {@value #CONFIRMING_QUERIES}.
+   */
   static double recall(
       Transaction transaction, VectorIndexDefinition index, List<float[]> queries, Runnable check) {
     VectorReader search = transaction.read(index);

@@ -1,14 +1,14 @@
 package io.phenixdb.executor.health;
 
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.phenixdb.storage.vector.Distance;
 import io.phenixdb.storage.vector.Distances;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoublePredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,7 +65,8 @@ final class VectorSamples {
 
   /**
    * Whether the directions form two groups, whose members are similar within each and orthogonal
-   * across. Most models put their vectors into a narrow cone, and those of two models are unrelated.
+   * across. Most models put their vectors into a narrow cone, and those of two models are
+   * unrelated.
    */
   static boolean hasTwoCones(List<float[]> sample) {
     List<float[]> vectors = sample.stream().filter(vector -> norm(vector) > 0).toList();

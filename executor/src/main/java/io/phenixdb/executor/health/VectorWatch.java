@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Examines the vector columns that have changed, and retrains the indexes whose recall has fallen.
  * Confined to one thread.
@@ -40,7 +41,11 @@ final class VectorWatch {
       long version, @Nullable VectorIndexStatus status, @Nullable VectorHealth health) {}
 
   private record Trial(
-      List<float[]> queries, double recall, long addedSinceTraining, List<Number> calibration, long endMillis) {}
+      List<float[]> queries,
+      double recall,
+      long addedSinceTraining,
+      List<Number> calibration,
+      long endMillis) {}
 
   VectorWatch(StorageEngine engine, Actions actions, Clock clock) {
     this.engine = engine;
@@ -58,7 +63,9 @@ final class VectorWatch {
           VectorColumns.find(transaction.catalog()).stream().map(this::affordable).toList();
       examined.keySet().retainAll(Set.copyOf(all));
       for (VectorColumns.Found found : all) {
-        engine.upkeep().run(found.table(), "vector health", () -> examine(transaction, found, check));
+        engine
+            .upkeep()
+            .run(found.table(), "vector health", () -> examine(transaction, found, check));
       }
     }
     return examined.values().stream().map(Examined::health).filter(Objects::nonNull).toList();
@@ -91,7 +98,8 @@ final class VectorWatch {
       return 0;
     }
     VectorColumnSample sample = columns.sample(transaction, found);
-    VectorHealth health = sample == null ? null : VectorHealth.of(transaction, found, sample, check);
+    VectorHealth health =
+        sample == null ? null : VectorHealth.of(transaction, found, sample, check);
     examined.put(found, new Examined(version, status, health));
     if (index != null && sample != null && health != null && health.hasLowRecall()) {
       retrain(index, sample.newer(), Objects.requireNonNull(health.recall()));
@@ -103,7 +111,12 @@ final class VectorWatch {
     if (retrainedMillis.putIfAbsent(index.id(), clock.millis()) == null) {
       trials.put(
           index.id(),
-          new Trial(queries, recall, columns.addedSinceTraining(index), calibration(index), clock.millis() + CALIBRATION_WAIT.toMillis()));
+          new Trial(
+              queries,
+              recall,
+              columns.addedSinceTraining(index),
+              calibration(index),
+              clock.millis() + CALIBRATION_WAIT.toMillis()));
       engine.storageOf(index.tableId()).forEach(storage -> storage.retrain(index.id()));
       actions.countRetraining();
       actions.note(

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** Watches the health and the costs of a database, and knows its machine. Thread-safe. */
 public final class Monitor implements AutoCloseable {
   private static final long PAUSE_MILLIS = 60_000;

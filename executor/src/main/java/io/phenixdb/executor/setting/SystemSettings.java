@@ -1,17 +1,17 @@
 package io.phenixdb.executor.setting;
 
-import java.util.HashMap;
-import java.util.function.Supplier;
 import io.phenixdb.executor.setting.SystemSetting.Context;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

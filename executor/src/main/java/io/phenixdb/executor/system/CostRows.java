@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** The rows about costs, placement and the hardware. */
 record CostRows(Monitor monitor) {
 

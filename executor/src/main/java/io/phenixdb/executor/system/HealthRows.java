@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /** The rows about the health of committed data. */
 record HealthRows(StorageEngine engine) {
   private static final double BITS_PER_BYTE = 8;

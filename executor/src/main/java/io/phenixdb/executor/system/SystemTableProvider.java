@@ -1,10 +1,10 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.monitor.Monitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.embedding.FillStatus;
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.mirror.TierMirrors;
+import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.SessionRegistry;
@@ -22,7 +22,6 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;

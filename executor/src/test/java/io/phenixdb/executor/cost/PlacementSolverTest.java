@@ -1,14 +1,15 @@
 package io.phenixdb.executor.cost;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.executor.cost.PlacementSolver.Option;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.phenixdb.executor.cost.PlacementSolver.Option;
 
 class PlacementSolverTest {
   private static final int SEGMENTS = 6;

@@ -9,7 +9,10 @@ import io.phenixdb.storage.engine.StorageOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-/** A database in a directory without background work, with small segments and a clock of its own. */
+
+/**
+ * A database in a directory without background work, with small segments and a clock of its own.
+ */
 final class ClockedDatabase implements AutoCloseable {
   static final int SEGMENT_ROWS = 1_024;
 

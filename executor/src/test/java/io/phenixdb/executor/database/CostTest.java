@@ -1,5 +1,8 @@
 package io.phenixdb.executor.database;
 
+import static io.phenixdb.executor.database.Sessions.assertState;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.cost.Account;
 import io.phenixdb.executor.cost.Accounting;
@@ -28,8 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static io.phenixdb.executor.database.Sessions.assertState;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Costs, their forecast, and placement by them. */
 class CostTest {
   private static final double GIB = 1 << 30;

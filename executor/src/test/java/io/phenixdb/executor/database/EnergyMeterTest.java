@@ -1,5 +1,8 @@
 package io.phenixdb.executor.database;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.cost.EnergyMeter;
 import io.phenixdb.executor.session.Database;
@@ -13,8 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Energy from a tree of files like Linux's. */
 class EnergyMeterTest {
   @TempDir Path root;
@@ -25,7 +27,8 @@ class EnergyMeterTest {
 
   @BeforeEach
   void create() {
-    meter = new EnergyMeter(root, new SystemSettings(database.engine().settings()), () -> cpu, clock);
+    meter =
+        new EnergyMeter(root, new SystemSettings(database.engine().settings()), () -> cpu, clock);
   }
 
   @AfterEach

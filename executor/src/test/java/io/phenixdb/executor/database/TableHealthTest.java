@@ -1,5 +1,11 @@
 package io.phenixdb.executor.database;
 
+import static io.phenixdb.executor.database.Sessions.assertState;
+import static io.phenixdb.executor.database.Sessions.rows;
+import static io.phenixdb.executor.database.Sessions.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.health.DataHealth;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -16,11 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static io.phenixdb.executor.database.Sessions.assertState;
-import static io.phenixdb.executor.database.Sessions.rows;
-import static io.phenixdb.executor.database.Sessions.run;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Entropy, unread data, clustering and co-access. */
 class TableHealthTest {
   private static final String SUM = "SELECT COUNT(*), SUM(id), SUM(tenant), MAX(note) FROM event";
@@ -95,7 +97,8 @@ class TableHealthTest {
 
   @Test
   void dataIsUnreadAfterNinetyDaysAndInspectionsAreNoReads() {
-    db.execute("CREATE TABLE v AS SELECT CAST(ARRAY[id, 1] AS VECTOR(2)) AS e FROM event LIMIT 600");
+    db.execute(
+        "CREATE TABLE v AS SELECT CAST(ARRAY[id, 1] AS VECTOR(2)) AS e FROM event LIMIT 600");
     db.execute("CHECKPOINT");
     String unread = "SELECT unread_rows FROM sys.table_health ORDER BY table_name";
     db.query(unread);
@@ -107,7 +110,8 @@ class TableHealthTest {
     db.pass(Duration.ofDays(2));
     assertEquals(List.of(List.of(7 * 1024L), List.of(600L)), db.query(unread));
     step(false);
-    assertEquals(db.number("SELECT SUM(unread_bytes) FROM sys.table_health"), gauge("unread.bytes"));
+    assertEquals(
+        db.number("SELECT SUM(unread_bytes) FROM sys.table_health"), gauge("unread.bytes"));
   }
 
   @Test

@@ -1,9 +1,10 @@
 package io.phenixdb.executor.database;
 
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.engine.TableStorage;
-import io.phenixdb.storage.vector.VectorIndexStatus;
+import static io.phenixdb.executor.database.Sessions.rows;
+import static io.phenixdb.executor.database.Sessions.run;
+import static io.phenixdb.executor.database.Sessions.value;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.health.DataHealth;
@@ -11,6 +12,10 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.tuning.DecisionLog;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.engine.TableStorage;
+import io.phenixdb.storage.vector.VectorIndexStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -24,10 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static io.phenixdb.executor.database.Sessions.rows;
-import static io.phenixdb.executor.database.Sessions.run;
-import static io.phenixdb.executor.database.Sessions.value;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Drift, mixed models, near-duplicates and retraining. */
 @Tag("long")
 class VectorHealthTest {
@@ -145,7 +147,8 @@ class VectorHealthTest {
     await(() -> status().inStructure() == 8_700);
     VectorIndexStatus before = status();
     step.run();
-    assertEquals(1, meters.get("phenix.health.vector.warnings").tag("kind", "low_recall").gauge().value());
+    assertEquals(
+        1, meters.get("phenix.health.vector.warnings").tag("kind", "low_recall").gauge().value());
     TableStorage storage = database.engine().storageOf(index().tableId()).getFirst();
     await(() -> storage.addedSinceTraining(index().id()) == 0 && !status().equals(before));
     step.run();

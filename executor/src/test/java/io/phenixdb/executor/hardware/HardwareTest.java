@@ -1,6 +1,12 @@
 package io.phenixdb.executor.hardware;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.database.Sessions;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
@@ -19,14 +25,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.phenixdb.executor.database.Sessions;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The hardware and the settings of the process, with a tree of files like Linux's. */
 class HardwareTest {
@@ -71,7 +72,11 @@ class HardwareTest {
 
   private String fact(String name) {
     return new Hardware(root, null)
-        .facts().stream().filter(fact -> fact.name().equals(name)).findFirst().orElseThrow().value();
+        .facts().stream()
+            .filter(fact -> fact.name().equals(name))
+            .findFirst()
+            .orElseThrow()
+            .value();
   }
 
   @Test
@@ -147,7 +152,8 @@ class HardwareTest {
     try (ProcessSettings process = new ProcessSettings(root, settings, null, calls)) {
       for (Hardware.Fact fact : process.facts()) {
         assertEquals(
-            List.of(fact.name() + " has no effect: it needs Linux"), settings.set(fact.name(), "on"));
+            List.of(fact.name() + " has no effect: it needs Linux"),
+            settings.set(fact.name(), "on"));
       }
     }
   }
@@ -163,7 +169,8 @@ class HardwareTest {
                 .orElseThrow();
     try (Session session = database.connect("");
         ExecutorService worker =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().name("phenix worker").factory())) {
+            Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name("phenix worker").factory())) {
       String all = worker.submit(cores).get();
       Sessions.run(session, "ALTER SYSTEM SET pin_threads = on");
       assertEquals(1, CpuList.parse(worker.submit(cores).get()).cardinality());

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.ddl;
 
-import io.phenixdb.parser.tier.ClusterTable;
-import io.phenixdb.planner.ddl.alter.ClusterPlanner;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.CreateToken;
@@ -83,6 +81,7 @@ import io.phenixdb.parser.statement.ShowParameter;
 import io.phenixdb.parser.statement.UseSchema;
 import io.phenixdb.parser.statement.VerifyBackup;
 import io.phenixdb.parser.tier.AlterTier;
+import io.phenixdb.parser.tier.ClusterTable;
 import io.phenixdb.parser.tier.CreateTier;
 import io.phenixdb.parser.tier.ExplainTierPolicy;
 import io.phenixdb.parser.time.AdvanceConsumer;
@@ -99,6 +98,7 @@ import io.phenixdb.planner.ddl.access.PolicyPlanner;
 import io.phenixdb.planner.ddl.access.RolePlanner;
 import io.phenixdb.planner.ddl.access.TokenPlanner;
 import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
+import io.phenixdb.planner.ddl.alter.ClusterPlanner;
 import io.phenixdb.planner.ddl.alter.IndexRenewal;
 import io.phenixdb.planner.ddl.alter.TierPolicyPlanner;
 import io.phenixdb.planner.ddl.foreign.ForeignTablePlanner;

@@ -1,9 +1,9 @@
 package io.phenixdb.parser.tier;
 
 import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import io.phenixdb.parser.tree.Statement;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -11,6 +11,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
+
 /** {@code CLUSTER table [USING index | BY (column)]}. */
 public final class ClusterTable extends Statement {
 

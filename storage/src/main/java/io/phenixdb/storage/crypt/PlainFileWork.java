@@ -30,7 +30,8 @@ public final class PlainFileWork {
 
   /** What of a database directory is read through the engine's disk, and has no parts sealed. */
   private static final Set<String> OURS =
-      Set.of("MANIFEST.json", "heat.bin", "usage.bin", "tables", "indexes", "keys", "cold", "cache");
+      Set.of(
+          "MANIFEST.json", "heat.bin", "usage.bin", "tables", "indexes", "keys", "cold", "cache");
 
   /** What the names of files end with that are replaced under their name. */
   private static final Set<String> REPLACED = Set.of("json", "bin");

@@ -1,6 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -14,6 +13,7 @@ import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;

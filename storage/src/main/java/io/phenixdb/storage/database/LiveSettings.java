@@ -1,8 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.manifest.DurableFiles;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
@@ -12,13 +9,16 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.ReadOnlyLog;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.manifest.DurableFiles;
 import io.phenixdb.storage.manifest.KeptSettings;
 import io.phenixdb.storage.manifest.SettingsFile;
+import java.io.IOException;
 import java.nio.file.Path;
-import org.slf4j.Logger;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The settings of an open database; parts that follow them ask for {@link #current} each time. */
 final class LiveSettings implements EngineSettings {

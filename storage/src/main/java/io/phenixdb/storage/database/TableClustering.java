@@ -26,6 +26,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Clusters the segments of a table by a column, one {@link SegmentGroup} at a time. Checkpoints run
  * between two groups. Like compaction, it changes the files of this machine alone.
@@ -192,7 +193,9 @@ record TableClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore st
                 table,
                 group.segments(),
                 (segment, all, places) ->
-                    places.computeIfAbsent(Placement.of(segment), key -> new ArrayList<>()).add(all));
+                    places
+                        .computeIfAbsent(Placement.of(segment), key -> new ArrayList<>())
+                        .add(all));
     note(group, rows, "clustering did not help and was undone");
   }
 

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /** Gives out the {@link TableStorage} of each table of an engine. Thread-safe. */
 final class TableStorages {
   private final StorageDatabase.Parts parts;
@@ -158,8 +159,8 @@ final class TableStorages {
             RowIdSet found = new RowIdSet();
             segments().stream()
                 .filter(segment -> segmentIds.contains(segment.id()))
-                .flatMapToLong(segment ->
-                    Arrays.stream(store.segmentRowIds(segment, Long.MAX_VALUE - 1)))
+                .flatMapToLong(
+                    segment -> Arrays.stream(store.segmentRowIds(segment, Long.MAX_VALUE - 1)))
                 .forEach(found::add);
             return found;
           });

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The segments and vector indexes that one engine keeps for a table. Nothing here changes the
  * table's rows, or counts as a read of them. An instance serves one task. Thread-safe.

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /** The ranges of a table's latest filtered scans, and how many there were. Thread-safe. */
 public final class ScanFilters {
   private static final int KEPT = 64;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+
 /**
  * The groups of a table's segments in which clustering by a column would at least halve what the
  * recent scans read.

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /** A sorted sample of a column in some segments, in the order of zone maps. Immutable. */
 public final class KeySample {
   private static final int BLOCKS = 32;
@@ -87,7 +88,9 @@ public final class KeySample {
     return found >= 0 ? 2 * found + 1 : 2 * (-found - 1);
   }
 
-  /** The zone maps that so many ranges of equal size would have. Those of only NULL are left out. */
+  /**
+   * The zone maps that so many ranges of equal size would have. Those of only NULL are left out.
+   */
   List<ZoneMap> zones(int ranges) {
     int nulls = (int) Arrays.stream(keys).filter(Objects::isNull).count();
     List<ZoneMap> zones = new ArrayList<>();

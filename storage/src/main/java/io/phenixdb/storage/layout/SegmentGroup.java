@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+
 /**
  * Segments that are clustered together.
  *
  * <p>Row ids never change and ascend in each segment, so rows cannot be sorted. Instead, the rows
  * of a group are divided into segments that each hold one range of the key, which zone maps then
- * skip. Each new segment is more than half full, so compaction leaves it alone. The number of ranges
- * is limited, because a lookup by row id searches the ranges of its group one by one.
+ * skip. Each new segment is more than half full, so compaction leaves it alone. The number of
+ * ranges is limited, because a lookup by row id searches the ranges of its group one by one.
  *
  * @param segmentRows the rows of a full segment
  */

@@ -16,6 +16,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+
 /** Measures segments by their middle block, and remembers the results. Thread-safe. */
 public final class SegmentProfiler {
   /** Enough vectors or arrays to tell how they compress. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.report;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
+
 /**
  * A column by which clustering would let the recent scans of a table skip more rows.
  *

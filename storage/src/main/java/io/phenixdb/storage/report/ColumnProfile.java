@@ -3,6 +3,7 @@ package io.phenixdb.storage.report;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import org.jspecify.annotations.Nullable;
+
 /**
  * How well a column of one segment is compressed. The last three figures come from a sample block,
  * and are null for a segment in an object store.

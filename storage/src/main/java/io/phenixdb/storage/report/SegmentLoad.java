@@ -1,6 +1,7 @@
 package io.phenixdb.storage.report;
 
 import io.phenixdb.storage.catalog.TierPlace;
+
 /**
  * How much a segment is read, for choosing its tier.
  *

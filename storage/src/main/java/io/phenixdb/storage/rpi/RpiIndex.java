@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The tree is built in bulk when more is fresh than it holds. Many vectors come into it step
  *       by step, with searches, changes and {@link #save} in between, so that a build that is
  *       interrupted goes on where it was saved.
- *   <li>When it has doubled or is to be retrained, {@link #maintain} makes a {@link Successor}, for which nobody waits.
+ *   <li>When it has doubled or is to be retrained, {@link #maintain} makes a {@link Successor}, for
+ *       which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
  *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered
  *       searches.
@@ -396,7 +397,8 @@ public final class RpiIndex implements VectorIndex {
     if (isComplete() && filling) {
       return refining();
     }
-    boolean due = insertedSinceBuild >= builtSize || isOutgrown() || (retrainingDue && isComplete());
+    boolean due =
+        insertedSinceBuild >= builtSize || isOutgrown() || (retrainingDue && isComplete());
     return due ? rebuilding() : null;
   }
 

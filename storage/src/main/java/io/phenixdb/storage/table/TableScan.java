@@ -1,11 +1,11 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.RemoteWait;
+import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.RemoteUse;

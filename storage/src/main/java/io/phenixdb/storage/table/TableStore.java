@@ -1,6 +1,5 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -14,6 +13,7 @@ import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.heat.ScanFilters;
 import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.segment.Segment;
 import java.util.ArrayList;

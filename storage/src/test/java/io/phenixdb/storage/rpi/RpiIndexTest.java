@@ -1,6 +1,5 @@
 package io.phenixdb.storage.rpi;
 
-import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -17,6 +16,7 @@ import io.phenixdb.storage.vector.VectorMatches;
 import io.phenixdb.storage.vector.VectorMemory;
 import io.phenixdb.storage.vector.VectorStore;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -12,7 +13,6 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.Layout;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 
 /** Plans CLUSTER. Stateless. */
 public final class ClusterPlanner {
@@ -45,7 +45,9 @@ public final class ClusterPlanner {
     }
     String name = CatalogNames.last(index);
     return Stream.concat(
-            table.keys().stream().filter(key -> key.name().equals(name)).map(KeyDefinition::columns),
+            table.keys().stream()
+                .filter(key -> key.name().equals(name))
+                .map(KeyDefinition::columns),
             scope.catalog().indexesOf(table.id()).stream()
                 .filter(each -> each.name().name().equals(name))
                 .map(IndexDefinition::columns))

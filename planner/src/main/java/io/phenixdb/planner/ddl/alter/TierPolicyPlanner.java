@@ -1,6 +1,5 @@
 package io.phenixdb.planner.ddl.alter;
 
-import io.phenixdb.planner.syntax.SelectBuilder;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
@@ -31,6 +30,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -248,7 +248,8 @@ public final class TierPolicyPlanner {
   private static SqlNode hourlySaving(TableDefinition table, TierPolicy policy) {
     SqlNode price = minus(name("a", "hourly_price_per_gib"), name("b", "hourly_price_per_gib"));
     SqlNode saving = call("sum", divided(times(name("m", "bytes"), price), number(1L << 30)));
-    return withPrices(select(call("coalesce", saving, number(0))).from(sources(table), "m"), policy);
+    return withPrices(
+        select(call("coalesce", saving, number(0))).from(sources(table), "m"), policy);
   }
 
   /** How much longer the uncached read of a moved row takes, at worst. */
@@ -257,9 +258,12 @@ public final class TierPolicyPlanner {
     return withPrices(select(call("coalesce", added, number(0))).from(name("moved"), "m"), policy);
   }
 
-  /** Joins the rows {@code m} with the prices {@code a} of their tier and {@code b} of the target. */
+  /**
+   * Joins the rows {@code m} with the prices {@code a} of their tier and {@code b} of the target.
+   */
   private static SqlNode withPrices(SelectBuilder rows, TierPolicy policy) {
-    return rows.join(as(name("sys", "tier_prices"), "a"), equal(name("a", "tier"), name("m", "tier")))
+    return rows.join(
+            as(name("sys", "tier_prices"), "a"), equal(name("a", "tier"), name("m", "tier")))
         .join(
             as(name("sys", "tier_prices"), "b"),
             equal(name("b", "tier"), text(policy.target().name())))
