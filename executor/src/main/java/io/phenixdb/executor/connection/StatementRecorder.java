@@ -6,6 +6,7 @@ import io.phenixdb.executor.session.StatementHistory;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,14 @@ final class StatementRecorder {
       long startedMillis,
       long elapsedNanos,
       DatabaseException failure) {
-    add(sql, startedMillis, elapsedNanos, failure, planned == null ? null : plan(planned));
+    // The plan does not explain a write conflict, and a busy row causes many of them.
+    boolean conflict = failure.state() == SqlState.SERIALIZATION_FAILURE;
+    add(
+        sql,
+        startedMillis,
+        elapsedNanos,
+        failure,
+        planned == null || conflict ? null : plan(planned));
   }
 
   private void add(

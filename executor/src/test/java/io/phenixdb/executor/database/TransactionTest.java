@@ -77,6 +77,21 @@ class TransactionTest {
   }
 
   @Test
+  void aWriteConflictIsRecordedWithoutItsPlan() {
+    run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+    assertEquals(100, balance(session, 1));
+    run(other, "UPDATE account SET balance = 1 WHERE id = 1");
+    assertState(
+        SqlState.SERIALIZATION_FAILURE,
+        () -> run(session, "UPDATE account SET balance = 2 WHERE id = 1"));
+    assertEquals(
+        List.of(List.of("40001", true)),
+        rows(
+            other,
+            "SELECT sql_state, plan IS NULL FROM sys.recent_statements WHERE sql_state <> ''"));
+  }
+
+  @Test
   void aRowSelectedForUpdateConflictsWithOtherWriters() {
     run(session, "BEGIN");
     assertEquals(
