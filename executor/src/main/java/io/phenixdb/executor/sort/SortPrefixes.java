@@ -119,15 +119,20 @@ record SortPrefixes(long[] values, int bits, int exactKeys) {
   }
 
   private static long firstBytes(BytesColumn column, int row) {
-    if (column.type().kind() == TypeKind.CHAR || column.type().kind() == TypeKind.JSON) {
-      return 0; // they are not ordered by their bytes: leave it to the comparator
+    TypeKind kind = column.type().kind();
+    if (kind == TypeKind.JSON) {
+      return 0; // It is not ordered by its bytes, so the comparator decides.
     }
     int start = column.start(row);
-    int length = Math.min(8, column.keyEnd(row) - start);
+    int end = column.keyEnd(row);
+    if (kind == TypeKind.CHAR) {
+      end = ValueOrder.trimmedEnd(column.bytes(), start, end);
+    }
+    int length = Math.min(8, end - start);
     long prefix = 0;
     for (int i = 0; i < length; i++) {
       prefix |= (column.bytes()[start + i] & 0xffL) << (56 - 8 * i);
     }
-    return column.type().kind() == TypeKind.DECIMAL ? prefix : prefix ^ Long.MIN_VALUE;
+    return kind == TypeKind.DECIMAL ? prefix : prefix ^ Long.MIN_VALUE;
   }
 }

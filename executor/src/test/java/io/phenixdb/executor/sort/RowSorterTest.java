@@ -64,6 +64,15 @@ class RowSorterTest {
   }
 
   @Test
+  void trailingBlanksOfACharDoNotCount() {
+    List<DataType> types = List.of(DataType.character(10));
+    Object[][] values = {{"a\t        "}, {"a         "}, {"a       b "}, {"          "}, {"a"}};
+    RowComparator comparator = new RowComparator(List.of(new SortKey(0, false, false)), types);
+    assertArrayEquals(
+        new int[] {3, 1, 4, 0, 2}, RowSorter.sort(Values.batch(types, values), comparator));
+  }
+
+  @Test
   void numbersOfAnyWidthAreSorted() {
     for (int round = 0; round < 200; round++) {
       int size = 500 + random.nextInt(100);

@@ -119,13 +119,17 @@ public final class ColumnBuilder {
     growOffsets();
     int end = offsets[size];
     int newEnd = Math.addExact(end, length);
-    if (newEnd > bytes.length) {
-      bytes =
-          Arrays.copyOf(
-              bytes, Math.max(newEnd, (int) Math.min(Integer.MAX_VALUE - 8L, bytes.length * 2L)));
-    }
+    reserveBytes(newEnd);
     System.arraycopy(source, start, bytes, end, length);
     offsets[++size] = newEnd;
+  }
+
+  private void reserveBytes(int total) {
+    if (total > bytes.length) {
+      bytes =
+          Arrays.copyOf(
+              bytes, Math.max(total, (int) Math.min(Integer.MAX_VALUE - 8L, bytes.length * 2L)));
+    }
   }
 
   /** Appends text to a BYTES column. For an extended type the text is the key of the value. */
@@ -189,6 +193,10 @@ public final class ColumnBuilder {
       System.arraycopy(column.values(), 0, longs, size, column.size());
       size = needed;
       return;
+    }
+    if (source instanceof BytesColumn column && column.dictionary() == null) {
+      reserveBytes(
+          Math.addExact(offsets[size], column.offsets()[column.size()] - column.offsets()[0]));
     }
     for (int row = 0; row < source.size(); row++) {
       appendFrom(source, row);
