@@ -150,9 +150,9 @@ public final class WireInput {
   public int[] getOffsets(int count) throws SQLException {
     need(count * 4L);
     int[] values = new int[count];
-    buffer.asIntBuffer().get(values);
-    buffer.position(buffer.position() + count * 4);
     for (int i = 0; i < count; i++) {
+      values[i] =
+          buffer.getInt(); // A bulk copy is a native call, which a single row does not repay.
       if (values[i] < (i == 0 ? 0 : values[i - 1])) {
         throw malformed("offsets that descend");
       }

@@ -3,13 +3,11 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -129,19 +127,7 @@ final class PreparedQueries implements AutoCloseable {
     if (statement == null || StatementRunner.isCopy(statement)) {
       return List.of();
     }
-    return statement.parameters().isEmpty()
-        ? statement.columns()
-        : statement.columns().stream().map(PreparedQueries::withAnyScale).toList();
-  }
-
-  /**
-   * A computed decimal has the scale of each execution's values; drivers round to a described one.
-   */
-  private static ResultColumn withAnyScale(ResultColumn column) {
-    return column.type().kind() == TypeKind.DECIMAL && column.column().isEmpty()
-        ? new ResultColumn(
-            column.label(), PostgresType.NUMERIC.columnType(), column.nullable(), "", "", "", false)
-        : column;
+    return prepared.describedColumns();
   }
 
   private void describe(PreparedText prepared, ResultFormats formats) {

@@ -14,6 +14,7 @@ import io.phenixdb.server.postgres.type.WireType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,11 @@ final class PreparedText implements AutoCloseable {
 
   /** The result's columns when the statement was prepared, which is what the client knows. */
   private final List<ResultColumn> columns;
+
+  /** The last result of {@link #describedColumns}, and the columns that it was made of. */
+  private List<ResultColumn> described = List.of();
+
+  private List<ResultColumn> describedSource = List.of();
 
   private PreparedText(StatementText text, @Nullable PreparedStatement statement, int[] oids) {
     this(text, statement, oids, null);
@@ -131,6 +137,30 @@ final class PreparedText implements AutoCloseable {
     if (!same) {
       throw new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, ErrorReport.RESULT_TYPE_CHANGED);
     }
+  }
+
+  /** The columns of the statement's result as the client is told them. */
+  @SuppressWarnings("ReferenceEquality")
+  List<ResultColumn> describedColumns() {
+    List<ResultColumn> current = statement == null ? List.of() : statement.columns();
+    if (statement == null || statement.parameters().isEmpty()) {
+      return current;
+    }
+    if (current != describedSource) {
+      described = current.stream().map(PreparedText::withAnyScale).toList();
+      describedSource = current;
+    }
+    return described;
+  }
+
+  /**
+   * A computed decimal has the scale of each execution's values; drivers round to a described one.
+   */
+  private static ResultColumn withAnyScale(ResultColumn column) {
+    return column.type().kind() == TypeKind.DECIMAL && column.column().isEmpty()
+        ? new ResultColumn(
+            column.label(), PostgresType.NUMERIC.columnType(), column.nullable(), "", "", "", false)
+        : column;
   }
 
   /** What the statement makes of a parameter. */

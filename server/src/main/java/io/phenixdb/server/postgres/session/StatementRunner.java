@@ -69,7 +69,7 @@ final class StatementRunner {
       complete(tag);
       return;
     }
-    if (described && most == 0) {
+    if (described && most == 0 && portal.prepared().pointQuery() != null) {
       int found = portal.lookUp(out, settings.datetimes());
       if (found != Portal.UNDECIDED) {
         complete(tag + " " + found);
