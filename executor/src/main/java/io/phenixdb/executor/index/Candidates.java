@@ -2,6 +2,7 @@ package io.phenixdb.executor.index;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.key.KeyCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.TableReader;
 import java.util.ArrayDeque;
@@ -24,6 +25,11 @@ interface Candidates {
   interface RowIds {
     /** Stores up to {@code most} ids and returns their number; 0 at the end. */
     int next(long[] rowIds, int most);
+
+    /** One of some columns for the rows of the last call, if the index has it; else null. */
+    default @Nullable CoveredColumn covered(int[] columns) {
+      return null;
+    }
 
     /** The ids that pass a test. */
     default RowIds filter(LongPredicate test) {
@@ -73,7 +79,18 @@ interface Candidates {
 
     @Override
     public RowIds open() {
-      return table.scanIndex(index, ranges, false)::next;
+      KeyCursor cursor = table.scanIndex(index, ranges, false);
+      return new RowIds() {
+        @Override
+        public int next(long[] rowIds, int most) {
+          return cursor.next(rowIds, most);
+        }
+
+        @Override
+        public @Nullable CoveredColumn covered(int[] columns) {
+          return CoveredColumn.of(cursor, index, table.table(), columns);
+        }
+      };
     }
   }
 

@@ -7,6 +7,7 @@ import io.phenixdb.executor.scan.TierFilter;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +15,25 @@ import org.jspecify.annotations.Nullable;
 /** Fetches the rows that an index proposes, and keeps those that pass the scan's filter. */
 record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluator filter) {
 
-  /** The passing rows among the first {@code count} ids, in their order. It may change the ids. */
-  Batch fetch(TableReader table, long[] rowIds, int count, ExecutionContext context) {
+  /**
+   * The passing rows among the first {@code count} ids, in their order. It may change the ids.
+   *
+   * @param covered a column of these rows that is known already, or null
+   */
+  Batch fetch(
+      TableReader table,
+      long[] rowIds,
+      int count,
+      @Nullable CoveredColumn covered,
+      ExecutionContext context) {
     context.checkCancelled();
     int kept = TierFilter.keep(table, plan.scan().tiers(), rowIds, count);
-    Batch rows = table.fetch(rowIds, kept, columns, context.statistics(plan));
+    ScanStatistics statistics = context.statistics(plan);
+    Batch rows =
+        covered == null || kept < count
+            ? table.fetch(rowIds, kept, columns, statistics)
+            : covered.insertInto(
+                table.fetch(rowIds, kept, covered.removeFrom(columns), statistics));
     return filter == null || kept == 0 ? rows : Selection.of(rows, filter, context);
   }
 
@@ -31,8 +46,12 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
       @Override
       public @Nullable Batch next() {
         for (int read; (read = source.next(rowIds, rowIds.length)) > 0; ) {
-          sortAsScanned(rowIds, read);
-          Batch rows = fetch(table, rowIds, read, context);
+          CoveredColumn covered = source.covered(columns);
+          covered = covered == null ? null : covered.sortByRowId(rowIds);
+          if (covered == null) {
+            sortAsScanned(rowIds, read);
+          }
+          Batch rows = fetch(table, rowIds, read, covered, context);
           if (read == rowIds.length) { // The transaction's own rows were not counted.
             rowIds = new long[Batch.TARGET_ROWS];
           }

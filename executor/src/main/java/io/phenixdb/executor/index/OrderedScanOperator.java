@@ -199,7 +199,10 @@ public final class OrderedScanOperator implements Operator {
       if (count == 0) {
         return null;
       }
-      Batch rows = unordered.rows().fetch(table, rowIds, count, context);
+      FetchedRows fetched = unordered.rows();
+      CoveredColumn covered =
+          CoveredColumn.of(walk, order.access().index(), table.table(), fetched.columns());
+      Batch rows = fetched.fetch(table, rowIds, count, covered, context);
       if (order.withTies() && rows.size() > 0 && passed + rows.size() >= wanted) {
         endAfterTies(rows);
       }

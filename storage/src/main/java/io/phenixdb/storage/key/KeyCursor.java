@@ -1,6 +1,7 @@
 package io.phenixdb.storage.key;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,11 @@ public final class KeyCursor {
   private int[] runNumbers = {};
 
   private long[] entries = {};
+
+  /** The heads of the keys of the rows that were returned last, and their number. */
+  private long[] heads = {};
+
+  private int returned;
 
   /** The number of ranges that were begun. */
   private int begun;
@@ -73,7 +79,25 @@ public final class KeyCursor {
         break;
       }
     }
+    returned = count;
     return count;
+  }
+
+  /**
+   * The first key column of the rows that {@link #next} returned last. That column must have layout
+   * LONG.
+   *
+   * @return null when a value is NULL or needs all eight bytes
+   */
+  public long @Nullable [] firstKeyColumn() {
+    long[] values = new long[returned];
+    for (int i = 0; i < values.length; i++) {
+      if (!KeyEncoder.holdsLong(heads[i])) {
+        return null;
+      }
+      values[i] = KeyEncoder.decodeLong(heads[i]);
+    }
+    return values;
   }
 
   /** Stores the ids of the next entries, visible or not, and returns their number. */
@@ -81,6 +105,9 @@ public final class KeyCursor {
     if (entries.length < wanted) {
       entries = new long[wanted];
       runNumbers = new int[wanted];
+    }
+    if (heads.length < from + wanted) {
+      heads = Arrays.copyOf(heads, Math.max(from + wanted, 2 * heads.length));
     }
     int read = 0;
     while (read < wanted) {
@@ -94,6 +121,7 @@ public final class KeyCursor {
         runNumbers[read] = current.runNumber();
         entries[read] = current.entry();
         rowIds[from + read] = runNumbers[read] < committedRuns ? current.rowId() : -current.rowId();
+        heads[from + read] = current.key().head;
         read++;
       } else {
         merge = null;
@@ -113,6 +141,7 @@ public final class KeyCursor {
     for (int i = 0; i < read; i++) {
       long rowId = rowIds[from + i];
       if (visible.test(rowId)) {
+        heads[end] = heads[from + i];
         rowIds[end++] = rowId;
       } else if (rowId > 0 && committed != null && committed.isDead(rowId)) {
         runs.get(runNumbers[i]).markDead(entries[i]);

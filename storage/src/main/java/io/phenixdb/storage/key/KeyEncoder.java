@@ -133,6 +133,22 @@ public final class KeyEncoder {
     return this;
   }
 
+  /** Whether the first eight bytes of a key hold its first value, of layout LONG and not NULL. */
+  static boolean holdsLong(long head) {
+    int first = (int) (head >>> (Long.SIZE - Byte.SIZE));
+    return first > ZERO - Long.BYTES && first < ZERO + SMALL_NUMBERS + Long.BYTES;
+  }
+
+  /** The inverse of {@link #appendLong}, for a head that {@link #holdsLong}. */
+  static long decodeLong(long head) {
+    int tag = (int) (head >>> (Long.SIZE - Byte.SIZE)) - ZERO;
+    long rest = head << Byte.SIZE;
+    if (tag < 0) {
+      return ~(~rest >>> (Long.SIZE + Byte.SIZE * tag));
+    }
+    return tag < SMALL_NUMBERS ? tag : rest >>> (Long.SIZE - Byte.SIZE * (tag - SMALL_NUMBERS));
+  }
+
   /** Appends the start of a text without its terminator, as a prefix of the texts that begin so. */
   public KeyEncoder appendTextPrefix(byte[] utf8) {
     putEscaped(utf8, 0, utf8.length);

@@ -17,6 +17,9 @@ public final class MappedRun extends KeyRun {
       ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int PAGE_ENTRIES = 256;
 
+  /** The distance between the entries at which the search of a page looks first. */
+  private static final int PROBE_ENTRIES = 16;
+
   /** The head of the key and the row id. */
   private static final int NARROW_BYTES = 16;
 
@@ -149,7 +152,24 @@ public final class MappedRun extends KeyRun {
       return fence == 0 ? 0 : entries;
     }
     long end = Math.min(entries, fence * PAGE_ENTRIES);
-    return search((fence - 1) * PAGE_ENTRIES, end, target, scratch);
+    return searchPage((fence - 1) * PAGE_ENTRIES, end, target, scratch);
+  }
+
+  /**
+   * Like {@link #search}, but first compares the heads of evenly spaced entries. Their cache misses
+   * overlap, while each step of a binary search waits for the one before.
+   */
+  private long searchPage(long from, long to, EncodedKey target, EncodedKey scratch) {
+    long wanted = target.head + Long.MIN_VALUE; // Heads are unsigned.
+    long less = 0;
+    long notGreater = 0;
+    for (long entry = from + PROBE_ENTRIES; entry < to; entry += PROBE_ENTRIES) {
+      long head = head(entry) + Long.MIN_VALUE;
+      less += head < wanted ? 1 : 0;
+      notGreater += head <= wanted ? 1 : 0;
+    }
+    long end = Math.min(to, from + (notGreater + 1) * PROBE_ENTRIES);
+    return search(from + less * PROBE_ENTRIES, end, target, scratch);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.codec.BlockCodec;
 import io.phenixdb.storage.report.EngineMetrics;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * their segment instead of a table of their own.
  *
  * <p>A read touches no lock and no hash table: a segment keeps its blocks in an array ({@link
- * Slots}), and reading counts in the block itself. Only who decodes takes the lock.
+ * Slots}), and counts their reads in another. A read does not touch the entries of the queues,
+ * which lie all over the heap. Only who decodes takes the lock.
  */
 public final class BlockCache {
   /** After decoding this part of the limit it is asked for again: others may have taken memory. */
@@ -79,23 +81,41 @@ public final class BlockCache {
 
   /** A block: decoded, or the ghost of one that was evicted. */
   private static final class Entry {
-    /** Null once it is evicted. */
-    volatile @Nullable ColumnVector column;
+    /** Where the decoded block is; null once it is evicted. */
+    @Nullable Slots holder;
+
+    final int slot;
 
     /** Zero once nobody will read the block again. */
     long bytes;
 
     boolean inMain;
 
-    /** Reads since it was last looked at; racy, for losing one does no harm. */
-    int reads;
-
     /** What the cache had evicted by the time at which this one was. */
     long evictedAt;
 
-    Entry(ColumnVector column, long bytes) {
-      this.column = column;
+    Entry(Slots holder, int slot, long bytes) {
+      this.holder = holder;
+      this.slot = slot;
       this.bytes = bytes;
+    }
+
+    /** The reads since the queues last looked at it; 0 once it is evicted. */
+    int reads() {
+      return holder == null ? 0 : holder.reads[slot];
+    }
+
+    void setReads(int reads) {
+      if (holder != null) {
+        holder.reads[slot] = (byte) reads;
+      }
+    }
+
+    void removeColumn() {
+      if (holder != null) {
+        holder.columns.set(slot, null);
+        holder = null;
+      }
     }
   }
 
@@ -116,7 +136,13 @@ public final class BlockCache {
   /** The blocks of a segment, each with a number. */
   final class Slots {
     private final TableUse use;
-    private final AtomicReferenceArray<@Nullable Entry> entries;
+    private final AtomicReferenceArray<@Nullable ColumnVector> columns;
+
+    /** See {@link Entry#reads}. Racy, for losing one does no harm. */
+    private final byte[] reads;
+
+    /** Guarded by the cache's lock. */
+    private final @Nullable Entry[] entries;
 
     /** Rows that were read one by one in the block's last epoch; racy like that. */
     private final byte[] singles;
@@ -125,7 +151,9 @@ public final class BlockCache {
 
     private Slots(TableUse use, int count) {
       this.use = use;
-      this.entries = new AtomicReferenceArray<>(count);
+      this.columns = new AtomicReferenceArray<>(count);
+      this.reads = new byte[count];
+      this.entries = new Entry[count];
       this.singles = new byte[count];
       this.epochs = new byte[count];
     }
@@ -158,13 +186,10 @@ public final class BlockCache {
 
     /** The same, for a caller that reports many hits at once with {@link #countHits}. */
     @Nullable ColumnVector peekUncounted(int slot) {
-      Entry entry = entries.get(slot);
-      if (entry == null) {
-        return null;
-      }
-      ColumnVector column = entry.column;
-      if (column != null && entry.reads < MAX_READS) {
-        entry.reads++;
+      ColumnVector column = columns.get(slot);
+      int before = reads[slot];
+      if (column != null && before < MAX_READS) {
+        reads[slot] = (byte) (before + 1);
       }
       return column;
     }
@@ -176,8 +201,7 @@ public final class BlockCache {
 
     /** Whether a block is here; asking does not count. */
     boolean holds(int slot) {
-      Entry entry = entries.get(slot);
-      return entry != null && entry.column != null;
+      return columns.get(slot) != null;
     }
 
     /** A block, decoded when it is not here. */
@@ -194,11 +218,10 @@ public final class BlockCache {
 
     /** Keeps a decoded block. */
     void put(int slot, ColumnVector column) {
-      Entry entry = new Entry(column, BlockCodec.memoryBytes(column));
+      Entry entry = new Entry(this, slot, BlockCodec.memoryBytes(column));
       lock.lock();
       try {
-        Entry before = entries.get(slot);
-        if (before != null && before.column != null) {
+        if (holds(slot)) {
           return;
         }
         bytesUntilLimit -= entry.bytes;
@@ -210,7 +233,8 @@ public final class BlockCache {
           evictedBytes += entry.bytes;
           return;
         }
-        entries.set(slot, entry);
+        Entry before = entries[slot];
+        enter(entry, column, 0);
         if (before != null && evictedBytes - before.evictedAt < limit) {
           enterMain(entry);
         } else {
@@ -223,9 +247,15 @@ public final class BlockCache {
       }
     }
 
+    private void enter(Entry entry, ColumnVector column, int earlierReads) {
+      entries[entry.slot] = entry;
+      entry.setReads(earlierReads);
+      columns.set(entry.slot, column);
+    }
+
     /** The blocks that are here, ascending. */
     int[] held() {
-      return IntStream.range(0, entries.length()).filter(this::holds).toArray();
+      return IntStream.range(0, entries.length).filter(this::holds).toArray();
     }
 
     /**
@@ -235,11 +265,11 @@ public final class BlockCache {
      * @return whether there was room
      */
     boolean prefetch(int slot, Supplier<ColumnVector> decode) {
-      if (slot < 0 || slot >= entries.length() || holds(slot)) {
+      if (slot < 0 || slot >= entries.length || holds(slot)) {
         return true;
       }
       ColumnVector column = decode.get();
-      Entry entry = new Entry(column, BlockCodec.memoryBytes(column));
+      Entry entry = new Entry(this, slot, BlockCodec.memoryBytes(column));
       lock.lock();
       try {
         limit = limitBytes.getAsLong();
@@ -247,8 +277,7 @@ public final class BlockCache {
           return false;
         }
         if (!holds(slot)) {
-          entry.reads = 1; // It was read before, if not since the opening.
-          entries.set(slot, entry);
+          enter(entry, column, 1); // It was read before, if not since the opening.
           enterMain(entry);
           evict();
         }
@@ -262,13 +291,13 @@ public final class BlockCache {
     void release() {
       lock.lock();
       try {
-        slotCount -= entries.length();
-        for (int slot = 0; slot < entries.length(); slot++) {
-          Entry entry = entries.getAndSet(slot, null);
-          if (entry != null && entry.column != null) {
+        slotCount -= entries.length;
+        for (Entry entry : entries) {
+          if (entry != null && entry.holder != null) {
             forget(entry);
           }
         }
+        Arrays.fill(entries, null);
       } finally {
         lock.unlock();
       }
@@ -306,7 +335,7 @@ public final class BlockCache {
       probationBytes -= entry.bytes;
     }
     entry.bytes = 0;
-    entry.column = null;
+    entry.removeColumn();
   }
 
   private void enterMain(Entry entry) {
@@ -330,8 +359,8 @@ public final class BlockCache {
   private void evictFromProbation() {
     Entry entry = probation.remove();
     probationBytes -= entry.bytes;
-    if (entry.column != null && entry.reads > 1) {
-      entry.reads = 0;
+    if (entry.reads() > 1) {
+      entry.setReads(0);
       enterMain(entry);
     } else {
       drop(entry);
@@ -341,8 +370,9 @@ public final class BlockCache {
   private void evictFromMain() {
     Entry entry = main.remove();
     mainBytes -= entry.bytes;
-    if (entry.column != null && entry.reads > 0) {
-      entry.reads--;
+    int reads = entry.reads();
+    if (reads > 0) {
+      entry.setReads(reads - 1);
       enterMain(entry);
     } else {
       drop(entry);
@@ -350,10 +380,10 @@ public final class BlockCache {
   }
 
   private void drop(Entry entry) {
-    if (entry.column != null) {
+    if (entry.holder != null) {
       evictedBytes += entry.bytes;
       entry.evictedAt = evictedBytes;
-      entry.column = null;
+      entry.removeColumn();
     }
   }
 
@@ -374,8 +404,8 @@ public final class BlockCache {
     try {
       long before = limit;
       limit = 0;
-      probation.forEach(entry -> entry.reads = 0);
-      main.forEach(entry -> entry.reads = 0);
+      probation.forEach(entry -> entry.setReads(0));
+      main.forEach(entry -> entry.setReads(0));
       evict();
       limit = before;
     } finally {

@@ -389,15 +389,15 @@ public final class Segment {
     return column == null || column.type().equals(type) ? column : as(column, type);
   }
 
-  /** As {@link #residentColumn} for a column that the segment has, without counting a cache hit. */
-  public @Nullable ColumnVector uncountedColumn(int block, int columnId, DataType type) {
-    ColumnVector column = cached.peekUncounted(slot(block, position(columnId)));
-    return column == null || column.type().equals(type) ? column : as(column, type);
+  /** Its part of the block cache. */
+  BlockCache.Slots cached() {
+    return cached;
   }
 
-  /** Counts cache hits in any segments of the table. */
-  public void countHits(int hits) {
-    cached.countHits(hits);
+  /** The number in {@link #cached} of a column in a block, or -1 when the segment is older. */
+  int slotOfColumn(int block, int columnId) {
+    int position = position(columnId);
+    return position < 0 ? -1 : slot(block, position);
   }
 
   /** Whether columns of a block are in memory, as far as the segment has them. */
@@ -424,7 +424,8 @@ public final class Segment {
     return rows;
   }
 
-  private static ColumnVector as(ColumnVector column, DataType type) {
+  /** The same values with another type of the same layout. */
+  static ColumnVector as(ColumnVector column, DataType type) {
     return switch (column) {
       case LongColumn c -> new LongColumn(type, c.values(), c.nulls(), c.size());
       case DoubleColumn c -> new DoubleColumn(type, c.values(), c.nulls(), c.size());

@@ -40,7 +40,8 @@ public final class SegmentTombstones {
 
   /** When a row ends. */
   public long end(int block, int offset) {
-    BlockTombstones ends = blocks.get(block);
+    // A mark is counted before its commit is published. The test saves two cache misses.
+    BlockTombstones ends = count == 0 ? null : blocks.get(block);
     return ends == null ? NO_END : ends.end(offset);
   }
 

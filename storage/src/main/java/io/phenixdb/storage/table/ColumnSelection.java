@@ -9,7 +9,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.segment.CacheLookups;
 import io.phenixdb.storage.table.SegmentPlace.SegmentBlock;
 import io.phenixdb.storage.type.DataType;
 import java.nio.charset.StandardCharsets;
@@ -90,26 +90,19 @@ public record ColumnSelection(
         : InitialValue.repeated(value, block.rows());
   }
 
-  /**
-   * The same for several blocks. Cache hits are counted once at the end, because an atomic counter
-   * is a memory barrier and would keep the processor from loading several blocks at a time.
-   */
+  /** The same for several blocks. */
   @Nullable ColumnVector[] resident(int column, RowBlock[] blocks) {
     @Nullable ColumnVector[] columns = new ColumnVector[blocks.length];
-    Segment counter = null;
-    int hits = 0;
+    CacheLookups lookups = new CacheLookups(ids[column], blocks.length);
     for (int i = 0; i < blocks.length; i++) {
-      if (blocks[i] instanceof SegmentBlock block && block.has(ids[column])) {
-        counter = block.segment();
-        columns[i] = counter.uncountedColumn(block.number(), ids[column], types[column]);
-        hits += columns[i] == null ? 0 : 1;
-      } else {
+      boolean asked =
+          blocks[i] instanceof SegmentBlock block
+              && lookups.add(i, block.segment(), block.number());
+      if (!asked) {
         columns[i] = resident(column, blocks[i]);
       }
     }
-    if (counter != null) {
-      counter.countHits(hits);
-    }
+    lookups.readInto(columns, types[column]);
     return columns;
   }
 

@@ -16,8 +16,12 @@ final class SegmentPage implements RowPage {
 
   private final Part[] parts;
 
+  /** The block that has exactly the page's rows, or null. Reading it saves two cache misses. */
+  private final @Nullable SegmentBlock whole;
+
   private SegmentPage(Part[] parts) {
     this.parts = parts;
+    this.whole = parts[0].present() == null && parts[0].first() == 0 ? parts[0].block() : null;
   }
 
   /**
@@ -110,6 +114,9 @@ final class SegmentPage implements RowPage {
 
   @Override
   public @Nullable SegmentBlock block(long rowId) {
+    if (whole != null) {
+      return whole;
+    }
     Part part = part(DeltaPage.position(rowId));
     return part == null ? null : part.block();
   }
@@ -117,6 +124,9 @@ final class SegmentPage implements RowPage {
   @Override
   public int offset(long rowId) {
     int position = DeltaPage.position(rowId);
+    if (whole != null) {
+      return position;
+    }
     Part part = part(position);
     return part == null ? -1 : part.offset(position);
   }
@@ -124,6 +134,9 @@ final class SegmentPage implements RowPage {
   @Override
   public boolean visible(long rowId, long snapshot) {
     int position = DeltaPage.position(rowId);
+    if (whole != null) {
+      return whole.visible(position, snapshot);
+    }
     Part part = part(position);
     return part != null && part.block().visible(part.offset(position), snapshot);
   }

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.heat.BlockHeat;
 import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.segment.SegmentTombstones;
 import io.phenixdb.storage.segment.ZoneMap;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -38,11 +39,13 @@ final class SegmentPlace {
     private final Segment segment;
     private final int block;
     private final long maxBegin;
+    private final SegmentTombstones ends;
 
     SegmentBlock(Segment segment, int block) {
       this.segment = segment;
       this.block = block;
       this.maxBegin = segment.maxBegin(block);
+      this.ends = segment.ends();
     }
 
     Segment segment() {
@@ -173,7 +176,7 @@ final class SegmentPlace {
 
     @Override
     public long end(int row) {
-      return segment.ends().end(block, row);
+      return ends.end(block, row);
     }
 
     @Override
@@ -188,7 +191,7 @@ final class SegmentPlace {
     }
 
     boolean mark(int row, long timestamp, long oldest) {
-      return segment.ends().mark(block, row, timestamp, oldest);
+      return ends.mark(block, row, timestamp, oldest);
     }
 
     @Override
@@ -196,7 +199,7 @@ final class SegmentPlace {
       if (snapshot < segment.minBegin(block)) {
         return 0;
       }
-      return snapshot >= maxBegin && segment.ends().isUntouched(block) ? rows() : -1;
+      return snapshot >= maxBegin && ends.isUntouched(block) ? rows() : -1;
     }
 
     @Override

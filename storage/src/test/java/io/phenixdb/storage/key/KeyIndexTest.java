@@ -1,7 +1,9 @@
 package io.phenixdb.storage.key;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.file.ScratchFiles;
@@ -15,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +73,49 @@ class KeyIndexTest {
       assertEquals(
           descending ? expected.reversed() : expected,
           Arrays.stream(rowIds, 0, count).boxed().toList());
+      if (!rows.type.isCharacter()) {
+        assertArrayEquals(
+            Arrays.stream(rowIds, 0, count).map(rows::value).toArray(), cursor.firstKeyColumn());
+      }
+    }
+  }
+
+  @Test
+  void aCursorDecodesTheFirstKeyColumnUpToSevenBytes() {
+    for (int bits = 0; bits < Long.SIZE; bits++) {
+      for (long value : new long[] {1L << bits, (1L << bits) - 1, -(1L << bits), ~(1L << bits)}) {
+        boolean fits = value >= -(1L << 56) && value < 1L << 56;
+        assertArrayEquals(fits ? new long[] {value} : null, firstKeyColumn(value), "of " + value);
+      }
+    }
+    assertArrayEquals(new long[] {191}, firstKeyColumn(191L));
+    assertArrayEquals(new long[] {192}, firstKeyColumn(192L));
+    assertNull(firstKeyColumn(null));
+  }
+
+  private static long @Nullable [] firstKeyColumn(@Nullable Long value) {
+    ListedRows rows = new ListedRows(false, false, null);
+    rows.add(value);
+    KeyCursor cursor =
+        new KeyCursor(rows.index.ordered(), null, List.of(KeyRange.ALL), false, rowId -> true);
+    assertEquals(1, cursor.next(new long[2], 2));
+    return cursor.firstKeyColumn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRunInAFileCountsEveryRangeAmongRepeatedKeys(boolean text) {
+    ListedRows rows = new ListedRows(text, false, new ScratchFiles(folder));
+    int keys = 60;
+    for (long value = 0; value < keys; value++) {
+      for (int copy = 0; copy < value; copy++) {
+        rows.add(value);
+      }
+    }
+    rows.index.ordered().moveToFiles(rows.below());
+    for (long low = 0; low <= keys; low++) {
+      KeyRange range = new KeyRange(rows.encoded(low).before(), rows.encoded(100L).after());
+      assertEquals(LongStream.range(low, keys).sum(), rows.index.ordered().count(List.of(range)));
     }
   }
 
