@@ -23,8 +23,6 @@ import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.learning.EdgeLearner;
@@ -557,12 +555,7 @@ final class StorageDatabase implements StorageEngine {
   @Override
   public DerivedIndexInfo derivedIndex(long objectId) {
     DerivedIndex index = state.followers().find(objectId);
-    if (index == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT,
-          "there is no vector index or property graph with id " + objectId);
-    }
-    return index.info();
+    return index == null ? OrderedIndexReport.of(objectId, catalog(), state::table) : index.info();
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.lucene.util.Version;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,8 @@ final class TextIndexMaintainer implements DerivedIndex {
 
   /** Behind the last row that was given to it. */
   private volatile long nextRowId;
+
+  private final LongAdder upkeepNanos = new LongAdder();
 
   TextIndexMaintainer(TextIndexDefinition definition, GraphMemory memory) {
     this.tableId = definition.tableId();
@@ -66,10 +69,12 @@ final class TextIndexMaintainer implements DerivedIndex {
   @Override
   public void rowsCommitted(long changedTableId, long[] rowIds, Batch rows) {
     if (changedTableId == tableId) {
+      long start = System.nanoTime();
       for (int row = 0; row < rows.size(); row++) {
         index.add(rowIds[row], texts(rows, columns, row));
         nextRowId = Math.max(nextRowId, rowIds[row] + 1);
       }
+      upkeepNanos.add(System.nanoTime() - start);
     }
   }
 
@@ -94,7 +99,9 @@ final class TextIndexMaintainer implements DerivedIndex {
 
   @Override
   public void maintain() {
+    long start = System.nanoTime();
     index.maintain();
+    upkeepNanos.add(System.nanoTime() - start);
   }
 
   @Override
@@ -139,7 +146,8 @@ final class TextIndexMaintainer implements DerivedIndex {
 
   @Override
   public DerivedIndexInfo info() {
-    return new DerivedIndexInfo(index.size(), index.memoryBytes(), "ready", null);
+    return new DerivedIndexInfo(
+        index.size(), index.memoryBytes(), "ready", null, null, upkeepNanos.sum());
   }
 
   @Override

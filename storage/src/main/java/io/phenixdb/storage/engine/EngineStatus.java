@@ -45,8 +45,9 @@ public interface EngineStatus {
   EngineMetrics metrics();
 
   /**
-   * State of a derived index (vector index or graph) by its catalog id, for {@code
-   * sys.vector_indexes}.
+   * Size and state of a secondary, full-text or vector index or of a graph, by its catalog id.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42704 if it is not committed, or dropped
    */
   DerivedIndexInfo derivedIndex(long objectId);
 }

@@ -172,6 +172,10 @@ public final class MappedRun extends KeyRun {
     return search(from + less * PROBE_ENTRIES, end, target, scratch);
   }
 
+  long fileBytes() {
+    return file.byteSize();
+  }
+
   @Override
   long restBytes() {
     return file.byteSize() - entries * entryBytes;

@@ -1,11 +1,13 @@
 package io.phenixdb.storage.key;
 
 import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.report.DerivedIndexInfo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongPredicate;
 
@@ -46,6 +48,7 @@ public final class OrderedIndex {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile State state = State.of(KeyRuns.NONE, List.of(), 1);
   private volatile boolean read;
+  private final LongAdder upkeepNanos = new LongAdder();
 
   /**
    * The runs at one moment.
@@ -258,6 +261,20 @@ public final class OrderedIndex {
       }
     }
     return count;
+  }
+
+  /** Counts time that a background task has spent on sorting and merging. */
+  public void addUpkeep(long nanos) {
+    upkeepNanos.add(nanos);
+  }
+
+  /** Its entries, dead ones included, its bytes in the heap and in files, and its upkeep. */
+  public DerivedIndexInfo info() {
+    State now = state;
+    long entries = now.all.stream().mapToLong(KeyRun::entries).sum();
+    long fileBytes = now.files.all().stream().mapToLong(MappedRun::fileBytes).sum();
+    return new DerivedIndexInfo(
+        entries, now.memoryBytes + fileBytes, "ready", null, null, upkeepNanos.sum());
   }
 
   /** Bytes of the heap. */

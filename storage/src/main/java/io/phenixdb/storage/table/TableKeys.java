@@ -217,10 +217,12 @@ public final class TableKeys {
       if (written && !ordered.takeReadMark() && unsorted < MIN_SORTED_UNREAD_ROWS) {
         postponed = true;
       } else {
+        long start = System.nanoTime();
         if (unsorted >= MIN_SORTED_ROWS) {
           ordered.sortNewRows();
         }
         ordered.maintain();
+        ordered.addUpkeep(System.nanoTime() - start);
       }
       if (sweeps || files.below() != ordered.files().below()) {
         sweep(index, betweenApplies);
