@@ -52,7 +52,6 @@ import io.phenixdb.executor.time.BackgroundRefresh;
 import io.phenixdb.executor.tuning.Advisor;
 import io.phenixdb.executor.tuning.AutoTuner;
 import io.phenixdb.executor.tuning.HypotheticalPlans;
-import io.phenixdb.executor.tuning.Workload;
 import io.phenixdb.executor.workload.PlanLearning;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.CalcitePlanner;
@@ -190,10 +189,10 @@ public final class EmbeddedDatabase implements Database {
             statements::isEnabled,
             statements::setEnabled));
     Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
-    Workload workload = new Workload(new HypotheticalPlans(planner, statistics));
-    AutoTuner tuner =
-        new AutoTuner(engine, statements, workload, sessions, options.storage().clock());
+    HypotheticalPlans plans = new HypotheticalPlans(planner, statistics);
+    AutoTuner tuner = new AutoTuner(engine, statements, plans, sessions, options.storage().clock());
     settings.add(tuner.setting());
+    settings.add(tuner.retentionSetting());
     PlanLearning learning =
         new PlanLearning(
             statements,
@@ -201,7 +200,7 @@ public final class EmbeddedDatabase implements Database {
             (statement, verdict) ->
                 tuner.log().addPlan(options.storage().clock().millis(), statement, verdict));
     settings.add(learning.setting());
-    Advisor advisor = new Advisor(engine, statements, workload, options.storage().clock());
+    Advisor advisor = new Advisor(engine, statements, plans, options.storage().clock());
     Accounting accounting = new Accounting(engine, statements, options.storage().clock());
     this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), meters);
     MemoryBudget memory =

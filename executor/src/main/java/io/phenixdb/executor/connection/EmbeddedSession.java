@@ -103,8 +103,6 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     this.connectedMillis = services.clock().millis();
     TransactionEffects effects = new TransactionEffects(services.registry().channels());
     this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
-    this.routines = new RoutineCache(services.planner(), services.runner());
-
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
         new TransactionScope(services, id, temporaryTables::endTransaction, effects);
@@ -115,6 +113,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     this.planning = new PlanningWatch(this, services.clock());
     this.values = services.values().in(settings.datetimeInput(services.clock()));
     this.preparer = new StatementPreparer(services, planning, identity, temporaryTables.schema());
+    this.routines = new RoutineCache(services.planner(), services.runner(), preparer.statistics());
     this.role = new SessionRole(identity, preparer, this::catalog, this::renewView);
     this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
     this.localSettings = new LocalSettings(this, effects, services.engine());

@@ -74,12 +74,13 @@ final class KeyedRowQuery implements PointQuery {
   }
 
   private void completed(long nanos, boolean found) {
-    services.metrics().completed(StatementKind.QUERY, nanos);
     PreparedPlan ran = Objects.requireNonNull(plan);
     SessionCounters counters = ran.tracker().counters(ran.sql(), List.of());
     if (counters != null) {
       counters.addLookup(nanos, found ? reader : null);
     }
+    // Last, because its atomic operations would hold up the loads above.
+    services.metrics().completed(StatementKind.QUERY, nanos);
   }
 
   private int find(@Nullable Object[] values, @Nullable ColumnVector[] columns) {

@@ -8,7 +8,7 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.executor.workload.PlanLearner;
+import io.phenixdb.executor.workload.PlanWatch;
 import io.phenixdb.executor.workload.SessionCounters;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -96,14 +96,12 @@ final class RunningStatement {
     }
   }
 
-  /** The profile that the learner of a query wants of this execution, or null. */
+  /** The profile that the learner of the statement wants of this execution, or null. */
   @Nullable QueryProfile profile(PhysicalPlan query, Corrections used) {
-    PlanLearner learner =
+    watch =
         counters == null
             ? null
-            : services.learning().watcher(counters, query, start.toEpochMilli());
-    watch =
-        learner == null ? null : new PlanWatch(services, learner, query, used, new QueryProfile());
+            : services.learning().watch(counters, query, used, start.toEpochMilli());
     return watch == null ? null : watch.profile();
   }
 
@@ -126,8 +124,7 @@ final class RunningStatement {
         own.add(reads);
       }
       if (watch != null) {
-        watch.profile().forEachScan(own::add);
-        watch.succeeded(elapsedNanos, exhausted);
+        watch.succeeded(own, elapsedNanos, exhausted, start.toEpochMilli());
       }
     }
   }
@@ -296,7 +293,7 @@ final class RunningStatement {
       end();
       metrics().failed(translated.state());
       if (watch != null) {
-        watch.failed(time.elapsedNanos());
+        watch.failed(time.elapsedNanos(), start.toEpochMilli());
       }
       recorder.failed(
           plan.sql(), plan.planned(), start.toEpochMilli(), time.elapsedNanos(), translated);

@@ -5,6 +5,7 @@ import io.phenixdb.executor.connection.PreparedPlan.ExplainBody;
 import io.phenixdb.executor.connection.PreparedPlan.ModificationBody;
 import io.phenixdb.executor.connection.PreparedPlan.QueryBody;
 import io.phenixdb.executor.operator.Cancellation;
+import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Caller;
@@ -211,8 +212,11 @@ final class StatementExecutor {
           yield query.effective() ? rows.runAhead() : rows;
         }
         case ModificationBody modification -> {
+          CompiledModification change = modification.modification();
           ModifyResult result =
-              modification.modification().run(statement.context(parameters, null));
+              change.run(
+                  statement.context(
+                      parameters, statement.profile(change.plan(), plan.corrections())));
           statement.addRows(Math.max(0, result.updateCount()));
           statement.succeeded(turn);
           yield new StoredResult(

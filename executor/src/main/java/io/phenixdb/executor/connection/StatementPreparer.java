@@ -15,7 +15,6 @@ import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
-import io.phenixdb.planner.physical.FileReads;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.SecuredObject;
@@ -184,13 +183,11 @@ final class StatementPreparer {
             postgresNames,
             key.casts(),
             catalog.version());
-    boolean utility =
-        switch (planned) {
-          case PlannedStatement.Query query -> FileReads.in(query.plan());
-          case PlannedStatement.Modification change -> FileReads.in(change.plan());
-          case PlannedStatement.Explain _, Command _ -> true;
-        };
-    return new StatementTracker(statistics, origin, utility);
+    return StatementTracker.of(statistics, origin, planned);
+  }
+
+  SessionStatistics statistics() {
+    return statistics;
   }
 
   /** Forgets all plans, and hands the session's counters over to the database. */

@@ -16,6 +16,21 @@ public final class OperatorProfile {
   private long parts;
   private boolean vectorCounted;
   private boolean edgesCounted;
+  private Narrowing narrowing = Narrowing.NONE;
+
+  /** How joins above an operator have reduced its rows, in ascending strength. */
+  public enum Narrowing {
+    NONE,
+    /** A scan has skipped the blocks outside of a range of keys. */
+    BLOCKS,
+    /** Single rows without a partner were left out. */
+    ROWS;
+
+    /** The stronger one. */
+    public Narrowing and(Narrowing other) {
+      return other.compareTo(this) > 0 ? other : this;
+    }
+  }
 
   /** Adds the time of one call of the cursor, inputs included. */
   public void addNanos(long elapsedNanos) {
@@ -42,11 +57,22 @@ public final class OperatorProfile {
     parts += other.parts;
     vectorCounted |= other.vectorCounted;
     edgesCounted |= other.edgesCounted;
+    narrowing = narrowing.and(other.narrowing);
   }
 
   /** Counts one opening of the operator. */
   public void addOpen() {
     opens++;
+  }
+
+  /** Notes that the operator runs with the filters of joins. */
+  public void narrow(Narrowing more) {
+    narrowing = narrowing.and(more);
+  }
+
+  /** The strongest reduction in any opening. */
+  public Narrowing narrowing() {
+    return narrowing;
   }
 
   /** Adds the candidates of a vector search. */

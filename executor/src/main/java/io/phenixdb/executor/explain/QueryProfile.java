@@ -1,6 +1,7 @@
 package io.phenixdb.executor.explain;
 
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.read.ScanStatistics;
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
@@ -24,6 +25,18 @@ public final class QueryProfile {
   /** Passes on what each operator has read. */
   public void forEachScan(Consumer<ScanStatistics> reader) {
     operators.values().forEach(counts -> reader.accept(counts.scan()));
+  }
+
+  /** The rows that all operators have read from tables or returned. */
+  public long rowsHandled() {
+    long rows = 0;
+    for (OperatorProfile counts : operators.values()) {
+      rows += counts.rows();
+      for (Tier tier : Tier.values()) {
+        rows += counts.scan().rows(tier);
+      }
+    }
+    return rows;
   }
 
   /** Says that a compiled operator runs a part of the plan. */

@@ -22,6 +22,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -345,6 +346,11 @@ public final class ExecutionContext implements EvaluationContext {
   /** Sets where operators count their reads when there is no profile. */
   public void countReadsIn(ScanStatistics counts) {
     reads = counts;
+  }
+
+  /** The rows that the statement has read so far, apart from those counted in a profile. */
+  public long rowsRead() {
+    return reads().rows(Tier.HOT) + reads().rows(Tier.WARM) + reads().rows(Tier.COLD);
   }
 
   private ScanStatistics reads() {

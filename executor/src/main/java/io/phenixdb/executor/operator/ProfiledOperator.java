@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
  * Measures an operator when the execution has a profile, and does nothing otherwise.
  *
  * @param plan what the operator was compiled from
+ * @param narrowing by the join filters that {@code operator} was given
  */
-public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements Operator {
+public record ProfiledOperator(
+    PhysicalPlan plan, Operator operator, OperatorProfile.Narrowing narrowing) implements Operator {
+  /** An operator without join filters. */
+  public ProfiledOperator(PhysicalPlan plan, Operator operator) {
+    this(plan, operator, OperatorProfile.Narrowing.NONE);
+  }
+
   @Override
   public BatchCursor open(ExecutionContext context) {
     OperatorProfile profile = context.profile(plan);
@@ -21,6 +28,7 @@ public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements 
     }
     long start = System.nanoTime();
     profile.addOpen();
+    profile.narrow(narrowing);
     QueryProfile all = context.profile();
     if (all != null) {
       all.bind(operator, profile);
@@ -49,6 +57,7 @@ public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements 
       return null;
     }
     profile.addOpen();
+    profile.narrow(narrowing);
     profile.addParts(morsels.count());
     profile.addNanos(System.nanoTime() - start);
     return Morsels.through(morsels, this::measured);
@@ -56,7 +65,9 @@ public record ProfiledOperator(PhysicalPlan plan, Operator operator) implements 
 
   @Override
   public Operator within(int column, JoinFilter filter) {
-    return new ProfiledOperator(plan, operator.within(column, filter));
+    OperatorProfile.Narrowing more =
+        filter.distant() ? OperatorProfile.Narrowing.ROWS : OperatorProfile.Narrowing.BLOCKS;
+    return new ProfiledOperator(plan, operator.within(column, filter), narrowing.and(more));
   }
 
   private BatchCursor measured(BatchCursor cursor, ExecutionContext context) {

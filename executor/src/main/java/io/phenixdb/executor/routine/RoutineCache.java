@@ -3,6 +3,8 @@ package io.phenixdb.executor.routine;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.workload.SessionStatistics;
+import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.DefinitionScope;
@@ -33,6 +35,7 @@ public final class RoutineCache {
 
   private final StatementPlanner planner;
   private final PlanRunner runner;
+  private final SessionStatistics statistics;
   private final Map<Key, Prepared> plans = recent();
   private final Map<Key, DeclaredType> types = recent();
   private final Map<Key, Boolean> domains = recent();
@@ -71,6 +74,7 @@ public final class RoutineCache {
    *
    * @param type of its rows; without fields where it has none
    * @param callsRoutine whether it calls an interpreted function
+   * @param tracker counts its executions for the advisor; null unless it reads or writes tables
    */
   record Prepared(
       EmbeddedPlan plan,
@@ -78,6 +82,7 @@ public final class RoutineCache {
       @Nullable CompiledPlan query,
       @Nullable CompiledModification modification,
       boolean callsRoutine,
+      @Nullable StatementTracker tracker,
       long plannedNanos) {
     /**
      * The values of its parameters; null when the variables have other types than it was planned
@@ -110,7 +115,8 @@ public final class RoutineCache {
   }
 
   /** An empty cache. */
-  public RoutineCache(StatementPlanner planner, PlanRunner runner) {
+  public RoutineCache(StatementPlanner planner, PlanRunner runner, SessionStatistics statistics) {
+    this.statistics = statistics;
     this.planner = planner;
     this.runner = runner;
   }
@@ -164,6 +170,7 @@ public final class RoutineCache {
    */
   Prepared prepare(long owner, Sql sql, PlanningContext context, Scope scope) {
     EmbeddedPlan plan = planner.plan(sql.text(), context, scope);
+    StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
     long now = System.nanoTime();
     Prepared prepared =
         switch (plan.statement()) {
@@ -174,6 +181,7 @@ public final class RoutineCache {
                   runner.compile(query.plan()),
                   null,
                   Effects.callsRoutine(query.plan(), function -> true),
+                  tracker,
                   now);
           case PlannedStatement.Modification change ->
               new Prepared(
@@ -182,8 +190,9 @@ public final class RoutineCache {
                   null,
                   runner.compile(change.plan()),
                   Effects.callsRoutine(change.plan(), function -> true),
+                  tracker,
                   now);
-          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, now);
+          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, null, now);
         };
     if (prepared.query() != null || prepared.modification() != null) {
       plans.put(Key.of(owner, sql, context), prepared);

@@ -8,6 +8,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.workload.SessionCounters;
+import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
@@ -206,6 +208,25 @@ final class Statements {
       prepared = cache.prepare(owner, sql, planning, scope);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
+    StatementTracker tracker = prepared.tracker();
+    SessionCounters counters = tracker == null ? null : tracker.counters(sql.text(), List.of());
+    if (counters == null) {
+      return run(prepared, parameters, scope, fresh, receiver);
+    }
+    ExecutionContext caller = context();
+    long readBefore = caller.rowsRead();
+    long start = System.nanoTime();
+    Done done = run(prepared, parameters, scope, fresh, receiver);
+    counters.addNested(done.count(), System.nanoTime() - start, caller.rowsRead() - readBefore);
+    return done;
+  }
+
+  private Done run(
+      RoutineCache.Prepared prepared,
+      @Nullable Object[] parameters,
+      Scope scope,
+      boolean fresh,
+      Receiver receiver) {
     PlannedStatement statement = prepared.plan().statement();
     DeclaredType.Row type = prepared.type();
     long count;

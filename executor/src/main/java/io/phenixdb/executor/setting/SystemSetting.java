@@ -2,8 +2,11 @@ package io.phenixdb.executor.setting;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -78,6 +81,31 @@ public record SystemSetting(
         Context.SYSTEM,
         SettingDefinition.bool(name),
         value -> change.accept(value.equals("on")));
+  }
+
+  /**
+   * A length of time that ALTER SYSTEM changes at once.
+   *
+   * @param change takes the milliseconds, first those of {@code standard}
+   */
+  public static SystemSetting ofDuration(
+      String name, String description, String standard, LongConsumer change) {
+    AtomicReference<String> text = new AtomicReference<>(standard);
+    change.accept(SettingDefinition.durationMillis(name, standard));
+    return new SystemSetting(
+        name,
+        description,
+        new Given(standard, standard, SettingSource.DEFAULT),
+        text::get,
+        Context.SYSTEM,
+        given -> {
+          var unused = SettingDefinition.durationMillis(name, given);
+          return given.strip().toLowerCase(Locale.ROOT);
+        },
+        value -> {
+          text.set(value);
+          change.accept(SettingDefinition.durationMillis(name, value));
+        });
   }
 
   boolean changesAtOnce() {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.tuning.Advice;
 import io.phenixdb.executor.tuning.Advisor;
 import io.phenixdb.executor.tuning.DecisionLog;
 import io.phenixdb.executor.value.DateTimes;
@@ -8,8 +9,7 @@ import io.phenixdb.executor.value.DateTimes;
 public record TuningRows(Advisor advisor, DecisionLog log) {
 
   void advice(SystemRows.Reading reading, RowSink sink) {
-    for (Advisor.Advice advice :
-        advisor.advise(reading.catalog(), reading.execution()::checkCancelled)) {
+    for (Advice advice : advisor.advise(reading.catalog(), reading.execution()::checkCancelled)) {
       sink.add(
           advice.statement(),
           advice.reason(),

@@ -1,11 +1,12 @@
 package io.phenixdb.executor.tuning;
 
+import io.phenixdb.executor.workload.StatementSample;
 import io.phenixdb.executor.workload.StatementStatistics;
-import io.phenixdb.planner.advice.IndexCandidate;
+import io.phenixdb.planner.advice.ExistingIndex;
+import io.phenixdb.planner.advice.Footprint;
 import io.phenixdb.planner.ddl.scope.ObjectText;
+import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.IndexDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -19,35 +20,20 @@ import java.util.Map;
 
 /** Computes the rows of {@code sys.advice} from the statement statistics. Thread-safe. */
 public final class Advisor {
-  private static final double NANOS_PER_MILLI = 1e6;
   private static final int MIN_ROWS_WRITTEN = 1_000;
   private static final Duration UNREAD = Duration.ofDays(90);
 
   private final StorageEngine engine;
   private final StatementStatistics statistics;
-  private final Workload workload;
+  private final HypotheticalPlans plans;
   private final Clock clock;
-
-  /**
-   * A statement that is worth running.
-   *
-   * @param unit of the saving: {@code ms} or {@code bytes}
-   * @param automatic whether {@code auto_tune} would try it
-   */
-  public record Advice(
-      String statement,
-      String reason,
-      double expectedSaving,
-      String unit,
-      QualifiedName table,
-      boolean automatic) {}
 
   /** An advisor for one database. */
   public Advisor(
-      StorageEngine engine, StatementStatistics statistics, Workload workload, Clock clock) {
+      StorageEngine engine, StatementStatistics statistics, HypotheticalPlans plans, Clock clock) {
     this.engine = engine;
     this.statistics = statistics;
-    this.workload = workload;
+    this.plans = plans;
     this.clock = clock;
   }
 
@@ -57,44 +43,53 @@ public final class Advisor {
    * @param check throws when the caller is cancelled
    */
   public List<Advice> advise(Catalog catalog, Runnable check) {
-    List<Workload.Activity> all = workload.between(Map.of(), statistics.snapshot(), catalog, check);
+    List<Activity> all = Activity.between(Map.of(), statistics.snapshotWithNested());
+    List<Activity> targets =
+        IndexSelection.targets(all).limit(IndexSelection.MAX_STATEMENTS).toList();
     List<Advice> advice = new ArrayList<>();
     for (IndexSelection.Proposal proposal :
-        new IndexSelection(workload.plans(), catalog, check).select(all, index -> true)) {
+        new IndexSelection(plans, catalog, "idx", check).select(targets, all, index -> true)) {
       advice.add(
-          new Advice(
+          Advice.ofTime(
               proposal.sql(),
               proposal.reason(),
-              proposal.savedNanos() / NANOS_PER_MILLI,
-              "ms",
+              proposal.savedNanos(),
               proposal.index().table().name(),
               proposal.index().isSafe()));
     }
-    catalog.tables().values().forEach(table -> addUnusedIndexes(table, catalog, all, advice));
+    advice.addAll(new AggregateAdvice(plans, catalog).of(all, check));
+    for (TableDefinition table : catalog.tables().values()) {
+      advice.addAll(unusedIndexes(table, catalog, all, check));
+    }
     addTierPolicies(catalog, advice);
     return advice;
   }
 
-  private static void addUnusedIndexes(
-      TableDefinition table, Catalog catalog, List<Workload.Activity> all, List<Advice> advice) {
-    long written = Workload.rowsWritten(all, table.id());
+  private List<Advice> unusedIndexes(
+      TableDefinition table, Catalog catalog, List<Activity> all, Runnable check) {
+    long written = Activity.rowsWritten(all, table.id());
     if (written < MIN_ROWS_WRITTEN) {
-      return;
+      return List.of();
     }
-    for (IndexDefinition index : catalog.indexesOf(table.id())) {
-      boolean needed = index.unique() || index.constraint() != null || index.traits().unbuilt();
-      if (!needed
-          && all.stream().noneMatch(one -> one.footprint().uses(table.id(), index.name().name()))) {
-        advice.add(
-            new Advice(
-                "DROP INDEX " + ObjectText.name(index.name()),
-                "no statement in pg_stat_statements uses it, and " + written + " rows were written",
-                written * IndexSelection.upkeepNanos(IndexCandidate.Kind.ORDERED) / NANOS_PER_MILLI,
-                "ms",
-                table.name(),
-                false));
+    List<ExistingIndex> unused = new ArrayList<>(ExistingIndex.of(table, catalog));
+    all.forEach(activity -> unused.removeIf(index -> index.isUsedBy(activity.footprint())));
+    for (Activity activity : all) {
+      // An index may be newer than the last execution of a statement that would use it.
+      if (!unused.isEmpty()
+          && activity.footprint().read().contains(table.id())
+          && activity.statement().sample() instanceof StatementSample sample
+          && sample.origin().catalogVersion() != catalog.version()
+          && plans.plan(sample, catalog) instanceof PhysicalPlan plan) {
+        check.run();
+        unused.removeIf(index -> index.isUsedBy(Footprint.of(plan)));
       }
     }
+    String reason = "no tracked statement uses it, and " + written + " rows were written";
+    return unused.stream()
+        .map(index ->
+            Advice.ofTime(
+                index.dropSql(), reason, written * index.kind().upkeepNanos(), table.name(), false))
+        .toList();
   }
 
   private void addTierPolicies(Catalog catalog, List<Advice> advice) {

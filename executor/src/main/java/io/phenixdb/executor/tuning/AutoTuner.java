@@ -6,12 +6,10 @@ import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.workload.Counters;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.executor.workload.TrackedStatement;
-import io.phenixdb.planner.advice.IndexCandidate;
+import io.phenixdb.planner.advice.ExistingIndex;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,36 +18,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the indexes that recent statements would profit from, keeps those that prove it, and drops
- * its own indexes once they are unused. Thread-safe.
+ * its own indexes when they no longer pay. Thread-safe.
  */
 public final class AutoTuner {
   /** The shortest pause between two steps. */
   public static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** A pause lasts so many times the CPU time of its step, which limits that to 4% of a core. */
-  private static final int PAUSE_PER_WORK = 24;
+  /** Work may take one part in so many of the elapsed time: 4% of a core. */
+  private static final int TIME_PER_WORK = 25;
 
-  private static final Duration RETRY_AFTER = Duration.ofDays(1);
-  private static final Duration UNUSED = Duration.ofDays(7);
-  private static final int MIN_CALLS = 3;
-  private static final double NANOS_PER_MILLI = 1e6;
+  private static final String DEFAULT_RETENTION = "168h";
 
   private final StorageEngine engine;
   private final StatementStatistics statistics;
-  private final Workload workload;
+  private final HypotheticalPlans plans;
   private final ManagedIndexes indexes;
   private final Clock clock;
-  private final DecisionLog log = new DecisionLog();
+  private final IndexDecisions decisions;
   private volatile boolean enabled;
+  private volatile long retentionMillis;
+  private final SystemSetting retention =
+      SystemSetting.ofDuration(
+          "auto_tune_retention",
+          "How long auto_tune keeps an index of its own that no statement uses.",
+          DEFAULT_RETENTION,
+          millis -> retentionMillis = millis);
 
   // Guarded by this.
-  private final Map<QualifiedName, IndexTrial> trials = new HashMap<>();
-  private final Map<QualifiedName, Long> lastUsedMillis = new HashMap<>();
-  private final Map<String, Long> rejectedMillis = new HashMap<>();
-  private Map<TrackedStatement, Counters> lastStep = Map.of();
+  private final IndexTrials trials;
+  private final Map<Long, IndexLedger> ledgers = new HashMap<>();
+  private Map<TrackedStatement, Counters> lastReview = Map.of();
+
+  /** The time that has to pass before the work so far is within the limit. Of one thread. */
+  private long debtNanos;
 
   /**
    * A tuner that is turned off.
@@ -59,14 +64,16 @@ public final class AutoTuner {
   public AutoTuner(
       StorageEngine engine,
       StatementStatistics statistics,
-      Workload workload,
+      HypotheticalPlans plans,
       Supplier<Session> sessions,
       Clock clock) {
     this.engine = engine;
     this.statistics = statistics;
-    this.workload = workload;
-    this.indexes = new ManagedIndexes(sessions);
+    this.plans = plans;
+    this.indexes = new ManagedIndexes(engine, sessions);
     this.clock = clock;
+    this.decisions = new IndexDecisions(new DecisionLog(), clock);
+    this.trials = new IndexTrials(statistics, plans, indexes, decisions, clock);
   }
 
   /** The setting {@code auto_tune}. */
@@ -78,147 +85,99 @@ public final class AutoTuner {
         on -> enabled = on);
   }
 
+  /** The setting {@code auto_tune_retention}. */
+  public SystemSetting retentionSetting() {
+    return retention;
+  }
+
   /** What it has done since the database was opened. */
   public DecisionLog log() {
-    return log;
+    return decisions.log();
   }
 
-  /** Runs a step, and returns the pause before the next one. */
+  /**
+   * Reviews its indexes, and looks for new ones unless it has used up its CPU time. Returns the
+   * pause before the next run. Called by one thread.
+   */
   public Duration run(CpuClock cpu) {
     long start = cpu.nanos();
-    step();
-    return PAUSE.plusNanos(start < 0 ? 0 : (cpu.nanos() - start) * PAUSE_PER_WORK);
+    review();
+    Duration pause = PAUSE.plusNanos((cpu.nanos() - start) * TIME_PER_WORK);
+    if (debtNanos <= 0) {
+      startTrials();
+    }
+    debtNanos = Math.max(0, debtNanos + (cpu.nanos() - start) * TIME_PER_WORK - pause.toNanos());
+    return pause;
   }
 
-  /** Ends the trials that have a verdict, drops unused indexes, and starts new trials. */
-  public synchronized void step() {
-    if ((!enabled && trials.isEmpty()) || !engine.mayWrite()) {
-      lastUsedMillis.clear();
-      return;
+  /** Builds candidates for the statements that have run since the last call. */
+  public synchronized void startTrials() {
+    if (isActive()) {
+      trials.start(engine.catalog());
     }
+  }
+
+  private boolean isActive() {
+    return enabled && statistics.isEnabled() && engine.mayWrite();
+  }
+
+  /** Ends the trials that have a verdict or were interrupted, and drops what no longer pays. */
+  public synchronized void review() {
     Catalog catalog = engine.catalog();
-    Map<TrackedStatement, Counters> now = statistics.snapshot();
-    List<Workload.Activity> recent = workload.between(lastStep, now, catalog, () -> {});
-    lastStep = now;
-    List<ManagedIndexes.Marked> marked = ManagedIndexes.of(catalog);
-    List<QualifiedName> names = marked.stream().map(ManagedIndexes.Marked::name).toList();
-    trials.keySet().retainAll(names);
-    lastUsedMillis.keySet().retainAll(names);
-    rejectedMillis.values().removeIf(at -> clock.millis() - at > RETRY_AFTER.toMillis());
-    Set<Long> onTrial = new HashSet<>();
-    for (ManagedIndexes.Marked index : marked) {
-      if (index.onTrial()) {
-        onTrial.add(index.tableId());
-        attempt(index.dropSql(), () -> judge(index, catalog, now));
-      } else {
-        attempt(index.dropSql(), () -> dropIfUnused(index, recent));
-      }
-    }
-    if (enabled) {
-      startTrials(recent, now, onTrial);
-    }
-  }
-
-  private void judge(
-      ManagedIndexes.Marked index, Catalog catalog, Map<TrackedStatement, Counters> now) {
-    IndexTrial trial = trials.get(index.name());
-    if (trial == null || !enabled) {
-      indexes.drop(index);
-      trials.remove(index.name());
-      note(index.dropSql(), "dropped", "its trial was interrupted");
-      return;
-    }
-    IndexTrial.Verdict verdict =
-        trial.judge(workload.between(trial.start(), now, catalog, () -> {}), clock.millis());
-    if (verdict == null) {
-      return;
-    }
-    if (verdict.keep()) {
-      indexes.keep(index);
-    } else {
-      indexes.drop(index);
-      rejectedMillis.put(key(trial.proposal().index()), clock.millis());
-    }
-    trials.remove(index.name());
-    log.add(
-        new DecisionLog.Decision(
-            clock.millis(),
-            trial.proposal().sql(),
-            verdict.keep() ? "kept" : "rejected",
-            verdict.measured(),
-            verdict.withoutNanos() / NANOS_PER_MILLI,
-            verdict.withNanos() / NANOS_PER_MILLI));
-  }
-
-  private void dropIfUnused(ManagedIndexes.Marked index, List<Workload.Activity> recent) {
-    Long lastUsed = lastUsedMillis.get(index.name());
-    if (lastUsed == null
-        || !enabled
-        || !statistics.isEnabled()
-        || recent.stream()
-            .anyMatch(one -> one.footprint().uses(index.tableId(), index.name().name()))) {
-      lastUsedMillis.put(index.name(), clock.millis());
-    } else if (clock.millis() - lastUsed > UNUSED.toMillis()) {
-      indexes.drop(index);
-      note(index.dropSql(), "dropped", "no statement has used it for " + UNUSED.toDays() + " days");
-    }
-  }
-
-  /** A table has one trial at a time, so that a change in its writes has one cause. */
-  private void startTrials(
-      List<Workload.Activity> recent, Map<TrackedStatement, Counters> now, Set<Long> onTrial) {
-    List<IndexSelection.Proposal> proposals =
-        new IndexSelection(workload.plans(), engine.catalog(), () -> {})
-            .select(
-                recent,
-                index ->
-                    index.isSafe()
-                        && !onTrial.contains(index.table().id())
-                        && !rejectedMillis.containsKey(key(index)));
-    Map<TrackedStatement, Double> means = new HashMap<>();
-    now.forEach((statement, totals) -> means.put(statement, totals.meanNanos()));
-    recent.forEach(activity -> means.put(activity.statement(), activity.meanNanos()));
-    for (IndexSelection.Proposal proposal : proposals) {
-      if (proposal.target().statement().totals().calls() >= MIN_CALLS
-          && onTrial.add(proposal.index().table().id())) {
-        attempt(proposal.sql(), () -> start(proposal, means));
+    boolean active = isActive();
+    List<ManagedIndexes.Marked> all = engine.mayWrite() ? ManagedIndexes.of(catalog) : List.of();
+    Set<Long> ids = new HashSet<>();
+    all.stream().filter(_ -> active).forEach(marked -> ids.add(marked.index().id()));
+    trials.retain(ids);
+    ledgers.keySet().retainAll(ids);
+    Map<TrackedStatement, Counters> now = active ? statistics.snapshotWithNested() : Map.of();
+    List<Activity> recent = ids.isEmpty() ? List.of() : Activity.between(lastReview, now);
+    lastReview = now;
+    for (ManagedIndexes.Marked marked : all) {
+      if (marked.onTrial()) {
+        decisions.attempt(marked.index().dropSql(), () -> judge(marked, now));
+      } else if (active) {
+        decisions.attempt(marked.index().dropSql(), () -> reviewKept(marked, all, recent));
       }
     }
   }
 
-  private void start(IndexSelection.Proposal proposal, Map<TrackedStatement, Double> means) {
-    try {
-      indexes.create(proposal);
-    } catch (DatabaseException e) {
-      if (!isConflict(e)) {
-        rejectedMillis.put(key(proposal.index()), clock.millis());
-      }
-      throw e;
-    }
-    trials.put(
-        ManagedIndexes.nameOf(proposal),
-        new IndexTrial(proposal, means, statistics.snapshot(), clock.millis()));
-    note(proposal.sql(), "trying", proposal.reason());
-  }
-
-  private void attempt(String statement, Runnable action) {
-    try {
-      action.run();
-    } catch (DatabaseException e) {
-      note(statement, "failed", String.valueOf(e.getMessage()));
+  private void judge(ManagedIndexes.Marked marked, Map<TrackedStatement, Counters> now) {
+    if (trials.judge(marked, now) instanceof List<Activity> before) {
+      ledgers.put(marked.index().id(), newLedger(marked.index(), before));
     }
   }
 
-  private static boolean isConflict(DatabaseException failure) {
-    return failure.state() == SqlState.SERIALIZATION_FAILURE
-        || failure.state() == SqlState.LOCK_NOT_AVAILABLE;
+  private IndexLedger newLedger(ExistingIndex index, List<Activity> before) {
+    return new IndexLedger(plans, before, indexes.upkeepNanos(index), clock.millis());
   }
 
-  private void note(String statement, String outcome, String reason) {
-    log.add(new DecisionLog.Decision(clock.millis(), statement, outcome, reason, null, null));
+  private void reviewKept(
+      ManagedIndexes.Marked marked, List<ManagedIndexes.Marked> all, List<Activity> recent) {
+    ExistingIndex index = marked.index();
+    Catalog catalog = engine.catalog();
+    IndexLedger ledger = ledgers.computeIfAbsent(index.id(), id -> newLedger(index, List.of()));
+    ledger.update(index, catalog, recent, indexes.upkeepNanos(index), clock.millis());
+    String reason =
+        replacement(index, catalog, all) instanceof ExistingIndex other
+            ? "index " + other.name().name() + " serves the same reads"
+            : ledger.reasonToDrop(index, retentionMillis, clock.millis());
+    if (reason != null) {
+      indexes.drop(marked);
+      decisions.note(index.dropSql(), "dropped", reason);
+    }
   }
 
-  private static String key(IndexCandidate index) {
-    return index.table().id() + " " + index.definition();
+  /** An index that makes one of the tuner's redundant, and is not on trial; or null. */
+  private static @Nullable ExistingIndex replacement(
+      ExistingIndex index, Catalog catalog, List<ManagedIndexes.Marked> all) {
+    TableDefinition table = catalog.table(index.tableId());
+    return table == null
+        ? null
+        : ExistingIndex.of(table, catalog).stream()
+            .filter(index::isCoveredBy)
+            .filter(other -> !all.contains(new ManagedIndexes.Marked(other, true)))
+            .findAny()
+            .orElse(null);
   }
 }

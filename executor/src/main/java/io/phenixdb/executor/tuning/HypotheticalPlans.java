@@ -10,21 +10,27 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Plans statements against catalogs with indexes that were never built. Thread-safe. */
+/** Plans statements against catalogs with objects that were never created. Thread-safe. */
 public final class HypotheticalPlans {
+  /** Hypothetical ids lie far above the real ones, and fit an int as those of columns must. */
+  private static final long FIRST_ID = 1 << 30;
+
   private final StatementPlanner planner;
   private final TableStatistics statistics;
 
-  /** Ids that no real object has. */
-  private final AtomicLong ids = new AtomicLong(Long.MAX_VALUE / 2);
+  private final AtomicLong ids = new AtomicLong();
 
   /** Plans with the statistics of the real tables. */
   public HypotheticalPlans(StatementPlanner planner, TableStatistics statistics) {
@@ -35,12 +41,13 @@ public final class HypotheticalPlans {
   /** The plan of a sample, with the privileges and policies of its user; null if it has none. */
   @Nullable PhysicalPlan plan(StatementSample sample, Catalog catalog) {
     StatementOrigin origin = sample.origin();
-    PlanningContext context = context(catalog, Catalog.DEFAULT_SCHEMA, origin.privilegesOf());
-    for (String schema : origin.laterSchemas().reversed()) {
-      context = context.preferring(schema);
-    }
-    context = context.preferring(origin.schema());
-    return switch (planned(sample.sql(), context, origin.casts(), sample.values())) {
+    PlanningContext context = context(catalog, origin).withUser(origin.privilegesOf());
+    PlannedStatement planned =
+        orNull(() ->
+            sample.variables() instanceof Variables variables
+                ? planner.plan(sample.sql(), context, variables).statement()
+                : planner.planForValues(sample.sql(), context, origin.casts(), sample.values()));
+    return switch (planned) {
       case PlannedStatement.Query query -> query.plan();
       case PlannedStatement.Modification modification -> modification.plan();
       case null, default -> null;
@@ -49,12 +56,19 @@ public final class HypotheticalPlans {
 
   /** The catalog after a CREATE INDEX; null if the statement would fail. */
   @Nullable Catalog after(String sql, Catalog catalog) {
-    PlanningContext context = context(catalog, Catalog.DEFAULT_SCHEMA, AccessControl.NO_USER);
-    return switch (planned(sql, context, ParameterCasts.NONE, List.of())) {
+    return switch (definition(sql, context(catalog))) {
       case Command.ChangeCatalog change -> catalog.after(change.changes());
       case Command.ChangeAndFill change -> catalog.after(change.changes());
       case null, default -> null;
     };
+  }
+
+  /** The view that a CREATE MATERIALIZED VIEW would create; null if the statement would fail. */
+  @Nullable TableDefinition view(String sql, StatementOrigin origin, Catalog catalog) {
+    return definition(sql, context(catalog, origin)) instanceof Command.CreateTableAs create
+            && create.changes().getFirst() instanceof CatalogChange.CreateTable created
+        ? created.table()
+        : null;
   }
 
   double cost(PhysicalPlan plan) {
@@ -65,16 +79,33 @@ public final class HypotheticalPlans {
     return statistics.rows(tableId);
   }
 
-  private PlanningContext context(Catalog catalog, String schema, String user) {
+  private PlanningContext context(Catalog catalog) {
     return new PlanningContext(
-            catalog, schema, user, statistics, ids::incrementAndGet, GeneratedKeys.NONE)
+            catalog,
+            Catalog.DEFAULT_SCHEMA,
+            AccessControl.NO_USER,
+            statistics,
+            () -> FIRST_ID + ids.incrementAndGet() % FIRST_ID,
+            GeneratedKeys.NONE)
         .withoutForeignSources();
   }
 
-  private @Nullable PlannedStatement planned(
-      String sql, PlanningContext context, ParameterCasts casts, List<Object> values) {
+  /** A context with the search path of a statement. */
+  private PlanningContext context(Catalog catalog, StatementOrigin origin) {
+    PlanningContext context = context(catalog);
+    for (String schema : origin.laterSchemas().reversed()) {
+      context = context.preferring(schema);
+    }
+    return context.preferring(origin.schema());
+  }
+
+  private @Nullable PlannedStatement definition(String sql, PlanningContext context) {
+    return orNull(() -> planner.planForValues(sql, context, ParameterCasts.NONE, List.of()));
+  }
+
+  private static @Nullable PlannedStatement orNull(Supplier<PlannedStatement> planning) {
     try {
-      return planner.planForValues(sql, context, casts, values);
+      return planning.get();
     } catch (DatabaseException e) {
       // Its tables were temporary, or were dropped or altered since it ran.
       return null;

@@ -2,65 +2,95 @@ package io.phenixdb.executor.tuning;
 
 import io.phenixdb.executor.workload.Counters;
 import io.phenixdb.executor.workload.TrackedStatement;
+import io.phenixdb.planner.advice.ExistingIndex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The comparison of real executions with and without a new index.
- *
- * @param meanNanosBefore the mean time of each statement without the index
- * @param start the statistics when the index was ready
+ * The comparison of real executions with and without a new index. It measures consecutive periods
+ * until several agree, so that one pause or a cold start does not decide. Not thread-safe.
  */
-record IndexTrial(
-    IndexSelection.Proposal proposal,
-    Map<TrackedStatement, Double> meanNanosBefore,
-    Map<TrackedStatement, Counters> start,
-    long startMillis) {
-
+final class IndexTrial {
   private static final int ENOUGH_CALLS = 20;
   private static final int FEW_CALLS = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final Duration LONGEST = Duration.ofDays(1);
+  private static final int PERIODS_TO_KEEP = 2;
+  private static final int PERIODS_TO_REJECT = 3;
+  private static final int MAX_PERIODS = 8;
 
-  /** The gain must be this share of the time of the statements that use the index. */
-  private static final double LEAST_GAIN = 0.1;
+  /** A period of this length decides alone, and needs only a few calls. */
+  private static final Duration LONG_PERIOD = Duration.ofMinutes(1);
+
+  private static final Duration LONGEST_PERIOD = Duration.ofDays(1);
+
+  private final ExistingIndex index;
+  private final IndexSelection.Proposal proposal;
+  private final Map<TrackedStatement, Activity> before;
+  private final long startMillis;
+  private Reading periodStart;
+  private boolean helped;
+  private int agreeingPeriods;
+  private int periods;
+
+  /** The statement statistics and the upkeep of the index at one moment. */
+  record Reading(Map<TrackedStatement, Counters> statements, long upkeepNanos, long millis) {}
 
   /**
-   * The time of the statements that use the index or write to its table, during the trial.
+   * A trial of an index that is ready.
    *
-   * @param withoutNanos what the same calls took on average before
+   * @param before the executions without the index
    */
-  record Verdict(boolean keep, double withoutNanos, double withNanos, String measured) {}
+  IndexTrial(
+      ExistingIndex index,
+      IndexSelection.Proposal proposal,
+      Map<TrackedStatement, Activity> before,
+      Reading start) {
+    this.index = index;
+    this.proposal = proposal;
+    this.before = before;
+    this.startMillis = start.millis();
+    this.periodStart = start;
+  }
 
-  /** The verdict on the executions since the start; null while there are too few. */
-  @Nullable Verdict judge(List<Workload.Activity> since, long nowMillis) {
-    long tableId = proposal.index().table().id();
-    long written = Workload.rowsWritten(since, tableId);
-    long calls = 0;
-    double usersWithout = 0;
-    double without = 0;
-    double with = written * IndexSelection.upkeepNanos(proposal.index().kind());
-    for (Workload.Activity activity : since) {
-      Double mean = meanNanosBefore.get(activity.statement());
-      boolean uses = activity.footprint().uses(tableId, proposal.name());
-      if (mean != null && (uses || activity.footprint().written() == tableId)) {
-        calls += uses ? activity.calls() : 0;
-        usersWithout += uses ? mean * activity.calls() : 0;
-        without += mean * activity.calls();
-        with += activity.nanos();
-      }
+  IndexSelection.Proposal proposal() {
+    return proposal;
+  }
+
+  /** The executions without the index of the statements that touch its table. */
+  List<Activity> before() {
+    return before.values().stream()
+        .filter(old -> old.footprint().touches(index.tableId()))
+        .toList();
+  }
+
+  /** Whether other trials on its table have to wait. A rare statement must not hold them up. */
+  boolean occupiesTable(long nowMillis) {
+    return nowMillis - startMillis < LONG_PERIOD.toMillis();
+  }
+
+  /** The effect in the deciding period; null while the trial goes on. */
+  @Nullable IndexEffect judge(Reading now) {
+    IndexEffect effect =
+        IndexEffect.of(
+            index,
+            proposal.target().statement(),
+            before,
+            Activity.between(periodStart.statements(), now.statements()),
+            now.upkeepNanos() - periodStart.upkeepNanos());
+    long elapsed = now.millis() - periodStart.millis();
+    if (elapsed >= LONG_PERIOD.toMillis()) {
+      return effect.calls() >= FEW_CALLS || elapsed >= LONGEST_PERIOD.toMillis() ? effect : null;
     }
-    long elapsed = nowMillis - startMillis;
-    if (calls < (elapsed < PATIENCE.toMillis() ? ENOUGH_CALLS : FEW_CALLS)
-        && elapsed < LONGEST.toMillis()) {
+    if (effect.calls() < ENOUGH_CALLS) {
       return null;
     }
-    return new Verdict(
-        calls > 0 && without - with > LEAST_GAIN * usersWithout,
-        without,
-        with,
-        calls + " calls used the index, and " + written + " rows were written");
+    agreeingPeriods = helped == effect.helps() ? agreeingPeriods + 1 : 1;
+    helped = effect.helps();
+    periodStart = now;
+    return agreeingPeriods == (helped ? PERIODS_TO_KEEP : PERIODS_TO_REJECT)
+            || ++periods == MAX_PERIODS
+        ? effect
+        : null;
   }
 }

@@ -27,8 +27,20 @@ public final class Counters {
     calls += count;
     nanos += count * each;
     squaredNanos += (double) count * each * each;
+    addExtremes(each);
+  }
+
+  void addExtremes(long each) {
     minNanos = Math.min(minNanos, each);
     maxNanos = Math.max(maxNanos, each);
+  }
+
+  void addRowsRead(Tier tier, long count) {
+    switch (tier) {
+      case HOT -> hotRows += count;
+      case WARM -> warmRows += count;
+      case COLD -> coldRows += count;
+    }
   }
 
   void add(ScanStatistics reads) {
@@ -41,19 +53,31 @@ public final class Counters {
   }
 
   void add(Counters other) {
-    calls += other.calls;
-    rows += other.rows;
-    nanos += other.nanos;
-    squaredNanos += other.squaredNanos;
+    add(other, 1);
     minNanos = Math.min(minNanos, other.minNanos);
     maxNanos = Math.max(maxNanos, other.maxNanos);
-    cpuNanos += other.cpuNanos;
-    hotRows += other.hotRows;
-    warmRows += other.warmRows;
-    coldRows += other.coldRows;
-    hotBlocks += other.hotBlocks;
-    otherBlocks += other.otherBlocks;
-    requests += other.requests;
+  }
+
+  private void add(Counters other, int sign) {
+    calls += sign * other.calls;
+    rows += sign * other.rows;
+    nanos += sign * other.nanos;
+    squaredNanos += sign * other.squaredNanos;
+    cpuNanos += sign * other.cpuNanos;
+    hotRows += sign * other.hotRows;
+    warmRows += sign * other.warmRows;
+    coldRows += sign * other.coldRows;
+    hotBlocks += sign * other.hotBlocks;
+    otherBlocks += sign * other.otherBlocks;
+    requests += sign * other.requests;
+  }
+
+  /** What was added after an earlier copy of the same sums. The extremes are those of all time. */
+  public Counters since(Counters earlier) {
+    Counters added = new Counters();
+    added.add(this);
+    added.add(earlier, -1);
+    return added;
   }
 
   public long calls() {
@@ -97,6 +121,11 @@ public final class Counters {
       case WARM -> warmRows;
       case COLD -> coldRows;
     };
+  }
+
+  /** Rows that were read in all tiers. */
+  public long rowsRead() {
+    return hotRows + warmRows + coldRows;
   }
 
   /** Blocks that were scanned in the HOT tier. */

@@ -1,27 +1,22 @@
 package io.phenixdb.executor.workload;
 
-import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.planner.advice.Footprint;
 import io.phenixdb.planner.advice.PlanCost;
 import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.TableReads;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.TableStatistics;
-import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * What a profiled execution has shown of a plan.
  *
- * @param shape equal for plans with the same operators, tables and join order
- * @param cost by the rows that the operators have really returned
- * @param errors the ratios of real to estimated rows, for the filters that were estimated badly
+ * @param cost by the corrected estimates. The real counts would not be comparable with the
+ *     estimates of another plan, because runtime filters reduce them.
+ * @param errors the ratios of real to estimated rows, for the badly estimated filters and joins
  */
-public record PlanObservation(int shape, double cost, Corrections errors) {
-  private static final double TOLERANCE = 2;
-  private static final double FEW_ROWS = 100;
+public record PlanObservation(double cost, Corrections errors) {
+  /** An execution that handles fewer rows is not analysed, and counts as free. */
+  private static final long FEW_ROWS = 5_000;
 
   /**
    * Reads a profile.
@@ -30,63 +25,26 @@ public record PlanObservation(int shape, double cost, Corrections errors) {
    */
   static PlanObservation of(
       PhysicalPlan plan, QueryProfile profile, boolean complete, TableStatistics statistics) {
-    Map<Long, Double> errors = new HashMap<>();
-    collect(plan, profile, complete, errors);
-    double cost = new PlanCost(statistics, operator -> rows(operator, profile)).of(plan);
-    return new PlanObservation(shapeOf(plan), cost, new Corrections(errors));
+    if (profile.rowsHandled() < FEW_ROWS) {
+      return new PlanObservation(0, Corrections.NONE);
+    }
+    EstimateErrors errors = new EstimateErrors(profile, statistics);
+    Corrections found = dependsOnJoinOrder(plan) ? Corrections.NONE : errors.of(plan, complete);
+    return new PlanObservation(new PlanCost(statistics, errors::correctedRows).of(plan), found);
   }
 
-  static int shapeOf(PhysicalPlan plan) {
+  /** Without ORDER BY, another plan would make a LIMIT return other rows. */
+  private static boolean dependsOnJoinOrder(PhysicalPlan plan) {
     return Footprint.operators(plan).stream()
-        .map(operator ->
-            operator.getClass().getSimpleName()
-                + (TableReads.table(operator) instanceof TableDefinition table ? table.id() : 0))
-        .toList()
-        .hashCode();
+        .anyMatch(operator -> operator instanceof PhysicalPlan.Limit && joinsUnsorted(operator));
   }
 
-  /** Whether a plan has a filter whose estimate can be corrected. */
-  static boolean hasFilter(PhysicalPlan plan) {
-    return isFilteredScan(plan) || plan.inputs().stream().anyMatch(PlanObservation::hasFilter);
-  }
-
-  private static boolean isFilteredScan(PhysicalPlan plan) {
-    return (plan instanceof PhysicalPlan.SegmentScan || plan instanceof PhysicalPlan.IndexScan)
-        && plan.notes().signature() != 0;
-  }
-
-  /**
-   * A limit or a join's runtime filter can cut the rows of a scan short. Such a count still proves
-   * an estimate too low, but not too high.
-   */
-  private static void collect(
-      PhysicalPlan plan, QueryProfile profile, boolean complete, Map<Long, Double> errors) {
-    if (isFilteredScan(plan) && profile.find(plan) != null) {
-      double real = Math.max(1, rows(plan, profile));
-      double estimate = plan.notes().estimatedRows();
-      boolean stopsEarly = plan instanceof PhysicalPlan.IndexScan scan && scan.order() != null;
-      if (Math.max(real, estimate) >= FEW_ROWS
-          && (real > estimate * TOLERANCE
-              || (complete && !stopsEarly && estimate > real * TOLERANCE))) {
-        errors.merge(plan.notes().signature(), real / estimate, (a, b) -> Math.sqrt(a * b));
-      }
-    }
-    switch (plan) {
-      case PhysicalPlan.HashJoin join -> {
-        collect(join.left(), profile, false, errors);
-        collect(join.right(), profile, true, errors);
-      }
-      case PhysicalPlan.Project _,
-          PhysicalPlan.Filter _,
-          PhysicalPlan.Aggregate _,
-          PhysicalPlan.Sort _ ->
-          collect(plan.inputs().getFirst(), profile, complete, errors);
-      default -> plan.inputs().forEach(input -> collect(input, profile, false, errors));
-    }
-  }
-
-  private static double rows(PhysicalPlan plan, QueryProfile profile) {
-    OperatorProfile counts = profile.find(plan);
-    return counts == null ? 0 : (double) counts.rows() / Math.max(1, counts.opens());
+  private static boolean joinsUnsorted(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.HashJoin _, PhysicalPlan.KeyLookupJoin _, PhysicalPlan.NestedLoopJoin _ ->
+          true;
+      case PhysicalPlan.Sort _ -> false;
+      default -> plan.inputs().stream().anyMatch(PlanObservation::joinsUnsorted);
+    };
   }
 }

@@ -6,15 +6,18 @@ import io.phenixdb.storage.read.ScanStatistics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session has counted for one statement. Confined to the session.
+ * What one session has counted for one statement. Written by the session alone; a concurrent reader
+ * may see a part of the latest execution.
  *
  * <p>An execution updates plain fields. Anything that costs more is sampled: the shared histogram,
- * the tier of a lookup by key, and the CPU time.
+ * the tier of a lookup by key, and the CPU time. A lookup by key takes a few hundred nanoseconds,
+ * so it updates as few fields as possible, from which a reader derives the other sums.
  */
 public final class SessionCounters {
-  /** So many executions are all sampled, and after them one in so many of the quick ones. */
-  private static final int STRIDE = 64;
+  /** Quick executions are sampled at a rate that gives at least so many samples. */
+  private static final int MIN_SAMPLES = 32;
 
+  private static final int MAX_STRIDE = 1_024;
   private static final long QUICK_NANOS = 100_000;
 
   /** The CPU time is measured again after so much execution time. */
@@ -23,9 +26,27 @@ public final class SessionCounters {
   private final TrackedStatement statement;
   private final Counters counters = new Counters();
   private volatile boolean attached = true;
-  private Tier lookupTier = Tier.HOT;
   private long nanosSinceCpuSample = CPU_SAMPLE_NANOS;
   private double cpuShare = 1;
+
+  /** The quick executions that the histogram has, and the number at which it gets more. */
+  private long sampledCalls;
+
+  private long nextSample;
+  private long quickCalls;
+
+  // Lookups by key. The counters have their sampled extremes and their earlier squares.
+  private long lookups;
+  private long lookupNanos;
+  private long lookupSquaredNanos;
+  private long lookupMisses;
+  private long nextLookupSample;
+  private long sampledLookups;
+
+  /** The found rows that are in the counters of their tiers. Later ones count for the last tier. */
+  private long rowsOfKnownTier;
+
+  private Tier lookupTier = Tier.HOT;
 
   SessionCounters(TrackedStatement statement) {
     this.statement = statement;
@@ -35,8 +56,15 @@ public final class SessionCounters {
     return statement;
   }
 
-  Counters counters() {
-    return counters;
+  void addTo(Counters totals) {
+    totals.add(counters);
+    long found = lookups - lookupMisses;
+    totals.calls += lookups;
+    totals.rows += found;
+    totals.nanos += lookupNanos;
+    totals.cpuNanos += lookupNanos;
+    totals.squaredNanos += (double) lookupSquaredNanos;
+    totals.addRowsRead(lookupTier, found - rowsOfKnownTier);
   }
 
   boolean isAttached() {
@@ -58,21 +86,41 @@ public final class SessionCounters {
    * @param found the reader that has found the row, or null if there is none
    */
   public void addLookup(long nanos, @Nullable PointReader found) {
-    boolean sampled = addTime(1, nanos);
-    counters.cpuNanos += nanos;
-    if (found != null) {
-      if (sampled) {
-        lookupTier = found.foundTier();
-      }
-      counters.rows++;
-      if (lookupTier == Tier.HOT) {
-        counters.hotRows++;
-      } else if (lookupTier == Tier.WARM) {
-        counters.warmRows++;
-      } else {
-        counters.coldRows++;
-      }
+    lookupNanos += nanos;
+    if (found == null) {
+      lookupMisses++;
     }
+    if (++lookups < nextLookupSample && nanos < QUICK_NANOS) {
+      lookupSquaredNanos += nanos * nanos;
+    } else {
+      sampleLookup(nanos, found);
+    }
+  }
+
+  private void sampleLookup(long nanos, @Nullable PointReader found) {
+    counters.addExtremes(nanos);
+    counters.squaredNanos += (double) nanos * nanos + (double) lookupSquaredNanos;
+    lookupSquaredNanos = 0;
+    if (nanos >= QUICK_NANOS) {
+      statement.times().add(nanos, 1);
+      sampledLookups++;
+      countTier(found == null ? lookupTier : found.foundTier(), found == null ? 0 : 1);
+    } else {
+      statement.times().add(nanos, lookups - sampledLookups);
+      sampledLookups = lookups;
+      nextLookupSample = lookups + stride(lookups);
+      lookupTier = found == null ? lookupTier : found.foundTier();
+      countTier(lookupTier, lookups - lookupMisses - rowsOfKnownTier);
+    }
+  }
+
+  private void countTier(Tier tier, long rows) {
+    rowsOfKnownTier += rows;
+    counters.addRowsRead(tier, rows);
+  }
+
+  private static int stride(long calls) {
+    return Math.clamp(calls / MIN_SAMPLES, 1, MAX_STRIDE);
   }
 
   /**
@@ -81,7 +129,7 @@ public final class SessionCounters {
    * @param cpuNanos negative if it was not measured
    */
   public void add(int calls, long rows, long nanos, long cpuNanos) {
-    var unused = addTime(calls, calls == 1 ? nanos : nanos / calls);
+    addTime(calls, calls == 1 ? nanos : nanos / calls);
     counters.rows += rows;
     if (cpuNanos >= 0) {
       cpuShare = (cpuShare + (double) cpuNanos / Math.max(1, nanos)) / 2;
@@ -96,14 +144,20 @@ public final class SessionCounters {
     counters.add(reads);
   }
 
-  /** Returns whether the time went into the histogram. */
-  private boolean addTime(int calls, long each) {
+  /** Counts an execution in a routine. Its CPU time and its tiers are not measured. */
+  public void addNested(long rows, long nanos, long rowsRead) {
+    add(1, rows, nanos, -1);
+    counters.addRowsRead(Tier.HOT, rowsRead);
+  }
+
+  private void addTime(int calls, long each) {
     counters.addCalls(calls, each);
-    boolean exact = counters.calls <= STRIDE || each >= QUICK_NANOS || calls > 1;
-    if (!exact && (counters.calls & (STRIDE - 1)) != 0) {
-      return false;
+    if (each >= QUICK_NANOS || calls > 1) {
+      statement.times().add(each, calls);
+    } else if (++quickCalls >= nextSample) {
+      statement.times().add(each, quickCalls - sampledCalls);
+      sampledCalls = quickCalls;
+      nextSample = quickCalls + stride(quickCalls);
     }
-    statement.times().add(each, exact ? calls : STRIDE);
-    return true;
   }
 }

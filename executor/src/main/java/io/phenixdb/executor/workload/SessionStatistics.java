@@ -21,8 +21,8 @@ public final class SessionStatistics implements AutoCloseable {
     return statistics.isEnabled();
   }
 
-  SessionCounters countersOf(StatementOrigin origin, NormalizedText text) {
-    TrackedStatement statement = statistics.statement(origin, text);
+  SessionCounters countersOf(StatementOrigin origin, NormalizedText text, boolean nested) {
+    TrackedStatement statement = statistics.statement(origin, text, nested);
     SessionCounters own = counters.get(statement);
     if (own == null) {
       own = statement.attach();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.workload;
 
+import io.phenixdb.planner.routine.Variables;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,19 +10,24 @@ import org.jspecify.annotations.Nullable;
  * One execution of a query or modification, from which the advisor plans it again.
  *
  * @param values of its parameters, as numbers and strings
+ * @param variables of its routine; null for a client's statement
  */
-public record StatementSample(String sql, List<Object> values, StatementOrigin origin) {
-  private static final int MAX_CHARACTERS = 20_000;
+public record StatementSample(
+    String sql, List<Object> values, StatementOrigin origin, @Nullable Variables variables) {
+  static final int MAX_CHARACTERS = 20_000;
   private static final int MAX_VALUE_CHARACTERS = 200;
 
   /** The sample of an execution, or null for a text that is too long to keep. */
   static @Nullable StatementSample of(
-      String sql, List<? extends @Nullable Object> values, StatementOrigin origin) {
+      String sql,
+      List<? extends @Nullable Object> values,
+      StatementOrigin origin,
+      @Nullable Variables variables) {
     List<Object> kept = new ArrayList<>();
     for (Object value : values) {
       kept.add(estimable(value));
     }
-    return sql.length() > MAX_CHARACTERS ? null : new StatementSample(sql, kept, origin);
+    return sql.length() > MAX_CHARACTERS ? null : new StatementSample(sql, kept, origin, variables);
   }
 
   private static Object estimable(@Nullable Object value) {

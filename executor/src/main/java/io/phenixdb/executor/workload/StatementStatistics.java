@@ -33,9 +33,9 @@ public final class StatementStatistics {
   /** Guarded by this. */
   private long evictions;
 
-  private record Key(String role, long queryId) {
-    static Key of(String role, String schema, NormalizedText text) {
-      return new Key(role, text.hash() * 31 + schema.hashCode());
+  private record Key(String role, long queryId, boolean nested) {
+    static Key of(String role, String schema, NormalizedText text, boolean nested) {
+      return new Key(role, text.hash() * 31 + schema.hashCode(), nested);
     }
   }
 
@@ -59,21 +59,22 @@ public final class StatementStatistics {
     }
   }
 
-  TrackedStatement statement(StatementOrigin origin, NormalizedText text) {
-    Key key = Key.of(origin.role(), origin.schema(), text);
+  TrackedStatement statement(StatementOrigin origin, NormalizedText text, boolean nested) {
+    Key key = Key.of(origin.role(), origin.schema(), text, nested);
     TrackedStatement known = statements.get(key);
     return known != null ? known : add(key, origin.schema(), text.text());
   }
 
   @Nullable TrackedStatement find(String role, String schema, NormalizedText text) {
-    return statements.get(Key.of(role, schema, text));
+    return statements.get(Key.of(role, schema, text, false));
   }
 
   private synchronized TrackedStatement add(Key key, String schema, String text) {
     if (statements.size() >= capacity) {
       evict();
     }
-    TrackedStatement fresh = new TrackedStatement(key.role(), schema, key.queryId(), text);
+    TrackedStatement fresh =
+        new TrackedStatement(key.role(), schema, key.queryId(), text, key.nested());
     if (!enabled) {
       fresh.remove();
       return fresh;
@@ -98,7 +99,7 @@ public final class StatementStatistics {
   public synchronized void remove(Predicate<TrackedStatement> which) {
     List<TrackedStatement> gone = statements.values().stream().filter(which).toList();
     for (TrackedStatement statement : gone) {
-      statements.remove(new Key(statement.role(), statement.queryId()));
+      statements.remove(new Key(statement.role(), statement.queryId(), statement.isNested()));
       statement.remove();
     }
   }
@@ -110,8 +111,15 @@ public final class StatementStatistics {
     resetMillis = clock.millis();
   }
 
-  /** The statements that have completed at least once, with their sums as of now. */
+  /** The statements of clients that have completed at least once, with their sums as of now. */
   public Map<TrackedStatement, Counters> snapshot() {
+    Map<TrackedStatement, Counters> totals = snapshotWithNested();
+    totals.keySet().removeIf(TrackedStatement::isNested);
+    return totals;
+  }
+
+  /** The same with the statements in routines, whose work is also counted for their callers. */
+  public Map<TrackedStatement, Counters> snapshotWithNested() {
     Map<TrackedStatement, Counters> totals = new LinkedHashMap<>();
     statements.values().forEach(statement -> totals.put(statement, statement.totals()));
     totals.values().removeIf(counters -> counters.calls() == 0);

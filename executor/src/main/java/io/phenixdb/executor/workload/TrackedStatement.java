@@ -1,7 +1,9 @@
 package io.phenixdb.executor.workload;
 
+import io.phenixdb.planner.advice.Footprint;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ public final class TrackedStatement {
   private final String schema;
   private final long queryId;
   private final String text;
+  private final boolean nested;
   private final TimeHistogram times = new TimeHistogram();
   private volatile @Nullable StatementSample sample;
   private volatile @Nullable PlanLearner learner;
@@ -25,8 +28,11 @@ public final class TrackedStatement {
   private boolean removed;
   private long callsAtAging;
   private double usage;
+  private @Nullable Footprint footprint;
+  private long footprintCatalogVersion;
 
-  TrackedStatement(String role, String schema, long queryId, String text) {
+  TrackedStatement(String role, String schema, long queryId, String text, boolean nested) {
+    this.nested = nested;
     this.schema = schema;
     this.role = role;
     this.queryId = queryId;
@@ -53,7 +59,24 @@ public final class TrackedStatement {
     return text;
   }
 
-  /** One of its executions; null unless it is a query or a modification. */
+  /** Whether it is a statement in a function or trigger. */
+  public boolean isNested() {
+    return nested;
+  }
+
+  /** What its latest plans touch; null unless it is a query or a modification. */
+  public synchronized @Nullable Footprint footprint() {
+    return footprint;
+  }
+
+  /** The plans for different values of one statement can use different indexes. */
+  synchronized void addFootprint(Footprint more, long catalogVersion) {
+    footprint =
+        footprint == null || catalogVersion != footprintCatalogVersion ? more : footprint.and(more);
+    footprintCatalogVersion = catalogVersion;
+  }
+
+  /** One of its executions; null unless it is a query or a modification of moderate length. */
   public @Nullable StatementSample sample() {
     return sample;
   }
@@ -66,8 +89,11 @@ public final class TrackedStatement {
     return learner;
   }
 
-  void setLearner(PlanLearner first) {
+  /** Returns its learner, which is the given one unless another session was first. */
+  synchronized PlanLearner adopt(PlanLearner fresh) {
+    PlanLearner first = Objects.requireNonNullElse(learner, fresh);
     learner = first;
+    return first;
   }
 
   TimeHistogram times() {
@@ -83,7 +109,7 @@ public final class TrackedStatement {
   public synchronized Counters totals() {
     Counters totals = new Counters();
     totals.add(ended);
-    sessions.forEach(session -> totals.add(session.counters()));
+    sessions.forEach(session -> session.addTo(totals));
     return totals;
   }
 
@@ -100,7 +126,7 @@ public final class TrackedStatement {
   /** Keeps the sums of a session that stops counting. */
   synchronized void detach(SessionCounters session) {
     if (sessions.remove(session)) {
-      ended.add(session.counters());
+      session.addTo(ended);
     }
     session.detach();
   }

@@ -1,94 +1,114 @@
 package io.phenixdb.executor.database;
 
 import static io.phenixdb.executor.database.Sessions.drain;
-import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
+import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.workload.PlanLearner;
-import io.phenixdb.executor.workload.PlanObservation;
-import io.phenixdb.planner.statistics.Corrections;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PlanLearningTest {
-  private static final Corrections ERRORS = new Corrections(Map.of(1L, 50.0));
-  private static final PlanObservation OLD = new PlanObservation(1, 9e6, ERRORS);
-  private static final PlanObservation NEW = new PlanObservation(2, 5e6, Corrections.NONE);
+  private final Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+  private final Session session = database.connect("");
 
-  private final List<Boolean> verdicts = new ArrayList<>();
-  private final PlanLearner learner =
-      new PlanLearner(() -> {}, verdict -> verdicts.add(verdict.kept()));
-
-  private Corrections planned(double cost) {
-    return learner.corrections(corrections -> new PlanLearner.Alternative(2, cost));
+  /** The columns a, b and c are equal, and d is never equal to them. */
+  @BeforeEach
+  void createTable() {
+    run(
+        session,
+        "CREATE TABLE t AS SELECT i AS id, i % 10 AS a, i % 10 AS b, i % 10 AS c, (i + 1) % 10 AS d"
+            + " FROM generate_series(1, 100000) AS g (i)");
   }
 
-  private Corrections afterTrial(long newNanos, long oldNanos) {
-    learner.executed(Corrections.NONE, OLD, 1000, 0);
-    for (int run = 0; run < 6; run++) {
-      Corrections used = planned(5e6);
-      assertEquals(run < 3 ? ERRORS : Corrections.NONE, used);
-      learner.executed(used, run < 3 ? NEW : OLD, run < 3 ? newNanos : oldNanos, 0);
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  private List<List<Object>> once(String sql) {
+    try (Result result = session.prepareOnce(sql).execute(List.of(), 0, 0)) {
+      return drain(result);
     }
-    return planned(5e6);
+  }
+
+  /** The first line of a plan that has some text. */
+  private String line(String sql, String text) {
+    return once("EXPLAIN " + sql).stream()
+        .map(row -> row.getFirst().toString())
+        .filter(line -> line.contains(text))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private double estimate(String sql, String operator) {
+    String line = line(sql, operator);
+    return Double.parseDouble(
+        line.substring(line.lastIndexOf('=') + 1, line.length() - 1).replace(",", ""));
   }
 
   @Test
-  void aFasterPlanIsKept() {
-    assertEquals(ERRORS, afterTrial(600, 900));
-    assertEquals(List.of(true), verdicts);
-  }
-
-  @Test
-  void aPlanThatOnlyBeatsTheColdFirstExecutionIsReverted() {
-    assertEquals(Corrections.NONE, afterTrial(600, 400));
-    assertEquals(List.of(false), verdicts);
-  }
-
-  @Test
-  void aSlightlyCheaperPlanIsNotTriedAndTheStatementIsProfiledAgainLater() {
-    learner.executed(Corrections.NONE, OLD, 1000, 0);
-    assertEquals(Corrections.NONE, planned(7e6));
-    assertFalse(learner.wantsProfile(29_000));
-    assertTrue(learner.wantsProfile(30_000));
-  }
-
-  @Test
-  @Tag("long")
   void correlatedPredicatesAreEstimatedFromTheFirstExecution() {
-    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory())) {
-      Session session = database.connect("");
-      run(session, "ALTER SYSTEM SET learn_plans = on");
-      run(
-          session,
-          "CREATE TABLE t AS SELECT i % 10 AS a, i % 10 AS b, i % 10 AS c"
-              + " FROM generate_series(1, 100000) AS g (i)");
-      String query = "SELECT COUNT(*) FROM t WHERE a = %1$d AND b = %1$d AND c = %1$d";
-      assertEquals(100, estimate(session, query.formatted(1)), 20);
-      for (int value = 1; value <= 3; value++) {
-        try (Result result = session.prepareOnce(query.formatted(value)).execute(List.of(), 0, 0)) {
-          assertEquals(List.of(List.of(10_000L)), drain(result));
-        }
-      }
-      assertEquals(10_000, estimate(session, query.formatted(1)), 100);
-      run(session, "ALTER SYSTEM SET learn_plans = off");
-      assertEquals(100, estimate(session, query.formatted(1)), 20);
+    String query = "SELECT COUNT(*) FROM t WHERE a = %1$d AND b = %1$d AND c = %1$d";
+    assertEquals(100, estimate(query.formatted(1), "Scan"), 20);
+    for (int value = 1; value <= 3; value++) {
+      assertEquals(List.of(List.of(10_000L)), once(query.formatted(value)));
     }
+    assertEquals(10_000, estimate(query.formatted(1), "Scan"), 100);
+    run(session, "ALTER SYSTEM SET learn_plans = off");
+    assertEquals(100, estimate(query.formatted(1), "Scan"), 20);
   }
 
-  private static double estimate(Session session, String query) {
-    String scan = rows(session, "EXPLAIN " + query).getLast().getFirst().toString();
-    return Double.parseDouble(scan.substring(scan.lastIndexOf('=') + 1, scan.length() - 1));
+  @Test
+  void aModificationLearns() {
+    String update = "UPDATE t SET d = d WHERE a = 1 AND b = 1 AND c = 1";
+    run(session, update);
+    assertEquals(10_000, estimate(update, "Scan"), 100);
+  }
+
+  @Test
+  void aCorrelationBetweenTwoTablesCorrectsTheirJoin() {
+    run(session, "CREATE TABLE u AS SELECT id, a FROM t");
+    String query = "SELECT COUNT(*) FROM t JOIN u ON t.id = u.id WHERE t.a < 3 AND u.a = 1";
+    assertEquals(3_000, estimate(query, "Join"), 500);
+    assertEquals(List.of(List.of(10_000L)), once(query));
+    assertEquals(10_000, estimate(query, "Join"), 100);
+    assertEquals(30_000, estimate(query, "a < 3"), 3_000);
+  }
+
+  @Test
+  void rowsThatALimitCutsOffAreNoError() {
+    String query = "SELECT id FROM t WHERE a < 5 LIMIT 1";
+    double before = estimate(query, "Scan");
+    once(query);
+    assertEquals(before, estimate(query, "Scan"));
+  }
+
+  @Test
+  void blocksThatAJoinLetsAScanSkipAreNoError() {
+    run(session, "CREATE TABLE u AS SELECT id FROM t WHERE id <= 500");
+    String query = "SELECT COUNT(*) FROM t JOIN u ON t.id = u.id WHERE a < 5";
+    double before = estimate(query, "a < 5");
+    once(query);
+    assertEquals(before, estimate(query, "a < 5"));
+  }
+
+  @Test
+  void aLimitWithoutOrderKeepsItsJoinOrderAndSoItsRows() {
+    run(session, "CREATE TABLE u AS SELECT id FROM t WHERE id <= 2000");
+    String query =
+        "SELECT t.id FROM t JOIN u ON t.id = u.id WHERE a = 1 AND b = 1 AND c = 1 LIMIT 5";
+    List<List<Object>> plan = once("EXPLAIN " + query);
+    once(query);
+    assertEquals(plan, once("EXPLAIN " + query));
   }
 }

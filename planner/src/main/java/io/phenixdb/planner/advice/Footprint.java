@@ -1,5 +1,6 @@
 package io.phenixdb.planner.advice;
 
+import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.IndexOrder;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -19,8 +20,10 @@ import java.util.stream.Stream;
  * @param read ids of the tables that it reads
  * @param written id of the table that it modifies, or {@link #NO_TABLE}
  * @param indexes the indexes that it may use
+ * @param callsRoutines whether it calls interpreted functions, which may touch anything
  */
-public record Footprint(Set<Long> read, long written, Set<UsedIndex> indexes) {
+public record Footprint(
+    Set<Long> read, long written, Set<UsedIndex> indexes, boolean callsRoutines) {
   /** The written table of a query. */
   public static final long NO_TABLE = -1;
 
@@ -41,7 +44,27 @@ public record Footprint(Set<Long> read, long written, Set<UsedIndex> indexes) {
         written = change.table().id();
       }
     }
-    return new Footprint(read, written, indexes);
+    return new Footprint(read, written, indexes, Effects.callsRoutine(root, function -> true));
+  }
+
+  /** What this plan or another one of the same statement touches. */
+  public Footprint and(Footprint other) {
+    if (read.containsAll(other.read) && indexes.containsAll(other.indexes)) {
+      return this;
+    }
+    return new Footprint(
+        union(read, other.read), written, union(indexes, other.indexes), callsRoutines);
+  }
+
+  private static <T> Set<T> union(Set<T> first, Set<T> second) {
+    Set<T> all = new HashSet<>(first);
+    all.addAll(second);
+    return all;
+  }
+
+  /** Whether the plan reads or writes a table. */
+  public boolean touches(long tableId) {
+    return written == tableId || read.contains(tableId);
   }
 
   /** Whether the plan may use an index of a table. */

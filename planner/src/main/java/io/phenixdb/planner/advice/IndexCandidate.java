@@ -17,14 +17,25 @@ public record IndexCandidate(
 
   /** The kinds of index. */
   public enum Kind {
-    ORDERED,
+    ORDERED(500),
     /** Over trigrams, JSON or an array. Building one rewrites the table. */
-    INVERTED,
-    TEXT,
+    INVERTED(5_000),
+    TEXT(5_000),
     /** For searches that state a target accuracy. Other searches stay exact. */
-    VECTOR,
+    VECTOR(20_000),
     /** Makes searches approximate that are exact without it. */
-    APPROXIMATE_VECTOR
+    APPROXIMATE_VECTOR(20_000);
+
+    private final double upkeepNanos;
+
+    Kind(double upkeepNanos) {
+      this.upkeepNanos = upkeepNanos;
+    }
+
+    /** The estimated time that such an index takes for each written row. */
+    public double upkeepNanos() {
+      return upkeepNanos;
+    }
   }
 
   /** Whether it can be built without rewriting rows and without changing any answer. */
@@ -33,10 +44,10 @@ public record IndexCandidate(
   }
 
   /** A name that no index of the table's schema has. */
-  public String freeName(Catalog catalog) {
+  public String freeName(Catalog catalog, String suffix) {
     List<String> words = columns.stream().map(each -> table.columns().get(each).name()).toList();
     return Naming.free(
-        Naming.joined(table.name().name(), words, "idx"),
+        Naming.joined(table.name().name(), words, suffix),
         name ->
             catalog.tables().values().stream()
                 .filter(other -> other.name().schema().equals(table.name().schema()))

@@ -26,6 +26,8 @@ public final class PlanCost {
   private static final double FETCH_A_ROW = 100;
   private static final double HASH_A_ROW = 25;
   private static final double PASS_A_ROW = 5;
+  private static final double SEARCH_A_VALUE = 40;
+  private static final double ANALYZE_A_TEXT = 5_000;
   private static final double COMPARE_A_COMPONENT = 0.25;
 
   /** A vector index ranks about so many times the square root of its rows. */
@@ -62,8 +64,7 @@ public final class PlanCost {
 
   private double own(PhysicalPlan plan) {
     return switch (plan) {
-      case PhysicalPlan.SegmentScan scan ->
-          rows(scan.table()) * (SCAN_A_ROW + (scan.filter() == null ? 0 : TEST_A_ROW));
+      case PhysicalPlan.SegmentScan scan -> rows(scan.table()) * (SCAN_A_ROW + filterCost(scan));
       case PhysicalPlan.IndexScan scan -> indexScan(scan);
       case PhysicalPlan.KeyLookup lookup -> FETCH_A_ROW * matches(lookup.table(), lookup.index());
       case PhysicalPlan.KeyLookupJoin join ->
@@ -76,6 +77,16 @@ public final class PlanCost {
       case PhysicalPlan.Sort sort -> rows(sort.input()) * HASH_A_ROW;
       default -> plan.inputs().stream().mapToDouble(this::rows).sum() * PASS_A_ROW;
     };
+  }
+
+  private static double filterCost(PhysicalPlan.SegmentScan scan) {
+    if (scan.filter() == null) {
+      return 0;
+    }
+    FilterShape filter = FilterShape.of(scan);
+    return TEST_A_ROW
+        + (filter.patterns().size() + filter.contained().size()) * SEARCH_A_VALUE
+        + filter.languages().size() * ANALYZE_A_TEXT;
   }
 
   private double vectorSearch(PhysicalPlan.VectorSearch search) {

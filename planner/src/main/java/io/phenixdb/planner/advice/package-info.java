@@ -1,5 +1,6 @@
 /**
- * Index candidates, costs and footprints of physical plans, for the advisor.
+ * Candidates for indexes and continuous aggregates, and the costs, shapes and footprints of
+ * physical plans, for the advisor and for plan learning.
  *
  * <p>Internal: not part of the public API.
  */

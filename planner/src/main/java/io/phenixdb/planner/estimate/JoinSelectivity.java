@@ -3,6 +3,7 @@ package io.phenixdb.planner.estimate;
 import io.phenixdb.planner.selectivity.ConditionShare;
 import io.phenixdb.planner.selectivity.KnownColumn;
 import io.phenixdb.planner.statistics.ColumnStatistics;
+import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.Layout;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * the side with fewer are taken to be among those of the other. Several equalities that cover a
  * unique key of a table keep one pair for each of its rows, however they multiply. Without a key,
  * the columns still have no more combinations than the larger table has rows.
+ *
+ * <p>The result is multiplied by the {@link Corrections} that were learned for the equalities.
  */
 public final class JoinSelectivity {
   /** The share of a side's rows that a computed key is taken to have distinct. */
@@ -35,6 +40,8 @@ public final class JoinSelectivity {
 
   /** The ranges of two columns are compared when one has so many times the distinct values. */
   private static final double MUCH_WIDER = 4;
+
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
   private final RexBuilder builder;
   private final IntFunction<@Nullable KnownColumn> columns;
@@ -55,8 +62,66 @@ public final class JoinSelectivity {
     this.inputRows = inputRows;
   }
 
+  /** An estimator for a join whose inputs have some numbers of rows. */
+  static JoinSelectivity of(Join join, double leftRows, double rightRows) {
+    int leftWidth = join.getLeft().getRowType().getFieldCount();
+    return new JoinSelectivity(
+        join.getCluster().getRexBuilder(),
+        field ->
+            field < leftWidth
+                ? ColumnOrigins.of(join.getLeft(), field)
+                : ColumnOrigins.of(join.getRight(), field - leftWidth),
+        field -> field < leftWidth ? leftRows : rightRows);
+  }
+
+  /** The keys in {@link Corrections} of a join's equalities between two table columns. */
+  public static List<Long> signatures(Join join) {
+    return of(join, 1, 1).equalities(RelOptUtil.conjunctions(join.getCondition())).stream()
+        .map(Equality::signature)
+        .toList();
+  }
+
+  private record Equality(KnownColumn first, KnownColumn second) {
+    /** The same for both orders of the columns. */
+    long signature() {
+      return hash(first) + hash(second);
+    }
+
+    private static long hash(KnownColumn column) {
+      long hash = ((column.table().id() << Short.SIZE) + column.ordinal()) * GOLDEN_RATIO;
+      return (hash ^ (hash >>> Integer.SIZE)) * GOLDEN_RATIO;
+    }
+  }
+
+  private List<Equality> equalities(List<RexNode> conditions) {
+    List<Equality> equalities = new ArrayList<>();
+    for (RexNode condition : conditions) {
+      if (isEquality(condition)
+          && column(condition, 0) instanceof KnownColumn first
+          && column(condition, 1) instanceof KnownColumn second) {
+        equalities.add(new Equality(first, second));
+      }
+    }
+    return equalities;
+  }
+
+  private @Nullable KnownColumn column(RexNode condition, int operand) {
+    int field = field(condition, operand);
+    return field < 0 ? null : columns.apply(field);
+  }
+
   /** The share that all of some conditions between the same two inputs keep. */
   public double of(List<RexNode> conditions) {
+    double share = fromStatistics(conditions);
+    for (Equality equality : equalities(conditions)) {
+      if (equality.first().optTable().unwrap(Corrections.class) instanceof Corrections learned) {
+        share *= learned.factor(equality.signature());
+      }
+    }
+    return Math.min(1, share);
+  }
+
+  private double fromStatistics(List<RexNode> conditions) {
     double share = 1;
     List<RexNode> rest = new ArrayList<>();
     Map<RelOptTable, Set<Integer>> keyed = new HashMap<>();

@@ -143,15 +143,7 @@ public final class RowCounts extends RelMetadataQuery {
   }
 
   private static double pairs(Join join, double left, double right) {
-    int leftWidth = join.getLeft().getRowType().getFieldCount();
-    JoinSelectivity selectivity =
-        new JoinSelectivity(
-            join.getCluster().getRexBuilder(),
-            field ->
-                field < leftWidth
-                    ? ColumnOrigins.of(join.getLeft(), field)
-                    : ColumnOrigins.of(join.getRight(), field - leftWidth),
-            field -> field < leftWidth ? left : right);
+    JoinSelectivity selectivity = JoinSelectivity.of(join, left, right);
     double pairs = left * right * selectivity.of(RelOptUtil.conjunctions(join.getCondition()));
     boolean existence =
         join.getJoinType() == JoinRelType.SEMI || join.getJoinType() == JoinRelType.ANTI;

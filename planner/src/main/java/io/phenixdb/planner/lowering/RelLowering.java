@@ -8,6 +8,7 @@ import io.phenixdb.planner.adapter.segment.WantedOrder;
 import io.phenixdb.planner.adapter.text.TextSearchRel;
 import io.phenixdb.planner.convention.PhenixRel;
 import io.phenixdb.planner.convention.PlanLowering;
+import io.phenixdb.planner.estimate.JoinSelectivity;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
@@ -119,8 +120,15 @@ public final class RelLowering implements PlanLowering {
     RelMetadataQuery query = rel.getCluster().getMetadataQuery();
     Double rows = query.getRowCount(rel);
     double estimate = rows == null ? 1 : rows;
+    return new PlanNotes(estimate, estimate, List.of(remarks), signatures(rel));
+  }
+
+  private static List<Long> signatures(RelNode rel) {
+    if (rel instanceof Join join) {
+      return JoinSelectivity.signatures(join);
+    }
     AccessPath path = AccessPath.of(rel);
-    return new PlanNotes(estimate, estimate, List.of(remarks), path == null ? 0 : path.signature());
+    return path == null || path.filter() == null ? List.of() : List.of(path.signature());
   }
 
   @Override

@@ -8,16 +8,18 @@ import java.util.List;
  * @param estimatedRows the planner's estimate of the output
  * @param cost the planner's estimate of the cost of the operator with its inputs, in abstract units
  * @param remarks sentences: why an index is used, or why one is not
- * @param signature identifies the filter of a table that the operator applies, whatever its values;
- *     0 for none
+ * @param signatures identify the table filter or the join equalities that the operator applies,
+ *     whatever their values
  */
-public record PlanNotes(double estimatedRows, double cost, List<String> remarks, long signature) {
+public record PlanNotes(
+    double estimatedRows, double cost, List<String> remarks, List<Long> signatures) {
   public PlanNotes {
+    signatures = List.copyOf(signatures);
     remarks = List.copyOf(remarks);
   }
 
-  /** The notes of an operator that filters no table. */
+  /** The notes of an operator without signatures. */
   public PlanNotes(double estimatedRows, double cost, List<String> remarks) {
-    this(estimatedRows, cost, remarks, 0);
+    this(estimatedRows, cost, remarks, List.of());
   }
 }

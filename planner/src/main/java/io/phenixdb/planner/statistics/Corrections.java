@@ -30,6 +30,14 @@ public record Corrections(Map<Long, Double> factors) {
     return new Corrections(product);
   }
 
+  /** Whether others have the same signatures, with factors that differ by at most a ratio. */
+  public boolean isWithin(double ratio, Corrections other) {
+    return factors.keySet().equals(other.factors.keySet())
+        && factors.keySet().stream()
+            .allMatch(
+                key -> Math.abs(Math.log(factor(key) / other.factor(key))) <= Math.log(ratio));
+  }
+
   /** Statistics that come with these corrections. */
   public TableStatistics over(TableStatistics statistics) {
     return factors.isEmpty() ? statistics : new Corrected(statistics, this);

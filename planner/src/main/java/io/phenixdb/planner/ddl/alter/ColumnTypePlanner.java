@@ -7,6 +7,7 @@ import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Dependencies;
+import io.phenixdb.planner.ddl.scope.TunerMarks;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.GenerationPlanner;
@@ -21,6 +22,7 @@ import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -244,6 +246,16 @@ final class ColumnTypePlanner {
     }
   }
 
+  /** Drops an index that the tuner has created; it must not hold up a migration. */
+  private boolean dropIfAutomatic(Alteration alteration, long indexId, QualifiedName name) {
+    boolean automatic = TunerMarks.isMarked(scope.catalog(), alteration.table.id(), name);
+    CatalogChange drop = new CatalogChange.DropIndex(indexId);
+    if (automatic && !alteration.before.contains(drop)) {
+      alteration.before.add(drop);
+    }
+    return automatic;
+  }
+
   /** Graphs and vector and full-text indexes are built on the values of the old type. */
   private void refuseBuiltOn(Alteration alteration, SetColumnType set, int ordinal) {
     long tableId = alteration.table.id();
@@ -254,12 +266,14 @@ final class ColumnTypePlanner {
       }
     }
     for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(tableId)) {
-      if (index.column() == ordinal || index.includedColumns().contains(ordinal)) {
+      if ((index.column() == ordinal || index.includedColumns().contains(ordinal))
+          && !dropIfAutomatic(alteration, index.id(), index.name())) {
         users.add("index " + index.name());
       }
     }
     for (TextIndexDefinition index : scope.catalog().textIndexesOf(tableId)) {
-      if (index.columns().contains(ordinal)) {
+      if (index.columns().contains(ordinal)
+          && !dropIfAutomatic(alteration, index.id(), index.name())) {
         users.add("index " + index.name());
       }
     }
