@@ -82,6 +82,13 @@ final class BenchCommand implements Callable<Integer> {
   private @Nullable Path directory;
 
   @Option(
+      names = "--data",
+      paramLabel = "FOLDER",
+      description =
+          "for the tuning suite, Sakila's schema and data for PostgreSQL (default: generated rows)")
+  private @Nullable Path data;
+
+  @Option(
       names = "--scale",
       paramLabel = "FACTOR",
       description = "scale factor of TPC-H and TPC-DS in the sql suite (default: 0.1)")
@@ -193,6 +200,7 @@ final class BenchCommand implements Callable<Integer> {
               peers,
               systems,
               work,
+              data,
               line -> say(err, benchmark.name() + ": " + line));
       try {
         measurements.addAll(benchmark.run(bench));

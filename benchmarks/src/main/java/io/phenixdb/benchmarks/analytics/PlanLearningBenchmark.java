@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 
 /** What {@code learn_plans} gains on correlated predicates, and whether it slows TPC queries. */
 public final class PlanLearningBenchmark implements Benchmark {
-  private static final int LEARNING_PASSES = 8;
+  private static final int LEARNING_PASSES = 10;
+  private static final int CORRELATED_ROUNDS = 15;
   private static final int MEASURED_PASSES = 7;
+  private static final double SLOWER = 1.1;
 
-  /** A query counts as slower only by more than this time. */
-  private static final double NOISE_SECONDS = 0.001;
+  /** A query that seems slower is measured again with more pairs, which reduces the noise. */
+  private static final int[] PAIRS = {3, 15, 61};
 
   private final String name;
 
@@ -49,7 +51,10 @@ public final class PlanLearningBenchmark implements Benchmark {
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
     double scale = bench.analytic().scaleFactor();
-    try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:" + name)) {
+    boolean onDisk = !name.equals("learn-correlated");
+    String url =
+        "jdbc:phenix:" + (onDisk ? bench.newDirectory(name).toAbsolutePath() : "mem:" + name);
+    try (Connection connection = DriverManager.getConnection(url)) {
       switch (name) {
         case "learn-tpch" -> {
           for (String table : TpchTables.names()) {
@@ -92,7 +97,7 @@ public final class PlanLearningBenchmark implements Benchmark {
             "SELECT SUM(kind)" + from,
             "SELECT COUNT(*)" + from + " AND kind < 50",
             "SELECT kind, COUNT(*)" + from + " GROUP BY kind");
-    double[] changes = new double[LEARNING_PASSES];
+    double[] changes = new double[CORRELATED_ROUNDS];
     for (int round = 0; round < changes.length; round++) {
       seconds(connection, "ALTER SYSTEM SET learn_plans = on");
       seconds(connection, "SELECT pg_stat_statements_reset()");
@@ -110,33 +115,59 @@ public final class PlanLearningBenchmark implements Benchmark {
             .withGoal(Goal.atLeast(30)));
   }
 
-  /** Learned and original plans take turns, so that the compiler's warm-up favours neither. */
   private List<Measurement> slowdown(Connection connection, List<String> queries, Workbench bench)
       throws SQLException {
+    boolean quick = bench.scale().isQuick();
+    seconds(connection, "CHECKPOINT");
     seconds(connection, "ALTER SYSTEM SET learn_plans = on");
-    for (int i = 0; i < (bench.scale().isQuick() ? 1 : LEARNING_PASSES); i++) {
+    for (int i = 0; i < (quick ? 1 : LEARNING_PASSES); i++) {
       var unused = pass(connection, queries);
     }
-    double[] on = new double[queries.size()];
-    Arrays.fill(on, Double.POSITIVE_INFINITY);
-    double[] off = on.clone();
-    for (int i = 0; i < MEASURED_PASSES; i++) {
-      seconds(connection, "ALTER SYSTEM SET learn_plans = off");
-      lower(off, pass(connection, queries));
-      seconds(connection, "ALTER SYSTEM SET learn_plans = on");
-      lower(on, pass(connection, queries));
-    }
-    int slower = 0;
-    for (int i = 0; i < on.length; i++) {
-      if (on[i] > 1.1 * off[i] && on[i] - off[i] > NOISE_SECONDS) {
-        bench.say("query " + (i + 1) + " takes " + on[i] + " s instead of " + off[i] + " s");
-        slower++;
+    double[] ratios = new double[queries.size()];
+    for (int i = 0; i < ratios.length; i++) {
+      for (int stage = 0;
+          stage == 0 || (!quick && stage < PAIRS.length && ratios[i] > SLOWER);
+          stage++) {
+        ratios[i] = ratio(connection, queries.get(i), quick ? 1 : PAIRS[stage]);
+      }
+      if (ratios[i] > SLOWER) {
+        bench.say("query " + (i + 1) + " takes " + ratios[i] + " times as long");
       }
     }
+    tellDecisions(connection, bench);
+    long slower = Arrays.stream(ratios).filter(ratio -> ratio > SLOWER).count();
+    double mean = Math.exp(Arrays.stream(ratios).map(Math::log).average().orElseThrow());
     return List.of(
         Measurement.single(
-                name + ", over 10% and 1 ms slower", SqlEngines.PHENIX, slower, "queries")
+            name + ", time with learning, geometric mean", SqlEngines.PHENIX, mean, "x"),
+        Measurement.single(
+                name + ", over 10% slower", SqlEngines.PHENIX, (double) slower, "queries")
             .withGoal(Goal.atMost(0)));
+  }
+
+  /**
+   * The median time of a query with learning by that without. The two take turns at going first.
+   */
+  private static double ratio(Connection connection, String query, int pairs) throws SQLException {
+    double[] ratios = new double[pairs];
+    for (int i = 0; i < pairs; i++) {
+      boolean onFirst = i % 2 == 0;
+      double first = seconds(connection, query, onFirst);
+      double second = seconds(connection, query, !onFirst);
+      ratios[i] = onFirst ? first / second : second / first;
+    }
+    return Summary.of(ratios).median();
+  }
+
+  private static void tellDecisions(Connection connection, Workbench bench) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT outcome, COUNT(*) FROM sys.decisions GROUP BY 1 ORDER BY 1")) {
+      while (rows.next()) {
+        bench.say(rows.getLong(2) + " trials ended with the new plan " + rows.getString(1));
+      }
+    }
   }
 
   private static double[] best(Connection connection, List<String> queries) throws SQLException {
@@ -157,6 +188,12 @@ public final class PlanLearningBenchmark implements Benchmark {
       times[i] = seconds(connection, statements.get(i));
     }
     return times;
+  }
+
+  private static double seconds(Connection connection, String query, boolean learning)
+      throws SQLException {
+    seconds(connection, "ALTER SYSTEM SET learn_plans = " + (learning ? "on" : "off"));
+    return seconds(connection, query);
   }
 
   private static double seconds(Connection connection, String sql) throws SQLException {

@@ -1,6 +1,5 @@
 package io.phenixdb.benchmarks.oltp;
 
-import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -9,21 +8,25 @@ import io.phenixdb.benchmarks.measure.Summary;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.lang.management.ManagementFactory;
-import java.sql.SQLException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** A workload on a database that tunes itself, against one with indexes chosen by hand. */
+/**
+ * A workload on a database that tunes itself, against one with indexes chosen by hand. Both run the
+ * same transactions.
+ */
 public final class AutoTuneBenchmark implements Benchmark {
-  private static final Duration TUNING = Duration.ofSeconds(45);
+  private static final Duration TUNING = Duration.ofSeconds(30);
   private static final Duration QUICK_TUNING = Duration.ofSeconds(4);
-  private static final int ROUNDS = 7;
+  private static final int ROUNDS = 61;
+  private static final int UNTUNED_ROUNDS = 11;
 
   private final String name;
-  private final Function<Boolean, TuningLoad> loads;
+  private final Function<Workbench, TuningLoad> loads;
 
-  private AutoTuneBenchmark(String name, Function<Boolean, TuningLoad> loads) {
+  private AutoTuneBenchmark(String name, Function<Workbench, TuningLoad> loads) {
     this.name = name;
     this.loads = loads;
   }
@@ -32,9 +35,16 @@ public final class AutoTuneBenchmark implements Benchmark {
   public static List<Benchmark> all() {
     return List.of(
         new StatisticsCostBenchmark(),
-        new AutoTuneBenchmark("auto-tpcc", TuningLoad::tpcc),
-        new AutoTuneBenchmark("auto-rentals", TuningLoad::rentals),
-        new AutoTuneBenchmark("auto-search", TuningLoad::search));
+        new AutoTuneBenchmark("auto-tpcc", bench -> TuningLoad.tpcc(bench.scale().isQuick())),
+        new AutoTuneBenchmark("auto-rentals", AutoTuneBenchmark::rentals),
+        new AutoTuneBenchmark("auto-search", bench -> TuningLoad.search(bench.scale().isQuick())),
+        new AutoTuneBenchmark("auto-shift", bench -> TuningLoad.shift(bench.scale().isQuick())),
+        new PlantedIndexBenchmark());
+  }
+
+  private static TuningLoad rentals(Workbench bench) {
+    Path data = bench.data();
+    return data == null ? TuningLoad.rentals(bench.scale().isQuick()) : Sakila.load(data);
   }
 
   @Override
@@ -44,76 +54,50 @@ public final class AutoTuneBenchmark implements Benchmark {
 
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
-    boolean quick = bench.scale().isQuick();
-    TuningLoad load = loads.apply(quick);
-    try (Terminal byHand = open("by-hand");
-        Terminal tuned = open("tuned")) {
-      load.loader().load(byHand);
-      byHand.define(load.chosen());
-      load.loader().load(tuned);
-      Operation reference = load.client().on(byHand);
-      Operation own = load.client().on(tuned);
-      tuned.connection().setAutoCommit(true);
-      var unused = tuned.update("ALTER SYSTEM SET auto_tune = on");
-      tuned.connection().setAutoCommit(false);
-      Duration tuning = quick ? QUICK_TUNING : TUNING;
-      double cpuShare = tune(own, reference, tuning);
-      for (String[] row : tuned.rows("SELECT outcome, statement, reason FROM sys.decisions")) {
-        bench.say(String.join(": ", row));
+    TuningLoad load = loads.apply(bench);
+    Duration tuning = bench.scale().isQuick() ? QUICK_TUNING : TUNING;
+    Duration turn = tuning.dividedBy(300);
+    try (TunedDatabase byHand = TunedDatabase.open(name + "-by-hand");
+        TunedDatabase tuned = TunedDatabase.open(name + "-tuned")) {
+      byHand.terminal().define(load.loader().load(byHand));
+      var unused = load.loader().load(tuned);
+      Operation reference = load.client().on(byHand.terminal());
+      Operation own = load.client().on(tuned.terminal());
+      int warmUps = Pairs.together(own, reference, tuning.dividedBy(8));
+      Summary untuned = Pairs.percentOf(own, reference, UNTUNED_ROUNDS, turn);
+      long cpuBefore = tunerCpuNanos();
+      long start = System.nanoTime();
+      tuned.set("auto_tune = on");
+      if (load.earlier() instanceof TuningLoad.Client earlier) {
+        tuneForEarlier(tuned, earlier, bench);
       }
-      double[] shares = new double[ROUNDS];
-      Duration round = tuning.dividedBy(100);
-      for (int i = 0; i < ROUNDS; i++) {
-        shares[i] = 100 * perSecond(own, round) / perSecond(reference, round);
-      }
-      String label = load.name() + ", ";
+      int transactions = Pairs.together(own, reference, tuning);
+      double cpuShare = (double) (tunerCpuNanos() - cpuBefore) / (System.nanoTime() - start);
+      bench.say(warmUps + " transactions ran before tuning, and " + transactions + " during it");
+      tuned.tellDecisions(bench);
+      Summary share = Pairs.percentOf(own, reference, ROUNDS, turn);
+      double space = tuned.indexBytes() / byHand.indexBytes();
       return List.of(
-          Measurement.of(
-                  label + "throughput against indexes chosen by hand",
-                  SqlEngines.PHENIX,
-                  Summary.of(shares),
-                  "%")
-              .withGoal(Goal.atLeast(90)),
-          Measurement.single(
-                  label + "indexed columns against those chosen by hand",
-                  SqlEngines.PHENIX,
-                  indexedColumns(tuned) / indexedColumns(byHand),
-                  "x")
-              .withGoal(Goal.atMost(1.5)),
-          Measurement.single(label + "tuning, of one core", SqlEngines.PHENIX, 100 * cpuShare, "%")
+          line(load, "throughput before tuning, of indexes chosen by hand", untuned, "%"),
+          line(load, "throughput after tuning", share, "%").withGoal(Goal.atLeast(90)),
+          line(load, "bytes of indexes", Summary.of(space), "x").withGoal(Goal.atMost(1.5)),
+          line(load, "tuning, of one core", Summary.of(100 * cpuShare), "%")
               .withGoal(Goal.atMost(5)));
     }
   }
 
-  /** Both databases run the same transactions. Returns the tuner's share of one core. */
-  private static double tune(Operation own, Operation reference, Duration time) throws Exception {
-    long cpuBefore = tunerCpuNanos();
-    long start = System.nanoTime();
-    while (System.nanoTime() - start < time.toNanos()) {
-      own.run();
-      reference.run();
+  private static void tuneForEarlier(
+      TunedDatabase tuned, TuningLoad.Client earlier, Workbench bench) throws Exception {
+    tuned.set("auto_tune_retention = '10s'");
+    boolean quick = bench.scale().isQuick();
+    if (!tuned.runUntil(earlier.on(tuned.terminal()), "kept", quick ? QUICK_TUNING : TUNING)
+        && !quick) {
+      throw new IllegalStateException("no index was kept for the workload before the shift");
     }
-    return (double) (tunerCpuNanos() - cpuBefore) / (System.nanoTime() - start);
   }
 
-  private Terminal open(String role) throws SQLException {
-    return new Terminal(
-        new SqlEngine(SqlEngines.PHENIX, "jdbc:phenix:mem:" + name + "-" + role, List.of()));
-  }
-
-  static double perSecond(Operation operation, Duration time) throws Exception {
-    long start = System.nanoTime();
-    long count = 0;
-    do {
-      operation.run();
-      count++;
-    } while (System.nanoTime() - start < time.toNanos());
-    return count * 1e9 / (System.nanoTime() - start);
-  }
-
-  private static double indexedColumns(Terminal terminal) throws SQLException {
-    return Double.parseDouble(
-        terminal.row("SELECT COUNT(*) FROM sys.index_columns WHERE non_unique")[0]);
+  private static Measurement line(TuningLoad load, String label, Summary value, String unit) {
+    return Measurement.of(load.name() + ", " + label, SqlEngines.PHENIX, value, unit);
   }
 
   private static long tunerCpuNanos() {

@@ -3,7 +3,6 @@ package io.phenixdb.benchmarks.oltp;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
-import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.measure.Summary;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
@@ -13,7 +12,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -21,9 +19,9 @@ import java.util.Random;
 /** The throughput of embedded lookups by key, with {@code track_statements} on and off in turns. */
 final class StatisticsCostBenchmark implements Benchmark {
   private static final int ROWS = 100_000;
-  private static final int LOOKUPS = 1_000;
-  private static final int WARM_UPS = 10;
-  private static final Duration ROUND = Duration.ofMillis(50);
+  private static final int LOOKUPS = 10_000;
+  private static final int WARM_UPS = 100;
+  private static final int ROUNDS = 1_001;
 
   @Override
   public String name() {
@@ -38,13 +36,12 @@ final class StatisticsCostBenchmark implements Benchmark {
       statement.execute("INSERT INTO t SELECT i, i FROM generate_series(1, " + ROWS + ") AS g (i)");
       try (PreparedStatement lookup = connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {
         Random random = new Random(1);
-        Operation lookups = () -> look(lookup, random);
-        double[] costs = new double[WARM_UPS + (bench.scale().isQuick() ? 3 : 101)];
+        double[] costs = new double[WARM_UPS + (bench.scale().isQuick() ? 3 : ROUNDS)];
         for (int i = 0; i < costs.length; i++) {
-          statement.execute("ALTER SYSTEM SET track_statements = off");
-          double off = AutoTuneBenchmark.perSecond(lookups, ROUND);
-          statement.execute("ALTER SYSTEM SET track_statements = on");
-          costs[i] = 100 * (1 - AutoTuneBenchmark.perSecond(lookups, ROUND) / off);
+          boolean onFirst = i % 2 == 0;
+          double first = nanos(statement, onFirst, lookup, random);
+          double second = nanos(statement, !onFirst, lookup, random);
+          costs[i] = 100 * (1 - (onFirst ? second / first : first / second));
         }
         Summary cost = Summary.of(Arrays.copyOfRange(costs, WARM_UPS, costs.length));
         return List.of(
@@ -54,8 +51,19 @@ final class StatisticsCostBenchmark implements Benchmark {
     }
   }
 
-  private static void look(PreparedStatement lookup, Random random) throws SQLException {
-    for (int i = 0; i < LOOKUPS; i++) {
+  /** The first lookups after a change of the setting are not timed: they renew the plan. */
+  private static double nanos(
+      Statement statement, boolean tracked, PreparedStatement lookup, Random random)
+      throws SQLException {
+    statement.execute("ALTER SYSTEM SET track_statements = " + (tracked ? "on" : "off"));
+    look(lookup, random, LOOKUPS / 10);
+    long start = System.nanoTime();
+    look(lookup, random, LOOKUPS);
+    return (double) (System.nanoTime() - start);
+  }
+
+  private static void look(PreparedStatement lookup, Random random, int count) throws SQLException {
+    for (int i = 0; i < count; i++) {
       long id = 1 + random.nextInt(ROWS);
       lookup.setLong(1, id);
       try (ResultSet row = lookup.executeQuery()) {

@@ -6,16 +6,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A workload whose tables start with primary keys only.
  *
- * @param chosen the indexes that an expert would create
+ * @param earlier another workload that the database is tuned for first, or null
  */
-record TuningLoad(String name, Loader loader, List<String> chosen, Client client) {
+record TuningLoad(String name, Loader loader, Client client, @Nullable Client earlier) {
   /** Creates and fills the tables. */
   interface Loader {
-    void load(Terminal terminal) throws SQLException;
+    /** Returns the statements that create the indexes chosen by hand. */
+    List<String> load(TunedDatabase database) throws SQLException;
   }
 
   /** Gives the transaction that a terminal repeats. */
@@ -27,19 +29,22 @@ record TuningLoad(String name, Loader loader, List<String> chosen, Client client
     TpccSize size = quick ? TpccSize.QUICK : new TpccSize(1, 20_000, 3_000);
     return new TuningLoad(
         "TPC-C",
-        terminal -> {
-          new TpccLoader(terminal, size).load();
-          terminal.define(List.of("DROP INDEX customer_name", "DROP INDEX orders_customer"));
+        database -> {
+          new TpccLoader(database.terminal(), size).load();
+          database
+              .terminal()
+              .define(List.of("DROP INDEX customer_name", "DROP INDEX orders_customer"));
+          return TpccLoader.AFTER_LOADING;
         },
-        TpccLoader.AFTER_LOADING,
-        terminal -> new TpccClient(terminal, size, 0)::next);
+        terminal -> new TpccClient(terminal, size, 0)::next,
+        null);
   }
 
   /** Generated rows in the shape of three tables of Sakila. */
   static TuningLoad rentals(boolean quick) {
     String rows = " FROM generate_series(1, " + (quick ? 5_000 : 160_000) + ") AS g (i)";
     return of(
-        "rentals",
+        "generated rentals",
         List.of(
             "CREATE TABLE inventory (id INT PRIMARY KEY, film INT)",
             "CREATE TABLE rental (id INT PRIMARY KEY, inventory INT, customer INT)",
@@ -80,23 +85,44 @@ record TuningLoad(String name, Loader loader, List<String> chosen, Client client
                 + " @@ plainto_tsquery('simple', 'w' || CAST(? AS INT))"));
   }
 
-  /** A transaction runs each query with one random key. */
+  /** Queries turn from one column of a table to another. */
+  static TuningLoad shift(boolean quick) {
+    TuningLoad later =
+        of(
+            "a workload that shifts",
+            List.of(
+                "CREATE TABLE event (id INT PRIMARY KEY, account INT, device INT, v INT)",
+                "INSERT INTO event SELECT i, i * 7 % 9000, i * 31 % 9001, i % 10"
+                    + (" FROM generate_series(1, " + (quick ? 10_000 : 200_000) + ") AS g (i)")),
+            List.of("CREATE INDEX ON event (device)"),
+            List.of("SELECT SUM(v) FROM event WHERE device = ?"));
+    Client earlier = reading(List.of("SELECT SUM(v) FROM event WHERE account = ?"));
+    return new TuningLoad(later.name, later.loader, later.client, earlier);
+  }
+
   private static TuningLoad of(
       String name, List<String> tables, List<String> chosen, List<String> queries) {
-    Random random = new Random(1);
-    return new TuningLoad(
-        name,
-        terminal -> terminal.define(tables),
-        chosen,
-        terminal ->
-            () ->
-                terminal.transaction(
-                    false,
-                    () -> {
-                      for (String query : queries) {
-                        var unused = terminal.rows(query, 1 + random.nextInt(5_000));
-                      }
-                      return true;
-                    }));
+    Loader loader =
+        database -> {
+          database.terminal().define(tables);
+          return chosen;
+        };
+    return new TuningLoad(name, loader, reading(queries), null);
+  }
+
+  /** A transaction runs each query with one random key. */
+  private static Client reading(List<String> queries) {
+    return terminal -> {
+      Random random = new Random(1);
+      return () ->
+          terminal.transaction(
+              false,
+              () -> {
+                for (String query : queries) {
+                  var unused = terminal.rows(query, 1 + random.nextInt(5_000));
+                }
+                return true;
+              });
+    };
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a benchmark is given.
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @param systems names of the systems to measure where a benchmark compares several, or none for
  *     all
  * @param directory an empty folder on the disk that is measured
+ * @param data a folder with a published data set, or null for generated rows
  * @param progress takes one line at a time
  */
 public record Workbench(
@@ -25,6 +27,7 @@ public record Workbench(
     boolean peers,
     List<String> systems,
     Path directory,
+    @Nullable Path data,
     Consumer<String> progress) {
 
   /** Whether a system is to be measured. */
