@@ -95,7 +95,7 @@ final class MaintenanceCommands {
               });
     }
     return rows > 0
-        ? Outcome.count(rows)
+        ? Outcome.DONE
         : Outcome.warning(
             "table %s was not rewritten: it has too few HOT and WARM rows, or is already clustered"
                 .formatted(cluster.table().name()));

@@ -3,6 +3,7 @@ package io.phenixdb.executor.database;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
+import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,10 +21,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entropy, unread data, clustering and co-access. */
+@Tag("long")
 class TableHealthTest {
   private static final String SUM = "SELECT COUNT(*), SUM(id), SUM(tenant), MAX(note) FROM event";
 
@@ -130,7 +133,8 @@ class TableHealthTest {
     assertEquals(List.of(List.of(37)), db.query("SELECT tenant FROM event WHERE id = 4097"));
     assertTrue(rowsRead("tenant = 5") < 8192 / 6.0);
     assertEquals(List.of(), db.query("CHECK DATABASE"));
-    assertEquals(0, run(db.session, "CLUSTER event BY (tenant)"));
+    db.execute("CLUSTER event BY (tenant)");
+    assertEquals(List.of(), db.query("SELECT * FROM sys.tier_moves"));
   }
 
   @Test
@@ -145,6 +149,30 @@ class TableHealthTest {
     assertTrue(rowsRead("note = 'n5'") < 8192 / 4.0);
     db.execute("CLUSTER event BY (score)");
     assertTrue(rowsRead("score > 60") < 8192 / 4.0);
+  }
+
+  @Test
+  void clusteringLeavesPartitionsHistoryAndRowSecurityAsTheyAre() {
+    db.execute(
+        "CREATE TABLE part (id INT, tenant INT) PARTITION BY RANGE (id)",
+        "CREATE TABLE low PARTITION OF part FOR VALUES FROM (0) TO (1000)",
+        "CREATE TABLE high PARTITION OF part DEFAULT",
+        "INSERT INTO part SELECT id, tenant FROM event",
+        "ALTER TABLE event ADD SYSTEM VERSIONING",
+        "CREATE USER boss SUPERUSER",
+        "CREATE USER ann",
+        "ALTER TABLE event OWNER TO ann",
+        "ALTER TABLE event ENABLE ROW LEVEL SECURITY",
+        "ALTER TABLE event FORCE ROW LEVEL SECURITY",
+        "CREATE POLICY own ON event USING (tenant = 5)");
+    try (Session ann = db.database.connect("ann")) {
+      assertEquals(0, run(ann, "CLUSTER event BY (tenant)"), "the count would tell hidden rows");
+      assertEquals(128L, value(ann, "SELECT COUNT(*) FROM event"));
+    }
+    db.execute("CLUSTER part BY (tenant)");
+    assertEquals(2 * 8192, db.number("SELECT SUM(row_count) FROM sys.tier_moves"));
+    assertEquals(8192, db.number("SELECT COUNT(*) FROM event FOR SYSTEM_TIME ALL"));
+    assertEquals(999, db.number("SELECT COUNT(*) FROM low"));
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,19 @@ final class TestDatabase implements AutoCloseable {
           settings,
           "s3_endpoint = " + endpoint + "\ns3_timeout_seconds = " + timeoutSeconds + "\n");
     }
+    return open(directory, background, Clock.systemUTC());
+  }
+
+  /** Opens a directory again, as if some time had passed. */
+  static TestDatabase openLater(Path directory, Duration passed) {
+    return open(directory, false, Clock.offset(Clock.systemUTC(), passed));
+  }
+
+  private static TestDatabase open(Path directory, boolean background, Clock clock) {
     return new TestDatabase(
         EmbeddedDatabase.open(
             new DatabaseOptions(
-                new StorageOptions(
-                    directory, true, Durability.ON, 10, 8_192, null, background, Clock.systemUTC()),
+                new StorageOptions(directory, true, Durability.ON, 10, 8_192, null, background, clock),
                 64L << 20)));
   }
 
