@@ -72,7 +72,8 @@ final class TestDatabase implements AutoCloseable {
     return new TestDatabase(
         EmbeddedDatabase.open(
             new DatabaseOptions(
-                new StorageOptions(directory, true, Durability.ON, 10, 8_192, null, background, clock),
+                new StorageOptions(
+                    directory, true, Durability.ON, 10, 8_192, null, background, clock),
                 64L << 20)));
   }
 

@@ -62,6 +62,7 @@ class LayeringTest {
           "learning",
           "remote",
           "segment",
+          "layout",
           "backup",
           "table",
           "state",
