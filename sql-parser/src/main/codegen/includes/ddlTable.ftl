@@ -10,6 +10,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     PartitionClause partitioning = null;
     TieringClause tiering = null;
     VersioningClause versioning = null;
+    DistributionClause distribution = null;
     SqlNode query = null;
     boolean withData = true;
     CreateTable.CommitAction onCommit = CreateTable.CommitAction.PRESERVE_ROWS;
@@ -31,14 +32,35 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
     [ LOOKAHEAD(2, { temporary }) onCommit = OnCommitClause() ]
     ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
+    [ LOOKAHEAD({ wordAhead("DISTRIBUTED") }) distribution = Distribution() ]
     [
         <AS> ( query = ExecuteStatement() | query = QueryOnly() )
         withData = WithData()
     ]
     {
         return TableElementRules.check(new CreateTable(s.end(this),
-            new CreateTable.Clauses(name, temporary, ifNotExists, elements, partitioning, tiering, versioning, query, withData, onCommit)));
+            new CreateTable.Clauses(name, temporary, ifNotExists, elements, partitioning, tiering, versioning, distribution, query, withData, onCommit)));
     }
+}
+
+/** DISTRIBUTED BY [SIMILARITY] (columns) or DISTRIBUTED REPLICATED. */
+DistributionClause Distribution() :
+{
+    final Span s;
+    DistributionClause.Form form = DistributionClause.Form.HASH;
+    final SqlNodeList columns;
+}
+{
+    SimpleIdentifier() { s = span(); }
+    (
+        LOOKAHEAD({ wordAhead("REPLICATED") }) SimpleIdentifier()
+        { return new DistributionClause(s.end(this), DistributionClause.Form.REPLICATED, SqlNodeList.EMPTY); }
+    |
+        <BY>
+        [ LOOKAHEAD({ wordAhead("SIMILARITY") }) SimpleIdentifier() { form = DistributionClause.Form.SIMILARITY; } ]
+        <LPAREN> columns = NameList() <RPAREN>
+        { return new DistributionClause(s.end(this), form, columns); }
+    )
 }
 
 /** What happens to a temporary table at the end of a transaction. */
@@ -772,11 +794,15 @@ SqlNode SetTierAction() :
     final SqlIdentifier tier;
     final TieringClause tiering;
     final VersioningClause versioning;
+    final DistributionClause distribution;
     SqlNode where = null;
 }
 {
     <SET> { s = span(); }
     (
+        LOOKAHEAD({ wordAhead("DISTRIBUTED") })
+        distribution = Distribution() { return new SetDistribution(s.end(this), distribution); }
+    |
         versioning = VersioningClause()
         { return new AlterVersioning(s.end(this), AlterVersioning.Action.SET, versioning); }
     |

@@ -7,8 +7,22 @@ Statement AlterDatabaseTail(Span s) :
     SqlNode added = null;
     SqlNode address = null;
     final SqlNode drained;
+    final boolean ifNone;
+    final int number;
 }
 {
+    LOOKAHEAD({ getToken(1).kind == ADD && getToken(2).image.equalsIgnoreCase("SHARDS") })
+    <ADD> SimpleIdentifier() ifNone = IfNotExists() number = UnsignedIntLiteral()
+    { return new AlterShards(s.end(this), ifNone ? AlterShards.Action.ADD_IF_NONE : AlterShards.Action.ADD, number); }
+|
+    LOOKAHEAD({ wordAhead("SPLIT") })
+    SimpleIdentifier() SimpleIdentifier() number = UnsignedIntLiteral()
+    { return new AlterShards(s.end(this), AlterShards.Action.SPLIT, number); }
+|
+    LOOKAHEAD({ wordAhead("REBALANCE") })
+    SimpleIdentifier() SimpleIdentifier()
+    { return new AlterShards(s.end(this), AlterShards.Action.REBALANCE, 0); }
+|
     LOOKAHEAD({ wordAhead("ROTATE") })
     SimpleIdentifier() SimpleIdentifier() <KEY> { return new RotateEncryptionKey(s.end(this)); }
 |

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.command.Commands;
+import io.phenixdb.executor.command.ShardCommands;
 import io.phenixdb.executor.command.TierPolicyRun;
 import io.phenixdb.executor.compile.ConstantFolding;
 import io.phenixdb.executor.compile.PlanCompiler;
@@ -180,6 +181,7 @@ public final class EmbeddedDatabase implements Database {
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults = new SessionDefaults(options.storage().durability());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
+    settings.add(ShardCommands.setting());
     StatementStatistics statements =
         new StatementStatistics(options.storage().clock(), StatementStatistics.CAPACITY);
     settings.add(

@@ -69,7 +69,14 @@ final class PostgresObjects {
 
   /** The forms of ALTER DATABASE that the grammar reads. */
   private static final String[] DATABASE_ACTIONS = {
-    "ROTATE ENCRYPTION", "ADD NODE", "DRAIN NODE", "DROP NODE", "REPLACE NODE"
+    "ROTATE ENCRYPTION",
+    "ADD NODE",
+    "DRAIN NODE",
+    "DROP NODE",
+    "REPLACE NODE",
+    "ADD SHARDS",
+    "SPLIT SHARD",
+    "REBALANCE SHARDS"
   };
 
   /** Extensions whose types and functions are ours already. */

@@ -47,7 +47,7 @@ final class DatabaseCommands {
     context.engine().journal().audit("DDL", context.session().user(), statement);
   }
 
-  private static void requireNoTransaction(String what, CommandContext context) {
+  static void requireNoTransaction(String what, CommandContext context) {
     if (context.session().inTransaction()) {
       throw new DatabaseException(
           SqlState.ACTIVE_TRANSACTION, what + " cannot run inside a transaction block");

@@ -312,6 +312,7 @@ final class DefinitionCommands {
     for (CatalogChange change : changes) {
       context.transaction().change(change);
     }
+    ShardCommands.follow(changes, context);
   }
 
   private long modify(

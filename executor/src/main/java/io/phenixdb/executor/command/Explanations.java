@@ -2,6 +2,7 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.explain.PlanText;
 import io.phenixdb.executor.explain.QueryProfile;
+import io.phenixdb.executor.explain.ShardRemarks;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
@@ -64,7 +65,12 @@ final class Explanations {
     if (explain.json()) {
       lines.add(PlanText.json(plan, profile, explain.verbose()));
     } else {
-      lines.addAll(PlanText.lines(plan, profile, explain.verbose()));
+      lines.addAll(
+          PlanText.lines(
+              plan,
+              profile,
+              explain.verbose(),
+              new ShardRemarks(context.transaction().catalog().sharding())));
       if (explain.analyze()) {
         lines.add(summary);
       }

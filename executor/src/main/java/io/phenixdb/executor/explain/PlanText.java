@@ -23,9 +23,12 @@ public final class PlanText {
   private final RepeatedParts repeated;
   private final @Nullable QueryProfile profile;
   private final boolean verbose;
+  private final ShardRemarks shards;
   private final List<String> lines = new ArrayList<>();
 
-  private PlanText(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
+  private PlanText(
+      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
+    this.shards = shards;
     this.repeated = RepeatedParts.of(plan);
     this.profile = profile;
     this.verbose = verbose;
@@ -39,7 +42,13 @@ public final class PlanText {
    */
   public static List<String> lines(
       PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
-    PlanText text = new PlanText(plan, profile, verbose);
+    return lines(plan, profile, verbose, ShardRemarks.NONE);
+  }
+
+  /** The same with the shards that each operator reads. */
+  public static List<String> lines(
+      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
+    PlanText text = new PlanText(plan, profile, verbose, shards);
     text.append(plan, 0, "");
     return text.lines;
   }
@@ -59,6 +68,7 @@ public final class PlanText {
     for (String remark : plan.notes().remarks()) {
       lines.add(deeper + "-- " + remark);
     }
+    shards.of(plan).ifPresent(remark -> lines.add(deeper + "-- " + remark));
     PhysicalPlan first = repeated.first(plan);
     if (first != null) {
       lines.add(deeper + "-- computed once, for several places of the plan");

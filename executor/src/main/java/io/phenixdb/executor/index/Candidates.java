@@ -2,7 +2,7 @@ package io.phenixdb.executor.index;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.catalog.LookupIndex;
-import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.TableReader;
 import java.util.ArrayDeque;
@@ -79,7 +79,7 @@ interface Candidates {
 
     @Override
     public RowIds open() {
-      KeyCursor cursor = table.scanIndex(index, ranges, false);
+      IndexCursor cursor = table.scanIndex(index, ranges, false);
       return new RowIds() {
         @Override
         public int next(long[] rowIds, int most) {

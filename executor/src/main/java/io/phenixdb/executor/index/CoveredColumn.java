@@ -5,7 +5,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ record CoveredColumn(int position, LongColumn values) {
    * @param columns the ordinals that the scan returns
    */
   static @Nullable CoveredColumn of(
-      KeyCursor cursor, LookupIndex index, TableDefinition table, int[] columns) {
+      IndexCursor cursor, LookupIndex index, TableDefinition table, int[] columns) {
     int ordinal = index.columns().getFirst();
     DataType type = table.columns().get(ordinal).type();
     int position = 0;

@@ -19,7 +19,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.type.DataType;
@@ -118,7 +118,7 @@ public final class OrderedScanOperator implements Operator {
     /** The ids of the returned rows, by batch. */
     private final List<LongColumn> returned = new ArrayList<>();
 
-    private @Nullable KeyCursor cursor;
+    private @Nullable IndexCursor cursor;
     private @Nullable BatchCursor rest;
     private @Nullable Choice alternative;
     private int batchRows;
@@ -165,7 +165,7 @@ public final class OrderedScanOperator implements Operator {
 
     @Override
     public @Nullable Batch next() {
-      for (KeyCursor walk = cursor; walk != null; walk = cursor) {
+      for (IndexCursor walk = cursor; walk != null; walk = cursor) {
         if (isTooCostly()) {
           cursor = null;
           rest = rest();
@@ -190,7 +190,7 @@ public final class OrderedScanOperator implements Operator {
       return expected > Math.max(FEW_ROWS, alternative().cost()) && isLong();
     }
 
-    private @Nullable Batch step(KeyCursor walk) {
+    private @Nullable Batch step(IndexCursor walk) {
       long[] rowIds = new long[batchRows];
       int count = walk.next(rowIds, batchRows);
       cursor = count < batchRows ? null : walk;

@@ -57,6 +57,7 @@ public final class SystemTableProvider implements SystemTables {
     engine(new EngineRows(engine, sessions, meters, mirrors));
     own("embeddings", new EmbeddingRows(embeddings)::embeddings);
     heat(new HeatRows(engine));
+    shards(new ShardRows(engine));
     ReplicationRows replication = new ReplicationRows(engine);
     own("nodes", replication::nodes);
     own("replication", replication::replication);
@@ -130,6 +131,12 @@ public final class SystemTableProvider implements SystemTables {
     own("metrics", rows::metrics);
     own("audit", rows::audit);
     own("access_events", rows::accessEvents);
+  }
+
+  private void shards(ShardRows rows) {
+    own("shards", rows::shards);
+    own("distributed_tables", rows::tables);
+    own("shard_moves", rows::moves);
   }
 
   private void heat(HeatRows rows) {

@@ -40,6 +40,8 @@ public final class AccessCheck {
           "sys.embeddings",
           "sys.heat_map_segment",
           "sys.tier_moves",
+          "sys.shards",
+          "sys.shard_moves",
           "sys.dump",
           "sys.advice",
           "sys.hardware",

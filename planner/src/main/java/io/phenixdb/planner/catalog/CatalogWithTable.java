@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
@@ -212,5 +213,10 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   @Override
   public List<ForeignServer> servers() {
     return base.servers();
+  }
+
+  @Override
+  public Sharding sharding() {
+    return base.sharding();
   }
 }

@@ -322,6 +322,16 @@ public sealed interface Command extends PlannedStatement {
   /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
   record ChangeNodes(NodeChange change) implements Command {}
 
+  /**
+   * Changes the shards, and waits until all rows are in place.
+   *
+   * @param added how many shards to add, or null
+   * @param onlyIfNone whether they are added only to a database without shards
+   * @param split the shard to split, or null
+   */
+  record ChangeShards(@Nullable Integer added, boolean onlyIfNone, @Nullable Integer split)
+      implements Command {}
+
   /** BACKUP DATABASE TO a folder. */
   record BackupDatabase(String folder) implements Command {}
 

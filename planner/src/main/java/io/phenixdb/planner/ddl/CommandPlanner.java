@@ -47,6 +47,7 @@ import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.CreateTrigger;
 import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.parser.statement.AlterNodes;
+import io.phenixdb.parser.statement.AlterShards;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.AnalyzeCompression;
 import io.phenixdb.parser.statement.AnalyzeTable;
@@ -257,6 +258,7 @@ public final class CommandPlanner {
       case Checkpoint checkpoint -> new Command.Checkpoint();
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
+      case AlterShards alter -> SessionPlanner.shards(alter);
       case AlterNodes alter -> SessionPlanner.nodes(alter);
       case AnalyzeTable analyze -> analyze(analyze, scope);
       case AnalyzeCompression analyze ->

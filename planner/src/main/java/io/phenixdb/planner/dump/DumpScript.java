@@ -126,6 +126,9 @@ public final class DumpScript {
   }
 
   private void definitions() {
+    if (catalog.sharding().hasShards()) {
+      add("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + catalog.sharding().map().count());
+    }
     for (String name : catalog.schemas()) {
       if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
         add("CREATE SCHEMA " + Identifiers.text(name));

@@ -48,6 +48,7 @@ public final class CreateTable extends Statement {
       @Nullable PartitionClause partitioning,
       @Nullable TieringClause tiering,
       @Nullable VersioningClause versioning,
+      @Nullable DistributionClause distribution,
       @Nullable SqlNode query,
       boolean withData,
       CommitAction onCommit) {}
@@ -76,6 +77,7 @@ public final class CreateTable extends Statement {
             false,
             false,
             elements,
+            null,
             null,
             null,
             null,
@@ -191,6 +193,7 @@ public final class CreateTable extends Statement {
         clauses.partitioning(),
         clauses.tiering(),
         clauses.versioning(),
+        clauses.distribution(),
         clauses.query());
   }
 
@@ -206,7 +209,8 @@ public final class CreateTable extends Statement {
             children.find(2, PartitionClause.class),
             children.find(3, TieringClause.class),
             children.find(4, VersioningClause.class),
-            children.findNode(5),
+            children.find(5, DistributionClause.class),
+            children.findNode(6),
             clauses.withData(),
             clauses.onCommit()));
   }
@@ -237,6 +241,7 @@ public final class CreateTable extends Statement {
         clauses.onCommit() != CommitAction.PRESERVE_ROWS,
         writer,
         "ON COMMIT " + clauses.onCommit().name().replace('_', ' '));
+    clause(writer, "", clauses.distribution());
     Texts.queryClause(writer, clauses.query());
     wordsIf(!clauses.withData(), writer, "WITH NO DATA");
   }

@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param indexed PhenixDB as users have it
  * @param unwritten the same database; plans are not rewritten
  * @param plain PhenixDB without secondary indexes
+ * @param sharded PhenixDB with four shards
  * @param other H2
  */
-record RandomDatabases(Connection indexed, Connection unwritten, Connection plain, Connection other)
+record RandomDatabases(
+    Connection indexed,
+    Connection unwritten,
+    Connection plain,
+    Connection sharded,
+    Connection other)
     implements AutoCloseable {
 
   /** Opens them with empty tables; nobody else may use the name. */
@@ -29,17 +35,20 @@ record RandomDatabases(Connection indexed, Connection unwritten, Connection plai
             DriverManager.getConnection("jdbc:phenix:mem:" + name),
             DriverManager.getConnection("jdbc:phenix:mem:" + name),
             DriverManager.getConnection("jdbc:phenix:mem:" + name + "-plain"),
+            DriverManager.getConnection("jdbc:phenix:mem:" + name + "-sharded"),
             DriverManager.getConnection("jdbc:h2:mem:" + name));
     for (Connection connection : databases.holders()) {
       execute(connection, RandomSchema.tables());
     }
     execute(databases.indexed, RandomSchema.indexes());
+    execute(databases.sharded, RandomSchema.indexes());
+    execute(databases.sharded, RandomSchema.distributions());
     execute(databases.unwritten, List.of("SET enable_rewrites = off"));
     return databases;
   }
 
   private List<Connection> holders() {
-    return List.of(indexed, plain, other);
+    return List.of(indexed, plain, sharded, other);
   }
 
   private static void execute(Connection connection, List<String> statements) throws SQLException {
@@ -83,7 +92,7 @@ record RandomDatabases(Connection indexed, Connection unwritten, Connection plai
   @Override
   public void close() throws SQLException {
     List<SQLException> failures = new ArrayList<>();
-    for (Connection connection : List.of(indexed, unwritten, plain, other)) {
+    for (Connection connection : List.of(indexed, unwritten, plain, sharded, other)) {
       try {
         connection.close();
       } catch (SQLException e) {

@@ -13,8 +13,8 @@ import java.util.concurrent.Future;
 
 /**
  * Runs random queries against PhenixDB and against its oracles: H2, ternary-logic partitioning, a
- * copy of the tables without indexes, plans that are not rewritten, and parameters in place of
- * literals. Needs H2 on the class path.
+ * copy of the tables without indexes, a copy on four shards, plans that are not rewritten, and
+ * parameters in place of literals. Needs H2 on the class path.
  *
  * <p>Queries come in rounds, which the processors share; each has databases of its own, in memory.
  * The same seed gives the same queries and rows.

@@ -31,4 +31,13 @@ final class RandomSchema {
         "CREATE INDEX t1_t ON t1 (t)",
         "CREATE INDEX t2_ab ON t2 (a, b)");
   }
+
+  /** Distributes the tables by a text, by the primary key, and by two columns of an index. */
+  static List<String> distributions() {
+    return List.of(
+        "ALTER DATABASE ADD SHARDS 4",
+        "ALTER TABLE t0 SET DISTRIBUTED BY (s)",
+        "ALTER TABLE t1 SET DISTRIBUTED BY (id)",
+        "ALTER TABLE t2 SET DISTRIBUTED BY (a, b)");
+  }
 }

@@ -46,6 +46,7 @@ final class RandomTest implements AutoCloseable {
       variant("without indexes", databases.plain(), query.sql(), List.of());
       variant(WITHOUT_REWRITES, databases.unwritten(), query.sql(), List.of());
     }
+    variant("on four shards", databases.sharded(), query.sql(), List.of());
     RandomQuery.WithParameters parametrized = query.withParameters();
     if (parameters && !parametrized.values().isEmpty()) {
       String name = "with parameters " + parametrized.values() + " in " + parametrized.sql();

@@ -8,6 +8,7 @@ import io.phenixdb.server.http.ServerOptions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 /** A fresh database in memory, reached by one of the two ways. Closed by its user. */
 final class Databases implements AutoCloseable {
@@ -24,12 +25,22 @@ final class Databases implements AutoCloseable {
   /** The ways to reach a database. */
   enum Way {
     EMBEDDED,
-    REMOTE
+    REMOTE,
+    /** Embedded, with every table distributed over four shards. */
+    SHARDED
   }
 
   static Databases open(Way way, String name) throws SQLException {
     return switch (way) {
       case EMBEDDED -> new Databases(() -> {}, "jdbc:phenix:mem:" + name);
+      case SHARDED -> {
+        Databases sharded = open(Way.EMBEDDED, name + "-sharded");
+        try (Statement statement = sharded.keeper.createStatement()) {
+          statement.execute("ALTER DATABASE ADD SHARDS 4");
+          statement.execute("ALTER SYSTEM SET distribute_new_tables = on");
+        }
+        yield sharded;
+      }
       case REMOTE -> {
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         PhenixServer server = PhenixServer.start(database, ServerOptions.onLoopback(0));

@@ -1,7 +1,10 @@
 package io.phenixdb.tests.script;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * A script of statements with what they must do. Immutable.
@@ -19,8 +22,14 @@ import java.util.List;
  * columns a|b          its rows have columns of these names
  * shape                it returns rows whose values vary: only their number is compared
  * </pre>
+ *
+ * <p>Scripts also run with their tables on shards. A block whose result depends on where rows are
+ * follows a comment that begins with {@value #UNSHARDED} and gives the reason. As the first line of
+ * a script, that comment exempts all of it.
  */
-record SqlScript(String name, List<Block> blocks) {
+record SqlScript(String name, List<Block> blocks, Set<Integer> unshardedLines) {
+  private static final String UNSHARDED = "# Unsharded:";
+
   SqlScript {
     blocks = List.copyOf(blocks);
   }
@@ -48,16 +57,34 @@ record SqlScript(String name, List<Block> blocks) {
     Block {
       rows = List.copyOf(rows);
     }
+
+    /** The block without a demand on the order of rows, unless the query ends with an ORDER BY. */
+    Block inAnyOrder() {
+      String outer = sql;
+      for (String before = "";
+          !outer.equals(before);
+          outer = outer.replaceAll("\\([^()]*\\)", "")) {
+        before = outer;
+      }
+      boolean ordered = outer.toUpperCase(Locale.ROOT).contains("ORDER BY");
+      return kind == Kind.QUERY && !ordered
+          ? new Block(line, Kind.QUERY_SORTED, argument, sql, rows)
+          : this;
+    }
   }
 
   static SqlScript parse(String name, String text) {
     List<Block> blocks = new ArrayList<>();
     List<String> lines = new ArrayList<>();
+    Set<Integer> unsharded = new HashSet<>();
     int start = 0;
     int number = 0;
     for (String line : (text + "\n\n").split("\n", -1)) {
       number++;
       if (line.startsWith("#")) {
+        if (line.startsWith(UNSHARDED)) {
+          unsharded.add(number + 1);
+        }
         continue;
       }
       if (line.isBlank()) {
@@ -72,7 +99,12 @@ record SqlScript(String name, List<Block> blocks) {
         lines.add(line);
       }
     }
-    return new SqlScript(name, blocks);
+    return new SqlScript(name, blocks, unsharded);
+  }
+
+  /** Whether any of it runs on shards. */
+  boolean runsOnShards() {
+    return !unshardedLines.contains(2);
   }
 
   private static Block block(String name, int line, List<String> lines) {

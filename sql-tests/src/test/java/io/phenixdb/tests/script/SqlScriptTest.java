@@ -35,12 +35,20 @@ class SqlScriptTest {
     return tests(Way.REMOTE);
   }
 
+  @Tag("long")
+  @TestFactory
+  Stream<DynamicTest> scriptsHaveTheirResultsOnFourShards() throws Exception {
+    return tests(Way.SHARDED);
+  }
+
   private static Stream<DynamicTest> tests(Way way) throws Exception {
     List<DynamicTest> tests = new ArrayList<>();
     for (Path file : scripts()) {
       SqlScript script = SqlScript.parse(file.getFileName().toString(), Files.readString(file));
       assertFalse(script.blocks().isEmpty(), script.name());
-      tests.add(DynamicTest.dynamicTest(script.name(), () -> run(script, way)));
+      if (way != Way.SHARDED || script.runsOnShards()) {
+        tests.add(DynamicTest.dynamicTest(script.name(), () -> run(script, way)));
+      }
     }
     return tests.stream();
   }
@@ -65,7 +73,11 @@ class SqlScriptTest {
       List<Executable> checks = new ArrayList<>();
       for (Block block : script.blocks()) {
         Outcome outcome = Outcomes.run(connection, block.sql());
-        checks.add(() -> check(script, block, outcome));
+        if (way != Way.SHARDED) {
+          checks.add(() -> check(script, block, outcome));
+        } else if (!script.unshardedLines().contains(block.line())) {
+          checks.add(() -> check(script, block.inAnyOrder(), outcome));
+        }
       }
       assertAll(checks);
     }

@@ -3,12 +3,15 @@ package io.phenixdb.storage.backup;
 import io.phenixdb.storage.backup.BackupContents.Base;
 import io.phenixdb.storage.backup.BackupContents.LogPiece;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.log.LogReader;
+import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.Manifest;
 import io.phenixdb.storage.manifest.ManifestFile;
@@ -35,8 +38,13 @@ public final class BackupRestore {
   private final Disk disk;
   private final Request request;
   private final BackupContents contents;
+  private final BackupProgress progress;
   private final FileCopy copy;
   private final Set<String> lostSchemas = new TreeSet<>();
+
+  /** The highest shard that the restored log names. */
+  private int lastShard;
+
   private long files;
   private long bytes;
 
@@ -62,6 +70,7 @@ public final class BackupRestore {
     this.disk = encryption.disk();
     this.request = request;
     this.contents = contents;
+    this.progress = progress;
     this.copy = new FileCopy(disk, request.directory(), progress);
   }
 
@@ -81,7 +90,7 @@ public final class BackupRestore {
       requireEmpty(disk, request.directory());
       boolean existed = disk.exists(request.directory());
       try {
-        return new BackupRestore(source, request, contents, progress).restore();
+        return new BackupRestore(source, request, contents, progress).restore(true);
       } catch (IOException | RuntimeException e) {
         clear(disk, request.directory(), existed);
         throw e;
@@ -119,7 +128,8 @@ public final class BackupRestore {
     }
   }
 
-  private BackupReport restore() throws IOException {
+  /** Restores one engine; shard 0 also restores the others and the encryption keys. */
+  private BackupReport restore(boolean firstShard) throws IOException {
     Base base = base();
     List<LogPiece> pieces = new ArrayList<>();
     for (LogPiece piece : contents.log()) {
@@ -148,7 +158,13 @@ public final class BackupRestore {
       }
     }
     copy.syncFolders();
-    encryption.restoreTo(request.directory());
+    List<BackupReport> shards = new ArrayList<>();
+    if (firstShard) {
+      for (int shard = 1; shard <= Math.max(lastShard, manifest.shards()); shard++) {
+        shards.add(restoreShard(shard));
+      }
+      encryption.restoreTo(request.directory());
+    }
     DatabaseDirectory.explain(disk, request.directory());
     ManifestFile.write(
         disk,
@@ -160,15 +176,41 @@ public final class BackupRestore {
     if (parent != null) {
       disk.syncFolder(parent);
     }
-    return new BackupReport(
-        files,
-        bytes,
-        0,
-        copy.copiedBytes(),
-        CommitTime.millis(base.timestamp()),
-        CommitTime.millis(reached),
-        false,
-        List.copyOf(lostSchemas));
+    BackupReport own =
+        new BackupReport(
+            files,
+            bytes,
+            0,
+            copy.copiedBytes(),
+            CommitTime.millis(base.timestamp()),
+            CommitTime.millis(reached),
+            false,
+            List.copyOf(lostSchemas));
+    return shards.stream().reduce(own, BackupReport::and);
+  }
+
+  /** A shard's backup may go further than that of shard 0, if a later backup was not completed. */
+  private BackupReport restoreShard(int shard) throws IOException {
+    Long until = request.untilMillis();
+    if (until == null && request.logFolders().isEmpty()) {
+      until = contents.bases().getLast().takenMillis();
+    }
+    Request own =
+        new Request(
+            Sharding.folder(request.backup(), shard),
+            Sharding.folder(request.directory(), shard),
+            request.logFolders().stream().map(folder -> logOfShard(folder, shard)).toList(),
+            until);
+    return new BackupRestore(encryption, own, BackupFile.read(disk, own.backup()), progress)
+        .restore(false);
+  }
+
+  /** The folder that corresponds to an archive of shard 0, or to its own log. */
+  private Path logOfShard(Path folder, int shard) {
+    Path archived = Sharding.folder(folder, shard);
+    return disk.isFolder(archived) || !folder.endsWith("wal")
+        ? archived
+        : folder.resolveSibling(Sharding.folder(Path.of(""), shard)).resolve("wal");
   }
 
   /** Copies a file; false when nobody can read it any more. */
@@ -224,6 +266,12 @@ public final class BackupRestore {
                     String lost = encryption.lostSchema(frame.content());
                     if (lost != null) {
                       lostSchemas.add(lost);
+                    }
+                    if (frame.content().type() == LogRecordType.PREPARE) {
+                      lastShard =
+                          Math.max(
+                              lastShard,
+                              Participants.of(encryption.open(frame.content())).shards().getLast());
                     }
                     writer.add(frame);
                     if (frame.completes()) {

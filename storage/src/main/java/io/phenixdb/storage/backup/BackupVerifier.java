@@ -2,6 +2,7 @@ package io.phenixdb.storage.backup;
 
 import io.phenixdb.storage.backup.BackupContents.Base;
 import io.phenixdb.storage.backup.BackupContents.LogPiece;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -51,7 +52,16 @@ public final class BackupVerifier {
   public static BackupReport verify(Encryption files, Path folder, BackupProgress progress) {
     BackupContents contents = BackupFile.read(files.disk(), folder);
     try {
-      return new BackupVerifier(files, folder, contents, progress).verify();
+      BackupReport report = new BackupVerifier(files, folder, contents, progress).verify();
+      int shards = manifest(files.disk(), folder, contents.bases().getLast()).shards();
+      for (int shard = 1; shard <= shards; shard++) {
+        Path own = Sharding.folder(folder, shard);
+        report =
+            report.and(
+                new BackupVerifier(files, own, BackupFile.read(files.disk(), own), progress)
+                    .verify());
+      }
+      return report;
     } catch (IOException e) {
       throw BackupErrors.failed("read the backup in", folder, e);
     }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.batch;
 
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /** Makes columns whose every row is NULL: what a row written before the column existed holds. */
@@ -27,5 +28,19 @@ public final class NullColumns {
               nulls,
               size);
     };
+  }
+
+  /**
+   * Whole rows of which only some columns were read. The others are NULL.
+   *
+   * @param ordinals the place among {@code types} of each leading column of {@code read}
+   */
+  public static Batch around(List<DataType> types, int[] ordinals, Batch read) {
+    ColumnVector[] columns = new ColumnVector[types.size()];
+    for (int i = 0; i < ordinals.length; i++) {
+      columns[ordinals[i]] = read.column(i);
+    }
+    Arrays.setAll(columns, i -> columns[i] == null ? of(types.get(i), read.size()) : columns[i]);
+    return Batch.of(read.size(), columns);
   }
 }

@@ -215,4 +215,7 @@ public interface Catalog {
 
   /** Whether any vector index is over an expression. */
   boolean hasVectorExpressions();
+
+  /** The shards, and how tables are distributed over them. */
+  Sharding sharding();
 }

@@ -123,4 +123,14 @@ public sealed interface CatalogChange {
 
   /** Refused with 2BP01 while the server has foreign tables. */
   record DropServer(long serverId) implements CatalogChange {}
+
+  /**
+   * Replaces the shard map. The rows of all distributed tables may have to move afterwards.
+   *
+   * @param reason for {@code sys.shard_moves}
+   */
+  record SetShardMap(ShardMap map, String reason) implements CatalogChange {}
+
+  /** Sets how a table is distributed. It moves no rows. */
+  record SetDistribution(Distribution distribution) implements CatalogChange {}
 }

@@ -7,11 +7,13 @@ import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.TokenDefinition;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything in a catalog version as plain data, for the manifest.
  *
  * @param schemas names, the default schema included
+ * @param sharding null for a database without shards
  */
 public record CatalogContents(
     long version,
@@ -36,7 +38,8 @@ public record CatalogContents(
     List<Comment> comments,
     List<Collation> collations,
     List<ForeignServer> servers,
-    List<TokenDefinition> tokens) {
+    List<TokenDefinition> tokens,
+    @Nullable Sharding sharding) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);

@@ -39,6 +39,7 @@ final class CatalogEditor {
   final SortedMap<QualifiedName, Collation> collations = new TreeMap<>();
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
+  Sharding sharding = Sharding.NONE;
 
   CatalogEditor() {}
 
@@ -61,12 +62,14 @@ final class CatalogEditor {
     collations.putAll(base.collations);
     access = base.access;
     rowPolicies = base.rowPolicies;
+    sharding = base.sharding;
   }
 
   void apply(CatalogChange change) {
     make(change);
     Inheritance.requireSupported(this);
     ForeignObjects.requireConsistent(this);
+    ShardedTables.requireSupported(this);
   }
 
   private void make(CatalogChange change) {
@@ -226,6 +229,9 @@ final class CatalogEditor {
       case CatalogChange.DropCollation drop -> dropCollation(drop.name());
       case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
       case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
+      case CatalogChange.SetShardMap set -> sharding = sharding.with(set.map(), set.reason());
+      case CatalogChange.SetDistribution set ->
+          ShardedTables.set(this, requireTable(set.distribution().tableId()), set.distribution());
     }
   }
 
@@ -413,6 +419,7 @@ final class CatalogEditor {
         throw neededColumn(before, ordinal, "a graph or a foreign key");
       }
     }
+    ShardedTables.alter(this, before, table);
     tables.remove(before.name());
     tables.replaceAll((name, other) -> positions.moved(other));
     graphs.replaceAll((name, graph) -> positions.moved(graph));
@@ -507,6 +514,7 @@ final class CatalogEditor {
     tierPolicies.removeIf(policy -> policy.tableId() == id);
     forget(SecuredObject.Kind.TABLE, id);
     rowPolicies = rowPolicies.without(id);
+    sharding = sharding.without(id);
   }
 
   private void dropSchema(String name) {

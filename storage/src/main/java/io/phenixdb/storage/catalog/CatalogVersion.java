@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -48,6 +49,7 @@ public final class CatalogVersion implements Catalog {
   final SortedMap<QualifiedName, Collation> collations;
   final AccessControl access;
   final RowPolicies rowPolicies;
+  final Sharding sharding;
 
   /** Tables whose rows are vertices that edges with learned probabilities lead to or from. */
   private final Set<Long> learnedFrom;
@@ -92,6 +94,7 @@ public final class CatalogVersion implements Catalog {
     this.servers = List.copyOf(from.servers);
     this.access = from.access;
     this.rowPolicies = from.rowPolicies;
+    this.sharding = from.sharding;
     SortedMap<Long, TableDefinition> byId = new TreeMap<>();
     Map<Long, SystemVersioning> kept = new HashMap<>();
     for (TableDefinition table : from.tables.values()) {
@@ -119,7 +122,7 @@ public final class CatalogVersion implements Catalog {
     this.tablesById = byId;
     this.learnedFrom = Set.copyOf(learned);
     this.histories = Map.copyOf(kept);
-    this.followers = StaleTable.followers(from.tables.values());
+    this.followers = StaleTable.followers(from.tables.values(), sharding);
     boolean defers = false;
     for (TableDefinition table : from.tables.values()) {
       Set<Long> parents = new HashSet<>();
@@ -181,6 +184,7 @@ public final class CatalogVersion implements Catalog {
         new AccessControl(
             contents.roles(), contents.grants(), contents.owners(), contents.tokens());
     editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
+    editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
     return new CatalogVersion(contents.version(), editor);
   }
 
@@ -219,7 +223,8 @@ public final class CatalogVersion implements Catalog {
         comments,
         List.copyOf(collations.values()),
         servers,
-        access.tokens());
+        access.tokens(),
+        sharding.hasShards() ? sharding : null);
   }
 
   /**
@@ -347,6 +352,25 @@ public final class CatalogVersion implements Catalog {
   /** How the table keeps its history whose history table has an id; null for other tables. */
   public @Nullable SystemVersioning versioningOfHistory(long tableId) {
     return histories.isEmpty() ? null : histories.get(tableId);
+  }
+
+  /** The table whose history table has an id; null for other tables. */
+  public @Nullable TableDefinition ownerOfHistory(long tableId) {
+    SystemVersioning versioning = versioningOfHistory(tableId);
+    return versioning == null
+        ? null
+        : tables.values().stream()
+            .filter(table -> versioning.equals(table.versioning()))
+            .findAny()
+            .orElseThrow();
+  }
+
+  /** Whether an id is that of a {@link StaleTable}. */
+  public boolean isStaleTable(long tableId) {
+    return !followers.isEmpty()
+        && followers.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(follower -> follower.stale().id() == tableId);
   }
 
   /** The continuous aggregates that follow a table. */
@@ -481,5 +505,10 @@ public final class CatalogVersion implements Catalog {
   @Override
   public List<ForeignServer> servers() {
     return servers;
+  }
+
+  @Override
+  public Sharding sharding() {
+    return sharding;
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,4 +112,13 @@ public record PropertyGraphDefinition(
    * @param expressionSql canonical text of the expression, or null for a column
    */
   public record Property(String name, int column, @Nullable String expressionSql) {}
+
+  /** The ids of the vertex tables, followed by those of the edge tables, each once. */
+  public List<Long> tableIds() {
+    return Stream.concat(
+            vertexTables.stream().map(VertexTable::tableId),
+            edgeTables.stream().map(EdgeTable::tableId))
+        .distinct()
+        .toList();
+  }
 }

@@ -105,13 +105,18 @@ public final class StaleTable {
   }
 
   /** The continuous aggregates among some tables, by the ids of the tables that they follow. */
-  static Map<Long, List<Follower>> followers(Collection<TableDefinition> tables) {
+  static Map<Long, List<Follower>> followers(
+      Collection<TableDefinition> tables, Sharding sharding) {
     Map<Long, List<Follower>> followers = new HashMap<>();
     for (TableDefinition view : tables) {
       ContinuousAggregate continuous = view.continuous();
       if (continuous != null) {
         TableDefinition stale = Objects.requireNonNull(of(view));
-        boolean additive = !continuous.additive().isEmpty();
+        // Added rows are recognized by their ids, which ascend within one shard only.
+        boolean additive =
+            !continuous.additive().isEmpty()
+                && continuous.sources().stream()
+                    .noneMatch(source -> sharding.isPartitioned(source.tableId()));
         for (ContinuousAggregate.Source source : continuous.sources()) {
           followers
               .computeIfAbsent(source.tableId(), id -> new ArrayList<>())

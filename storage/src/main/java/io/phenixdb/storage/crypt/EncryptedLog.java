@@ -67,6 +67,11 @@ final class EncryptedLog implements CommitLog {
   }
 
   @Override
+  public void handOver() {
+    log.handOver();
+  }
+
+  @Override
   public void await(CompletableFuture<LogPosition> appended, Durability durability) {
     log.await(appended, durability);
   }

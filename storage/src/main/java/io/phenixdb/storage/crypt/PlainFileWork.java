@@ -1,5 +1,6 @@
 package io.phenixdb.storage.crypt;
 
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.manifest.DurableFiles;
 import java.io.IOException;
@@ -31,7 +32,15 @@ public final class PlainFileWork {
   /** What of a database directory is read through the engine's disk, and has no parts sealed. */
   private static final Set<String> OURS =
       Set.of(
-          "MANIFEST.json", "heat.bin", "usage.bin", "tables", "indexes", "keys", "cold", "cache");
+          "MANIFEST.json",
+          "heat.bin",
+          "usage.bin",
+          "tables",
+          "indexes",
+          "keys",
+          "cold",
+          "cache",
+          Sharding.FOLDER);
 
   /** What the names of files end with that are replaced under their name. */
   private static final Set<String> REPLACED = Set.of("json", "bin");
@@ -104,7 +113,7 @@ public final class PlainFileWork {
   private void take(Path path, boolean replaced) throws IOException {
     if (disk.isFolder(path)) {
       for (Path entry : disk.entries(path)) {
-        if (!path.equals(directory) || OURS.contains(name(entry))) {
+        if (!isEngineFolder(path) || OURS.contains(name(entry))) {
           left.push(entry);
         }
       }
@@ -117,6 +126,10 @@ public final class PlainFileWork {
         LOGGER.debug("{} is gone", path); // Nobody needed it any more.
       }
     }
+  }
+
+  private boolean isEngineFolder(Path path) {
+    return path.equals(directory) || directory.resolve(Sharding.FOLDER).equals(path.getParent());
   }
 
   private static String name(Path path) {

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableStorage;
@@ -292,5 +293,10 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public @Nullable Path directory() {
     return call(engine -> engine.directory());
+  }
+
+  @Override
+  public ShardControl shards() {
+    return call(StorageEngine::shards);
   }
 }

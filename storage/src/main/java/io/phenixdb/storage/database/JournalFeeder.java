@@ -193,7 +193,13 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     if (current == null) {
       current = cursor.next(durable);
     }
-    return current;
+    // Recovery discards a durable commit if another shard lacks its part, or that of an earlier
+    // one.
+    boolean undecided =
+        current != null
+            && current.content().type() == LogRecordType.COMMIT
+            && current.content().commitTimestamp() > state.published().timestamp();
+    return undecided ? null : current;
   }
 
   private void feedAccesses(JournalQueues to) {

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.crypt.EncryptedFileCheck;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -83,6 +84,9 @@ public final class KeylessCheck {
       }
       check.folder(directory);
       check.log(directory.resolve("wal"));
+      for (int shard = 1; check.disk.isFolder(Sharding.folder(directory, shard)); shard++) {
+        check.log(Sharding.folder(directory, shard).resolve("wal"));
+      }
     } catch (IOException e) {
       throw DiskFailure.of("cannot read " + directory, e);
     }

@@ -30,6 +30,7 @@ final class LiveSettings implements EngineSettings {
   private final SettingsFile.Settings read;
   private volatile OperationOptions current;
   private volatile Map<String, String> kept;
+  private volatile int engines = 1;
 
   /**
    * Settings of a database.
@@ -49,6 +50,16 @@ final class LiveSettings implements EngineSettings {
   @Override
   public OperationOptions current() {
     return current;
+  }
+
+  /** Says how many engines share these settings. */
+  void sharedBy(int count) {
+    engines = count;
+  }
+
+  /** Each engine's part of the block cache; 0 where that is sized automatically. */
+  long blockCacheBytesOfShard() {
+    return Math.ceilDiv(current.blockCacheBytes(), engines);
   }
 
   @Override

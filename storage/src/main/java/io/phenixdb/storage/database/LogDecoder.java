@@ -89,7 +89,8 @@ final class LogDecoder implements CommitLog.LogConsumer {
       case SEQUENCE -> target.sequence(EffectsCodec.decodeSequence(content));
       case PLACE -> begun = SharedPlace.of(content);
       case ALIGN -> target.alignment(position, RowBoundaries.of(content));
-      case PREPARE, ABORT ->
+      case PREPARE -> {} // Recovery has cut the log before any commit that is incomplete.
+      case ABORT ->
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "the log holds a record of type "

@@ -74,6 +74,11 @@ final class LogReplay {
    *     newer release wrote it
    */
   void run(CommitLog log, LogPosition after) {
+    run(log, after, Long.MAX_VALUE);
+  }
+
+  /** The same up to and including an index. */
+  void run(CommitLog log, LogPosition after, long lastIndex) {
     Producer producer = new Producer();
     LogDecoder decoder =
         new LogDecoder(state.published().catalog(), state.scratchFiles(), producer);
@@ -87,8 +92,10 @@ final class LogReplay {
                 log.readAfter(
                     after,
                     (position, content) -> {
-                      producer.bytes += content.payload().length;
-                      decoder.accept(position, content);
+                      if (position.index() <= lastIndex) {
+                        producer.bytes += content.payload().length;
+                        decoder.accept(position, content);
+                      }
                     });
               } catch (Throwable e) {
                 // Thrown again where somebody waits for it.

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.backup.BackupLocation;
 import io.phenixdb.storage.backup.BackupSource;
 import io.phenixdb.storage.backup.BackupSource.LogEnd;
@@ -23,6 +25,7 @@ import io.phenixdb.storage.transaction.CommitSequencer;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +72,13 @@ final class OnlineBackup {
   }
 
   BackupReport write(String location, BackupProgress progress) {
+    return write(location, progress, (_, _) -> logEnd());
+  }
+
+  /**
+   * The same with a log that ends where a function says, given the disk and folder of the backup.
+   */
+  BackupReport write(String location, BackupProgress progress, BiFunction<Disk, Path, LogEnd> end) {
     DatabaseDirectory source = directory;
     if (source == null) {
       throw new DatabaseException(
@@ -82,7 +92,15 @@ final class OnlineBackup {
           encryption.stored(),
           location,
           settings.current().remote(),
-          (disk, folder) -> write(source, disk, folder, progress));
+          (disk, folder) ->
+              write(
+                  source,
+                  new Target(
+                      disk,
+                      folder,
+                      () -> end.apply(disk, folder),
+                      begun -> encryption.give(disk, folder, begun)),
+                  progress));
     } finally {
       running.readLock().unlock();
     }
@@ -94,8 +112,17 @@ final class OnlineBackup {
     running.writeLock().unlock();
   }
 
-  private BackupReport write(
-      DatabaseDirectory source, Disk stored, Path folder, BackupProgress progress) {
+  /** Backs up a shard within the backup of shard 0, which has the encryption keys. */
+  BackupReport writeShard(
+      Disk stored, Path folder, BackupProgress progress, BackupSource.LogEndSource end) {
+    return write(requireNonNull(directory), new Target(stored, folder, end, _ -> {}), progress);
+  }
+
+  private record Target(
+      Disk stored, Path folder, BackupSource.LogEndSource end, BackupSource.KeySource keys) {}
+
+  private BackupReport write(DatabaseDirectory source, Target to, BackupProgress progress) {
+    Path folder = to.folder();
     Path home = source.path().toAbsolutePath().normalize();
     Path target = folder.toAbsolutePath().normalize();
     // A node prepares copies for other nodes in the folder of its cluster.
@@ -105,7 +132,7 @@ final class OnlineBackup {
           SqlState.INVALID_ARGUMENT,
           folder + " lies inside the database directory; choose a folder outside of it");
     }
-    Disk disk = encryption.over(stored);
+    Disk disk = encryption.over(to.stored());
     Path cold = options.coldDirectory();
     Manifest manifest;
     SnapshotRegistry.Pin pin;
@@ -126,8 +153,8 @@ final class OnlineBackup {
                 cold == null ? source.path().resolve("cold") : cold,
                 name -> places != null && places.isRemote(name) ? places : null,
                 retention.folders(),
-                this::logEnd,
-                begun -> encryption.give(stored, folder, begun)),
+                to.end(),
+                to.keys()),
             progress);
       } finally {
         state.snapshots().unpin(pin);

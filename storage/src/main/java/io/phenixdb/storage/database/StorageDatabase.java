@@ -16,6 +16,7 @@ import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -24,6 +25,7 @@ import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.indexing.DerivedIndex;
+import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.learning.EdgeLearner;
 import io.phenixdb.storage.log.CommitLog;
@@ -104,7 +106,6 @@ final class StorageDatabase implements StorageEngine {
   /** What the composition root has made. */
   record Parts(
       StorageOptions options,
-      LiveSettings settings,
       @Nullable DatabaseDirectory directory,
       CommitLog log,
       DatabaseState state,
@@ -117,7 +118,16 @@ final class StorageDatabase implements StorageEngine {
       @Nullable JournalFeeder journal,
       @Nullable EdgeLearner learner,
       long replayedBytes,
-      Encryption encryption) {}
+      DatabaseFiles.Shard shard,
+      DerivedIndexFactory factory) {
+    LiveSettings settings() {
+      return shard.settings();
+    }
+
+    Encryption encryption() {
+      return shard.encryption();
+    }
+  }
 
   StorageDatabase(Parts parts) {
     this.parts = parts;
@@ -177,6 +187,23 @@ final class StorageDatabase implements StorageEngine {
         });
   }
 
+  Parts parts() {
+    return parts;
+  }
+
+  Tiering tiering() {
+    return tiering;
+  }
+
+  Scheduler background() {
+    return background;
+  }
+
+  @Override
+  public ShardControl shards() {
+    return new NoShards();
+  }
+
   ClusterParticipation cluster() {
     return cluster;
   }
@@ -232,19 +259,25 @@ final class StorageDatabase implements StorageEngine {
   }
 
   /** Throws 57P01 once the database is closed, 25006 when it is only read. */
-  private void checkWritable() {
+  void checkWritable() {
     transactions.checkOpen();
     if (options.readOnly()) {
       throw ReadOnlyLog.refusal();
     }
   }
 
-  /** Starts the background threads if the options ask for them. */
-  void start() {
+  /**
+   * Starts the background threads if the options ask for them. Shard 0 does the work that concerns
+   * the database as a whole.
+   *
+   * @param releaseLogs does {@link #releaseLog} on all shards
+   */
+  void start(Runnable releaseLogs) {
+    boolean first = parts.shard().number() == 0;
     parts.depot().endOpening();
     state.hotBudget().frozen();
-    if (writesFiles() && !parts.encryption().isComplete()) {
-      oldFiles = encryptOldFiles();
+    if (first && writesFiles() && !parts.encryption().isComplete()) {
+      oldFiles = encryptOldFiles(releaseLogs);
     }
     parts
         .log()
@@ -275,11 +308,13 @@ final class StorageDatabase implements StorageEngine {
               }
             });
       }
-      if (parts.encryption().hasToken()) {
+      if (first && parts.encryption().hasToken()) {
         background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
       }
       background.repeat("heat", HEAT_PAUSE_MILLIS, this::followHeat);
-      background.repeat("tiers", POLICY_PAUSE_MILLIS, tiering::applyPolicies);
+      if (first) {
+        background.repeat("tiers", POLICY_PAUSE_MILLIS, tiering::applyPolicies);
+      }
       background.repeat("keys", KEYS_PAUSE_MILLIS, this::saveKeys);
       if (remote != null) {
         background.repeat("remote-tiers", REMOTE_PAUSE_MILLIS, remote::run);
@@ -287,17 +322,17 @@ final class StorageDatabase implements StorageEngine {
     }
   }
 
-  private PlainFileWork encryptOldFiles() {
+  private PlainFileWork encryptOldFiles(Runnable releaseLogs) {
     Path path = Objects.requireNonNull(options.directory());
     Path cold = options.coldDirectory();
     return new PlainFileWork(
-        parts.encryption(),
-        path,
-        cold == null ? path.resolve("cold") : cold,
-        () -> {
-          parts.log().endFile();
-          checkpointer.checkpoint();
-        });
+        parts.encryption(), path, cold == null ? path.resolve("cold") : cold, releaseLogs);
+  }
+
+  /** Has all log files deleted that were written so far. */
+  void releaseLog() {
+    parts.log().endFile();
+    checkpointer.checkpoint();
   }
 
   /** Loads what was in memory at the last closing; without background threads nobody else does. */

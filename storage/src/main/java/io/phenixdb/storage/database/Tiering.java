@@ -10,6 +10,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class Tiering {
   private final AgeRules ageRules;
   private final @Nullable SharedMoves shared;
   private volatile LongSupplier policies = () -> 0;
+  private volatile ToLongFunction<RowMove> ageMoves = move -> move(move, rows -> {});
 
   Tiering(StorageDatabase.Parts parts, MoveLog moves, TableUpkeep upkeep) {
     this.parts = parts;
@@ -37,11 +39,20 @@ final class Tiering {
 
   /** As {@link StorageEngine#moveTo}. */
   long move(RowMove move, LongConsumer progress) {
+    // CREATE TIER prepares the location for shard 0 alone.
+    parts.state().published().catalog().tiers().stream()
+        .filter(tier -> tier.place().equals(move.target()))
+        .forEach(parts.depot()::prepareIfAbsent);
     return shared == null ? mover.move(move, progress) : shared.moveEverywhere(move, progress);
   }
 
   void retentionAppliesRules(RowRules rules) {
     ageRules.setRowRules(rules);
+  }
+
+  /** Says who moves the rows that are due by their age, which may be on other shards. */
+  void ageMovesAreMadeBy(ToLongFunction<RowMove> other) {
+    ageMoves = other;
   }
 
   void policiesAreAppliedBy(LongSupplier other) {
@@ -62,7 +73,7 @@ final class Tiering {
 
   /** Followers go by the age too: their leader may be of a release that replicates no moves. */
   private long moveByAge(RowMove move) {
-    return mayWrite() ? move(move, rows -> {}) : mover.move(move, rows -> {});
+    return mayWrite() ? ageMoves.applyAsLong(move) : mover.move(move, rows -> {});
   }
 
   /** Refuses with 2BP01 while rows lie in a tier of one's own. */

@@ -6,6 +6,7 @@ import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.UncommittedRows;
+import io.phenixdb.storage.text.CorpusStatistics;
 import io.phenixdb.storage.text.QueryReader;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
@@ -39,9 +40,14 @@ final class IndexTextReader implements TextReader {
   }
 
   @Override
-  public Prepared prepare(QueryText text) {
+  public CorpusStatistics statistics() {
+    return index.statistics();
+  }
+
+  @Override
+  public Prepared prepare(QueryText text, CorpusStatistics corpus) {
     TextQuery query = QueryReader.read(text, index.analyzer());
-    QueryWeights weights = index.weights(query);
+    QueryWeights weights = corpus.weights(query);
     return new Prepared(query, weights, new TextScorer(query, index.analyzer(), weights));
   }
 

@@ -63,7 +63,15 @@ public final class EffectsCodec {
 
   /** The records of a commit, each made when it is asked for: together they may not fit. */
   public static Iterator<LogRecord> encodeOneByOne(CommitEffects effects) {
-    return new Encoder(effects, new ByteWriter(PART_BYTES + PART_BYTES / 2));
+    return encodeOneByOne(effects, null);
+  }
+
+  /** The same after another record, unless that is null. */
+  public static Iterator<LogRecord> encodeOneByOne(
+      CommitEffects effects, @Nullable LogRecord before) {
+    Encoder encoder = new Encoder(effects, new ByteWriter(PART_BYTES + PART_BYTES / 2));
+    encoder.before = before;
+    return encoder;
   }
 
   private static final class Encoder implements Iterator<LogRecord> {
@@ -75,6 +83,7 @@ public final class EffectsCodec {
     private int endedKind;
     private int inserted;
     private boolean complete;
+    private @Nullable LogRecord before;
 
     /** What the gathered items are of: a schema, or none. */
     private String schema = "";
@@ -103,6 +112,10 @@ public final class EffectsCodec {
 
     @Override
     public LogRecord next() {
+      if (before instanceof LogRecord first) {
+        before = null;
+        return first;
+      }
       while (hasItem()) {
         TableEffects next = Objects.requireNonNull(table);
         if (out.size() >= PART_BYTES || (out.size() > 0 && !schema.equals(next.schema()))) {

@@ -51,6 +51,9 @@ public interface StorageEngine
   /** Makes every commit durable that was acknowledged before, whatever its durability. */
   void sync();
 
+  /** The shards of the database. */
+  ShardControl shards();
+
   /** What is set for this database, and may be changed while it is open. */
   EngineSettings settings();
 

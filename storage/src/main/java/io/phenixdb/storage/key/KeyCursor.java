@@ -1,5 +1,7 @@
 package io.phenixdb.storage.key;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * rows with a transaction's own, whose ids are negative. Rows that are added after it was opened
  * are not seen. Confined to one thread.
  */
-public final class KeyCursor {
+public final class KeyCursor extends IndexCursor {
   private static final int BATCH_ENTRIES = 128;
 
   private final @Nullable OrderedIndex committed;
@@ -64,11 +66,17 @@ public final class KeyCursor {
     }
   }
 
-  /**
-   * Reads the next visible rows.
-   *
-   * @return how many ids were stored; less than {@code most} only at the end
-   */
+  @Override
+  int rangesBegun() {
+    return begun;
+  }
+
+  @Override
+  EncodedKey key() {
+    return requireNonNull(merge).key();
+  }
+
+  @Override
   public int next(long[] rowIds, int most) {
     int count = 0;
     while (count < most) {
@@ -83,12 +91,7 @@ public final class KeyCursor {
     return count;
   }
 
-  /**
-   * The first key column of the rows that {@link #next} returned last. That column must have layout
-   * LONG.
-   *
-   * @return null when a value is NULL or needs all eight bytes
-   */
+  @Override
   public long @Nullable [] firstKeyColumn() {
     long[] values = new long[returned];
     for (int i = 0; i < values.length; i++) {

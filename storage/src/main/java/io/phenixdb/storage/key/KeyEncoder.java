@@ -246,4 +246,26 @@ public final class KeyEncoder {
   public long hash() {
     return key().hash();
   }
+
+  /**
+   * The offset after an encoded value that starts at an offset; -1 if it is incomplete or an array.
+   */
+  static int endOfValue(DataType type, byte[] key, int at) {
+    int first = at < key.length ? key[at] & 0xFF : AFTER_ALL;
+    if (first >= NULL) {
+      return first == NULL ? at + 1 : -1;
+    }
+    if (type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE) {
+      int end = at + 1 + (first < ZERO ? ZERO - first : Math.max(0, first - ZERO - SMALL_NUMBERS));
+      return end <= key.length ? end : -1;
+    }
+    if (type.layout() != Layout.BYTES || type.kind() == TypeKind.DECIMAL) {
+      return -1;
+    }
+    int end = at;
+    while (end < key.length && key[end] != END) {
+      end += key[end] == LOW_ESCAPE || key[end] == (byte) HIGH_ESCAPE ? 2 : 1;
+    }
+    return end < key.length ? end + 1 : -1;
+  }
 }

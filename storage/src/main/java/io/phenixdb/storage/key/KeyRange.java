@@ -1,11 +1,13 @@
 package io.phenixdb.storage.key;
 
+import io.phenixdb.storage.type.DataType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A half-open range of encoded keys, with bounds from {@link KeyEncoder}. Immutable. */
 public final class KeyRange {
@@ -109,5 +111,18 @@ public final class KeyRange {
 
   EncodedKey to() {
     return EncodedKey.of(to);
+  }
+
+  /**
+   * The encoded values of the leading columns, if all keys of the range agree in them; else null.
+   */
+  public byte @Nullable [] commonPrefix(List<DataType> types) {
+    int end = 0;
+    for (int i = 0; i < types.size() && end >= 0; i++) {
+      end = KeyEncoder.endOfValue(types.get(i), from, end);
+    }
+    return end >= 0 && end <= to.length && Arrays.equals(from, 0, end, to, 0, end)
+        ? Arrays.copyOf(from, end)
+        : null;
   }
 }

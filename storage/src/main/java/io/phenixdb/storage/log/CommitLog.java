@@ -61,6 +61,11 @@ public interface CommitLog extends AutoCloseable {
    */
   default void advance(Durability durability) {}
 
+  /** Has what was enqueued written and synced, by another thread if the log has one. */
+  default void handOver() {
+    advance(Durability.ON);
+  }
+
   /**
    * Waits until an append is complete, well or not; the calling thread may write and sync the log
    * meanwhile, for itself and for others.

@@ -227,4 +227,9 @@ public final class FileCommitLog implements CommitLog {
   public void close() {
     group.close();
   }
+
+  @Override
+  public void handOver() {
+    group.handOver();
+  }
 }

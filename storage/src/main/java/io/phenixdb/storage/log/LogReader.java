@@ -62,7 +62,8 @@ public final class LogReader {
 
     /** Whether a commit (or a sequence's position) is complete with it. */
     public boolean completes() {
-      return envelope.content().type() != LogRecordType.PART;
+      LogRecordType type = envelope.content().type();
+      return type != LogRecordType.PART && type != LogRecordType.PREPARE;
     }
   }
 

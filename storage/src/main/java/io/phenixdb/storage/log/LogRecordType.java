@@ -10,7 +10,7 @@ public enum LogRecordType {
   COMMIT(2),
   /** A new ceiling of a sequence. */
   SEQUENCE(3),
-  /** Reserved for two-phase commits. */
+  /** The participants of a commit across shards. The records of this shard's part follow. */
   PREPARE(16),
   /** What came before it belongs to no commit; in shared logs alone. */
   ABORT(17),

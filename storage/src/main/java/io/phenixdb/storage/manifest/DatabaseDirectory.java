@@ -58,6 +58,7 @@ public final class DatabaseDirectory implements AutoCloseable {
       mirrors/       (only where tiers have some) what is known of their mirrors for other programs.
       journal/       (only if switched on) change feed, audit trail, access events.
       databases/     (only after CREATE DATABASE) one folder like this for each other database.
+      shards/        (only after ADD SHARDS) one folder like this for each shard. Keep them together.
       cluster/       (only on nodes of a cluster) the log that they share.
       heat.bin       how often rows are read on this machine. Losing it costs speed alone.
       usage.bin      past sizes of the database. Losing it restarts the forecasts of its costs.

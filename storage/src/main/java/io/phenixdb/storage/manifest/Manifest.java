@@ -116,4 +116,9 @@ public record Manifest(
       long crc32c,
       @Nullable String ends,
       long endsCrc32c) {}
+
+  /** The number of shards besides shard 0 that its catalog names. */
+  public int shards() {
+    return catalog.sharding() == null ? 0 : catalog.sharding().map().count();
+  }
 }

@@ -41,7 +41,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 13;
+  private static final long FORMAT_VERSION = 14;
+
+  /** The version of a catalog without shards, which came with version 14. */
+  private static final long THIRTEENTH_VERSION = 13;
 
   /** The version of a catalog without foreign servers and tokens, which came with version 13. */
   private static final long TWELFTH_VERSION = 12;
@@ -115,8 +118,11 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (!catalog.servers().isEmpty() || !catalog.tokens().isEmpty()) {
+    if (catalog.sharding() != null) {
       return FORMAT_VERSION;
+    }
+    if (!catalog.servers().isEmpty() || !catalog.tokens().isEmpty()) {
+      return THIRTEENTH_VERSION;
     }
     if (hasExtendedType(catalog)
         || hasInterpretedRoutine(catalog)

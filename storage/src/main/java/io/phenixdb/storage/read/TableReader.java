@@ -5,7 +5,7 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.key.KeyCursor;
+import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
@@ -63,7 +63,7 @@ public interface TableReader {
    * @param ranges disjoint, in the order in which they are read
    * @param descending whether each range is read from its end
    */
-  KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending);
+  IndexCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending);
 
   /** About how many committed rows {@link #scanIndex} would examine, in logarithmic time. */
   long estimatedRows(LookupIndex index, List<KeyRange> ranges);

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.read;
 
+import io.phenixdb.storage.text.CorpusStatistics;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.text.QueryWeights;
 import io.phenixdb.storage.text.TextQuery;
@@ -28,7 +29,15 @@ public interface TextReader {
    * @throws io.phenixdb.storage.error.DatabaseException as {@link
    *     io.phenixdb.storage.text.QueryReader} says
    */
-  Prepared prepare(QueryText text);
+  default Prepared prepare(QueryText text) {
+    return prepare(text, statistics());
+  }
+
+  /** Prepares a query with the weights of other texts, such as those of all shards. */
+  Prepared prepare(QueryText text, CorpusStatistics corpus);
+
+  /** The statistics of the indexed texts at this moment. */
+  CorpusStatistics statistics();
 
   /**
    * The visible rows that match best, best first, fewer only when fewer match.

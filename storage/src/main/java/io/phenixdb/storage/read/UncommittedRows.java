@@ -1,6 +1,7 @@
 package io.phenixdb.storage.read;
 
 import io.phenixdb.storage.batch.Batch;
+import java.util.stream.IntStream;
 
 /**
  * Uncommitted rows that a transaction has inserted into a table and that still stand.
@@ -11,4 +12,11 @@ import io.phenixdb.storage.batch.Batch;
 public record UncommittedRows(long[] rowIds, Batch rows) {
   /** No rows. */
   public static final UncommittedRows NONE = new UncommittedRows(new long[0], Batch.of(0));
+
+  /** Fetches all columns of some rows. */
+  public static UncommittedRows of(TableReader reader, long[] rowIds) {
+    int[] columns = IntStream.range(0, reader.table().columns().size()).toArray();
+    return new UncommittedRows(
+        rowIds, reader.fetch(rowIds, rowIds.length, columns, new ScanStatistics()));
+  }
 }

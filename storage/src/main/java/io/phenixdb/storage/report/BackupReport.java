@@ -1,6 +1,7 @@
 package io.phenixdb.storage.report;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a backup, a verification or a restore did.
@@ -27,5 +28,21 @@ public record BackupReport(
     List<String> lostSchemas) {
   public BackupReport {
     lostSchemas = List.copyOf(lostSchemas);
+  }
+
+  /** The report of two shards together. */
+  public BackupReport and(BackupReport other) {
+    return new BackupReport(
+        files + other.files,
+        bytes + other.bytes,
+        reusedFiles + other.reusedFiles,
+        copiedBytes + other.copiedBytes,
+        Math.max(fromMillis, other.fromMillis),
+        Math.max(untilMillis, other.untilMillis),
+        gap || other.gap,
+        Stream.concat(lostSchemas.stream(), other.lostSchemas.stream())
+            .distinct()
+            .sorted()
+            .toList());
   }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,8 @@ public final class DatabaseState {
   private static final int APPLIES_PER_LOOK = 16;
 
   private final CommitLog log;
-  private final SnapshotRegistry snapshots = new SnapshotRegistry();
+  private final SnapshotRegistry snapshots;
+  private final AtomicLong loggedCeilings = new AtomicLong();
   private final Map<Long, TableStore> tables = new ConcurrentHashMap<>();
   private final Map<Long, SequenceState> sequences = new ConcurrentHashMap<>();
   private final HotBudget hotBudget;
@@ -65,13 +67,27 @@ public final class DatabaseState {
 
   /** The state of an empty database. */
   public DatabaseState(CommitLog log, DerivedIndexFactory factory) {
-    this(log, factory, HotBudget.unlimited(), new KeySpill(HotBudget.unlimited(), null));
+    this(
+        log,
+        factory,
+        HotBudget.unlimited(),
+        new KeySpill(HotBudget.unlimited(), null),
+        new SnapshotRegistry());
   }
 
-  /** The state of an empty database whose new rows and keys have limited memory. */
+  /**
+   * The state of an empty database whose new rows and keys have limited memory.
+   *
+   * @param snapshots shared by the shards of a database
+   */
   public DatabaseState(
-      CommitLog log, DerivedIndexFactory factory, HotBudget hotBudget, KeySpill spill) {
+      CommitLog log,
+      DerivedIndexFactory factory,
+      HotBudget hotBudget,
+      KeySpill spill,
+      SnapshotRegistry snapshots) {
     this.log = log;
+    this.snapshots = snapshots;
     this.hotBudget = hotBudget;
     this.spill = spill;
     this.followers = new IndexFollowers(factory, snapshots, tables::get);
@@ -314,7 +330,15 @@ public final class DatabaseState {
   }
 
   private CompletableFuture<?> logCeiling(SequenceAdvance advance) {
-    return log.append(List.of(EffectsCodec.encodeSequence(advance, published.catalog().version())));
+    CompletableFuture<?> logged =
+        log.append(List.of(EffectsCodec.encodeSequence(advance, published.catalog().version())));
+    loggedCeilings.incrementAndGet();
+    return logged;
+  }
+
+  /** How many ceilings of sequences were appended to the log since opening. */
+  public long loggedCeilings() {
+    return loggedCeilings.get();
   }
 
   /**

@@ -27,13 +27,13 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.VisibleRows;
+import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.vector.StructureReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -187,13 +187,12 @@ public final class IndexFollowers {
   }
 
   private Plan plan(PropertyGraphDefinition definition, CatalogVersion catalog) {
-    Set<Long> tables = new LinkedHashSet<>();
-    definition.vertexTables().forEach(vertex -> tables.add(vertex.tableId()));
-    definition.edgeTables().forEach(edge -> tables.add(edge.tableId()));
     return new Plan(
         "property graph " + definition.name(),
         () -> factory.create(definition, catalog),
-        tables.stream().map(id -> Objects.requireNonNull(catalog.table(id))).toList());
+        definition.tableIds().stream()
+            .map(id -> Objects.requireNonNull(catalog.table(id)))
+            .toList());
   }
 
   /** A new index over the rows that a timestamp sees; the caller closes it. */
@@ -314,9 +313,11 @@ public final class IndexFollowers {
     if (store == null) {
       return;
     }
-    int width = table.columns().size();
+    List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
     int[] wanted =
-        IntStream.range(0, width).filter(column -> index.reads(table.id(), column)).toArray();
+        IntStream.range(0, types.size())
+            .filter(column -> index.reads(table.id(), column))
+            .toArray();
     int[] columns = Arrays.copyOf(wanted, wanted.length + 1);
     columns[wanted.length] = ScanRequest.ROW_ID;
     try (BatchCursor cursor =
@@ -331,17 +332,10 @@ public final class IndexFollowers {
             .from(firstRowId)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         LongColumn rowIds = (LongColumn) batch.column(wanted.length);
-        ColumnVector[] rows = new ColumnVector[width];
-        for (int i = 0; i < wanted.length; i++) {
-          rows[wanted[i]] = batch.column(i);
-        }
-        for (int i = 0; i < width; i++) {
-          if (rows[i] == null) {
-            rows[i] = NullColumns.of(table.columns().get(i).type(), batch.size());
-          }
-        }
         index.rowsCommitted(
-            table.id(), Arrays.copyOf(rowIds.values(), batch.size()), Batch.of(batch.size(), rows));
+            table.id(),
+            Arrays.copyOf(rowIds.values(), batch.size()),
+            NullColumns.around(types, wanted, batch));
         read.accept(batch.size());
       }
     }

@@ -16,8 +16,8 @@ import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
-import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -97,6 +97,7 @@ final class CatalogChecks {
       case CatalogChange.DropCollation ignored -> {}
       case CatalogChange.PutServer ignored -> {}
       case CatalogChange.DropServer ignored -> {}
+      case CatalogChange.SetShardMap _, CatalogChange.SetDistribution _ -> {}
     }
   }
 
@@ -155,7 +156,7 @@ final class CatalogChecks {
 
   private void forEachBatch(TableDefinition table, int[] columns, Consumer<Batch> consumer) {
     try (BatchCursor cursor =
-        transaction.reader(table).scan(ScanRequest.of(columns), new ScanStatistics())) {
+        transaction.scope().reader(table).scan(ScanRequest.of(columns), new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         consumer.accept(batch);
       }
@@ -203,8 +204,7 @@ final class CatalogChecks {
   }
 
   private void checkReferences(Reference reference) {
-    TransactionReader parent = transaction.reader(reference.parent());
-    KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
+    KeyLookup parents = reference.parents(transaction.scope());
     forEachBatch(
         reference.child(),
         toArray(reference.key().columns()),
@@ -212,7 +212,7 @@ final class CatalogChecks {
           ColumnVector[] columns = TransactionReader.columns(batch);
           ColumnVector[] ordered = reference.inParentOrder(columns);
           for (int row = 0; row < batch.size(); row++) {
-            if (reference.needsParent(columns, row) && parent.find(probe, ordered, row) == 0) {
+            if (reference.needsParent(columns, row) && parents.find(ordered, row) == 0) {
               throw reference.missing(columns, row);
             }
           }

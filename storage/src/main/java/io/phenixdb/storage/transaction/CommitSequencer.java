@@ -1,20 +1,12 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.crypt.SchemaKeys;
-import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.delta.RowSizes;
-import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.EffectsCodec;
-import io.phenixdb.storage.effects.InsertedRows;
 import io.phenixdb.storage.effects.RowBoundaries;
 import io.phenixdb.storage.effects.RowMove;
-import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
@@ -27,20 +19,18 @@ import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.TimestampSource;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +47,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Lock order: sequencer, then apply.
  */
 public final class CommitSequencer {
-  /** Rows from which on a transaction's rows begin a new chunk of the table. */
-  private static final int MIN_ALIGNED_ROWS = 4 * DeltaChunk.ROWS;
-
   private static final int MAX_ENCODING_BYTES = 1 << 16;
 
   private final DatabaseState state;
@@ -80,51 +67,15 @@ public final class CommitSequencer {
   private final LockRules lockRules;
   private final CommitValidator validator;
   private volatile @Nullable DatabaseException broken;
+  private volatile @Nullable DatabaseException unapplied;
   private volatile BiConsumer<LogPosition, RowBoundaries> alignments = (position, rows) -> {};
 
   private final LongAdder commits = new LongAdder();
   private final LongAdder failures = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
-  private final LongAdder inserted = new LongAdder();
-  private final LongAdder ended = new LongAdder();
+  private final EffectsBuilder effectsBuilder;
   private final CommitTimer times = new CommitTimer();
   private final HeapRoom heapRoom = new HeapRoom();
-
-  /** A commit, or something else, that was logged and is not yet applied. */
-  private static final class InFlight {
-    /** Of the commit; 0 for something else. */
-    final long timestamp;
-
-    /** Applies it, given its place in the log. */
-    final Consumer<LogPosition> effect;
-
-    final Durability durability;
-    final CompletableFuture<LogPosition> future;
-
-    /** What keeps others from taking the memory that applying needs. */
-    final HeapRoom.Reservation room;
-
-    /** Completed once the commit is applied, or never will be; after {@code failure} is set. */
-    final CompletableFuture<Void> done = new CompletableFuture<>();
-
-    @Nullable DatabaseException failure;
-
-    /** Completed with {@code done}, or when its thread is not to wait any longer. */
-    CompletableFuture<Void> told = done;
-
-    InFlight(
-        long timestamp,
-        Consumer<LogPosition> effect,
-        Durability durability,
-        CompletableFuture<LogPosition> future,
-        HeapRoom.Reservation room) {
-      this.timestamp = timestamp;
-      this.effect = effect;
-      this.durability = durability;
-      this.future = future;
-      this.room = room;
-    }
-  }
 
   /** A sequencer that goes on above a timestamp. */
   public CommitSequencer(
@@ -133,6 +84,7 @@ public final class CommitSequencer {
     this.log = log;
     this.schemaKeys = schemaKeys;
     this.timestamps = timestamps;
+    this.effectsBuilder = new EffectsBuilder(state);
     this.lockRules = new LockRules(state, recentLocks);
     this.validator = new CommitValidator(state, writesInFlight, lockRules, this::drain);
   }
@@ -145,8 +97,7 @@ public final class CommitSequencer {
   long commit(EngineTransaction transaction, CommitWait wait) {
     long start = System.nanoTime();
     makeRoom(transaction.writeSet());
-    List<CatalogChange> changes = transaction.writeSet().catalogChanges();
-    Runnable afterwards = changes.isEmpty() ? null : schemaKeys.prepare(changes);
+    Runnable afterwards = prepareOwnKeys(transaction.writeSet());
     InFlight flight;
     try {
       sequencerLock.lock();
@@ -155,21 +106,39 @@ public final class CommitSequencer {
       } finally {
         sequencerLock.unlock();
       }
-      await(flight, wait);
-    } catch (DatabaseException e) {
-      failures.increment();
-      if (e.state() == SqlState.SERIALIZATION_FAILURE) {
-        conflicts.increment();
+      if (!flight.future.isDone()) {
+        log.advance(flight.durability);
       }
+      wait.await(flight.told);
+      flight.requireApplied();
+    } catch (DatabaseException e) {
+      countFailure(e);
       throw e;
     }
+    finish(afterwards, start);
+    return flight.timestamp;
+  }
+
+  /** Makes the keys of new schemas; returns what {@link SchemaKeys#prepare} does. */
+  @Nullable Runnable prepareOwnKeys(WriteSet writes) {
+    return writes.hasCatalogChanges() ? schemaKeys.prepare(writes.catalogChanges()) : null;
+  }
+
+  void countFailure(DatabaseException failure) {
+    failures.increment();
+    if (failure.state() == SqlState.SERIALIZATION_FAILURE) {
+      conflicts.increment();
+    }
+  }
+
+  /** Ends a successful commit with the result of {@link #prepareOwnKeys}. */
+  void finish(@Nullable Runnable afterwards, long startNanos) {
     if (afterwards != null) {
       log.sync(); // It may have been acknowledged before.
       afterwards.run();
     }
     commits.increment();
-    times.add(System.nanoTime() - start);
-    return flight.timestamp;
+    times.add(System.nanoTime() - startNanos);
   }
 
   /** Before the leader's commit is logged here; returns what {@link SchemaKeys#prepare} does. */
@@ -178,9 +147,10 @@ public final class CommitSequencer {
   }
 
   /** Of many rows at once the keys would double tables that could have been moved into files. */
-  private void makeRoom(WriteSet writes) {
+  void makeRoom(WriteSet writes) {
     for (TableWriteSet own : writes.tables()) {
-      TableStore store = own.standingCount() < MIN_ALIGNED_ROWS ? null : state.table(own.tableId());
+      TableStore store =
+          own.standingCount() < EffectsBuilder.MIN_ALIGNED_ROWS ? null : state.table(own.tableId());
       if (store != null) {
         state.hotBudget().makeRoom(store.keys().growthBytes(own.standingCount()));
       }
@@ -193,6 +163,29 @@ public final class CommitSequencer {
   }
 
   private InFlight propose(EngineTransaction transaction, CommitWait wait) {
+    transaction.system().requireUnsharded();
+    validator().validate(transaction);
+    Staged staged =
+        stage(
+            transaction,
+            nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())),
+            wait);
+    Durability durability = transaction.durability();
+    return track(staged, enqueue(staged, null, durability), durability, false);
+  }
+
+  // ---- The steps of a proposal, for which the caller holds the lock ----
+
+  ReentrantLock lock() {
+    return sequencerLock;
+  }
+
+  CommitLog log() {
+    return log;
+  }
+
+  /** The validator, brought up to date; raises the error of a sequencer that is broken. */
+  CommitValidator validator() {
     DatabaseException failed = broken;
     if (failed != null) {
       throw failed;
@@ -201,38 +194,78 @@ public final class CommitSequencer {
     if (!recentLocks.isEmpty()) {
       recentLocks.forgetUntil(state.snapshots().oldest(state.published().timestamp()));
     }
-    validator.validate(transaction);
-    for (CatalogChange change : transaction.writeSet().catalogChanges()) {
-      TableStore altered =
-          change instanceof CatalogChange.AlterTable alter ? state.table(alter.table().id()) : null;
-      if (altered != null) {
-        altered.alignRowIds(); // Rows of one chunk have the same columns.
-      }
-    }
-    CommitEffects effects = effects(transaction);
+    return validator;
+  }
+
+  /** A timestamp; with {@code ownMoment}, in a microsecond that no other commit has. */
+  long nextTimestamp(long transactionId, boolean ownMoment) {
+    timestamps.startAbove(NamedCommits.earliestCommit(transactionId));
+    return ownMoment ? timestamps.nextMoment() : timestamps.next();
+  }
+
+  TimestampSource timestamps() {
+    return timestamps;
+  }
+
+  /**
+   * A commit for which nothing but the log can fail any more.
+   *
+   * @param records null if they are too large to be made at once
+   */
+  record Staged(
+      EngineTransaction transaction,
+      CommitEffects effects,
+      @Nullable List<LogRecord> records,
+      HeapRoom.Reservation room) {}
+
+  /** Makes all that a validated commit needs. If it is not logged, the caller releases its room. */
+  Staged stage(EngineTransaction transaction, long timestamp, CommitWait wait) {
+    CommitEffects effects = effectsBuilder.effects(transaction, timestamp);
     if (!effects.catalogChanges().isEmpty()) {
       betweenApplies(() -> {
         state.prepare(effects, wait);
         return effects;
       });
     }
-    boolean large = log.keepsRecords() && effects.isLarge();
-    List<LogRecord> records = log.keepsRecords() && !large ? encode(effects) : List.of();
-    HeapRoom.Reservation room = heapRoom.require(effects, state::table);
-    recentLocks.add(transaction.locks().unwritten(), effects.commitTimestamp());
-    transaction.locks().handDown(new Successors(transaction.writeSet(), effects));
-    Durability durability = transaction.durability();
-    CompletableFuture<LogPosition> future =
-        large
-            ? log.enqueueLarge(EffectsCodec.encodeOneByOne(effects), durability)
-            : log.enqueue(records, durability);
+    List<LogRecord> records =
+        !log.keepsRecords() ? List.of() : effects.isLarge() ? null : encode(effects);
+    return new Staged(transaction, effects, records, heapRoom.require(effects, state::table));
+  }
+
+  /** Appends a commit to the log, after a PREPARE record if there is one. */
+  CompletableFuture<LogPosition> enqueue(
+      Staged staged, @Nullable LogRecord prepare, Durability durability) {
+    EngineTransaction transaction = staged.transaction();
+    recentLocks.add(transaction.locks().unwritten(), staged.effects().commitTimestamp());
+    transaction.locks().handDown(new Successors(transaction.writeSet(), staged.effects()));
+    List<LogRecord> records = staged.records();
+    if (records == null) {
+      return log.enqueueLarge(EffectsCodec.encodeOneByOne(staged.effects(), prepare), durability);
+    }
+    return log.enqueue(
+        prepare == null ? records : Stream.concat(Stream.of(prepare), records.stream()).toList(),
+        durability);
+  }
+
+  /** Has a logged commit applied, in the order of the log, once a future has completed. */
+  InFlight track(
+      Staged staged,
+      CompletableFuture<LogPosition> durable,
+      Durability durability,
+      boolean distributed) {
+    CommitEffects effects = staged.effects();
     InFlight flight =
         new InFlight(
-            effects.commitTimestamp(), position -> state.apply(effects), durability, future, room);
+            effects.commitTimestamp(),
+            position -> state.apply(effects),
+            durability,
+            durable,
+            staged.room());
+    flight.distributed = distributed;
     add(flight);
     // Where the log takes no time it is applied by now, and the next commit finds it in the tables.
     if (!isSettled(flight)) {
-      writesInFlight.add(transaction.writeSet(), () -> isSettled(flight));
+      writesInFlight.add(staged.transaction().writeSet(), () -> isSettled(flight));
     }
     return flight;
   }
@@ -266,107 +299,6 @@ public final class CommitSequencer {
       if (encoding.array().length > MAX_ENCODING_BYTES) {
         encoding = new ByteWriter(0);
       }
-    }
-  }
-
-  private CommitEffects effects(EngineTransaction transaction) {
-    WriteSet writes = transaction.writeSet();
-    CatalogVersion latest = state.published().catalog();
-    timestamps.startAbove(NamedCommits.earliestCommit(transaction.id()));
-    long timestamp = CommitTimes.areIn(writes) ? timestamps.nextMoment() : timestamps.next();
-    CommitTimes times = new CommitTimes(writes.catalog(), timestamp);
-    List<TableEffects> tables = new ArrayList<>();
-    for (TableWriteSet own : writes.tables()) {
-      TableDefinition table = writes.catalog().table(own.tableId());
-      if (table != null && !own.untouched()) {
-        tables.add(tableEffects(own, table, times));
-      }
-    }
-    return new CommitEffects(
-        transaction.id(),
-        timestamp,
-        writes.hasCatalogChanges() ? latest.version() + 1 : latest.version(),
-        writes.catalogChanges(),
-        transaction.sequences().advances(),
-        tables);
-  }
-
-  private TableEffects tableEffects(TableWriteSet own, TableDefinition table, CommitTimes times) {
-    TableStore store = state.table(own.tableId());
-    // A table of this very transaction: nobody else can reserve ids in it.
-    TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
-    List<InsertedRows> rows = new ArrayList<>();
-    if (own.standingCount() >= MIN_ALIGNED_ROWS) {
-      // Full chunks of the transaction become chunks of the table as they are.
-      reserving.alignRowIds();
-    }
-    for (int i = 0; i < own.chunkCount(); i++) {
-      InsertedRows added = insertedRows(own, i, table, reserving);
-      if (added != null) {
-        rows.add(times.in(added, table));
-      }
-    }
-    inserted.add(own.standingCount());
-    ended.add(own.endedCount());
-    String schema = table.name().schema();
-    return new TableEffects(
-        own.tableId(),
-        own.endedRows(),
-        rows,
-        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
-  }
-
-  private static @Nullable InsertedRows insertedRows(
-      TableWriteSet own, int chunk, TableDefinition table, TableStore reserving) {
-    StoredColumns file = own.stored(chunk, table);
-    if (file != null) {
-      int count = own.standingPositions(chunk).length;
-      reserving.alignRowIds(); // A chunk in a file is one of the table, however few its rows.
-      long first = reserving.reserveRowIds(count, 0);
-      reserving.alignRowIds();
-      return count == 0
-          ? null
-          : new InsertedRows(first, count, file, () -> own.standingPositions(chunk));
-    }
-    StandingRows standing = own.standingRows(chunk, table);
-    if (standing == null) {
-      return null;
-    }
-    int count = standing.rows().size();
-    long bytes = RowSizes.bytes(TransactionReader.columns(standing.rows()), 0, count);
-    long first = reserving.reserveRowIds(count, bytes);
-    long[] rowIds = new long[count];
-    for (int row = 0; row < count; row++) {
-      rowIds[row] = first + row;
-    }
-    return new InsertedRows(rowIds, table.columnIds(), standing.rows(), true);
-  }
-
-  private void await(InFlight flight, CommitWait wait) {
-    DatabaseException failure = null;
-    if (!flight.future.isDone()) {
-      log.advance(flight.durability);
-    }
-    wait.await(flight.told);
-    if (!flight.done.isDone()) {
-      throw new DatabaseException(
-          SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
-          "it is not known yet whether the transaction was committed: this node has lost the others"
-              + " while it waited for them; look for its rows before you run it again");
-    }
-    try {
-      flight.future.join();
-    } catch (CompletionException e) {
-      failure =
-          e.getCause() instanceof DatabaseException cause
-              ? new DatabaseException(cause.state(), String.valueOf(cause.getMessage()), cause)
-              : new DatabaseException(SqlState.INTERNAL_ERROR, "the log failed: " + e, e);
-    }
-    if (failure == null) {
-      failure = flight.failure;
-    }
-    if (failure != null) {
-      throw failure;
     }
   }
 
@@ -409,6 +341,8 @@ public final class CommitSequencer {
     try {
       if (broken == null && !head.future.isCompletedExceptionally()) {
         head.effect.accept(head.future.join());
+      } else if (broken == null && head.distributed) {
+        broken = inDoubt(head.logFailure());
       }
     } catch (RuntimeException | Error e) {
       DatabaseException unused = breakOff(e);
@@ -417,6 +351,15 @@ public final class CommitSequencer {
       inFlight.remove();
       boolean unused = head.done.complete(null);
     }
+  }
+
+  /** Some shards may have logged a commit: recovery decides on it, and on all that follows it. */
+  private static DatabaseException inDoubt(DatabaseException cause) {
+    return new DatabaseException(
+        SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
+        "a commit across shards is in doubt (%s); its shards take no more commits until the database is opened again, which commits it on all of them or on none"
+            .formatted(cause.getMessage()),
+        cause);
   }
 
   /** Something is in the log but not in memory: only a replay can bring both together. */
@@ -429,6 +372,7 @@ public final class CommitSequencer {
                 + "); open the database again to recover it from the log",
             cause);
     broken = failed;
+    unapplied = failed;
     return failed;
   }
 
@@ -479,6 +423,11 @@ public final class CommitSequencer {
   /** Why nothing can be committed until the database is opened again, or null. */
   public @Nullable DatabaseException broken() {
     return broken;
+  }
+
+  /** Why this engine lacks a commit that other shards may have applied, or null. */
+  @Nullable DatabaseException unapplied() {
+    return unapplied;
   }
 
   /** Whom to tell of chunks that are final, and of the place in the log from where on they are. */
@@ -573,12 +522,12 @@ public final class CommitSequencer {
 
   /** Rows inserted by commits so far, new versions of updated rows included. */
   public long rowsInserted() {
-    return inserted.sum();
+    return effectsBuilder.rowsInserted();
   }
 
   /** Rows deleted by commits so far, replaced versions included. */
   public long rowsDeleted() {
-    return ended.sum();
+    return effectsBuilder.rowsDeleted();
   }
 
   /** How long commits that wrote took. */

@@ -1,6 +1,5 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -12,14 +11,12 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.table.ColumnSelection;
-import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -52,16 +49,58 @@ final class CommitValidator {
     this.drain = drain;
   }
 
+  /** A transaction, or one of its branches, with the validator of its engine. */
+  record Party(CommitValidator validator, EngineTransaction transaction) {
+    boolean contended(long tableId) {
+      return validator.contended(tableId, transaction);
+    }
+
+    /** Whether a row with the key will stand in this engine once the transaction has committed. */
+    boolean stands(long tableId, KeyProbe probe, ColumnVector[] key, int row) {
+      return validator.stands(tableId, probe, key, row, transaction.writeSet());
+    }
+
+    /** Whether a commit in flight brings a row with the key. */
+    boolean expects(long tableId, KeyProbe probe, ColumnVector[] key, int row) {
+      return validator.inFlight.bringKey(tableId, probe, key, row, validator.encoder);
+    }
+  }
+
   /**
-   * Checks a transaction.
+   * Checks a transaction of one engine.
    *
    * @throws DatabaseException 40001, 23505, 23503
    */
   void validate(EngineTransaction transaction) {
-    WriteSet writes = transaction.writeSet();
+    drainFor(transaction);
+    validate(transaction, List.of(new Party(this, transaction)));
+  }
+
+  /** Applies the commits in flight that the branches of a transaction cannot be checked against. */
+  static void drain(List<Party> parties) {
+    for (Party party : parties) {
+      parties.forEach(other -> party.validator().drainFor(other.transaction()));
+    }
+  }
+
+  /**
+   * Checks the branches of a transaction, whose sequencers are all locked. They include every shard
+   * on which a constraint has looked for rows.
+   *
+   * @throws DatabaseException 40001, 23505, 23503
+   */
+  static void validate(List<Party> parties) {
+    parties.forEach(party -> party.validator().validate(party.transaction(), parties));
+  }
+
+  private void drainFor(EngineTransaction transaction) {
     if (mustDrain(transaction)) {
       drain.run();
     }
+  }
+
+  private void validate(EngineTransaction transaction, List<Party> parties) {
+    WriteSet writes = transaction.writeSet();
     lockRules.check(transaction);
     CatalogVersion latest = state.published().catalog();
     if (writes.hasCatalogChanges()) {
@@ -99,15 +138,41 @@ final class CommitValidator {
       if (contended(own.tableId(), transaction)) {
         checkEnded(own, table);
         if (own.hasNewKeys()) {
-          checkKeys(own, table);
+          table.keys().forEach(key -> checkKey(own, table, key, own));
         }
         if (PeriodKeys.areOn(table)) {
           PeriodKeys.validate(state, own, table);
         }
         Exclusions.validate(state, transaction, own, table);
       }
-      if (transaction.enforcesForeignKeys()) {
-        checkReferences(own, table, transaction);
+      if (parties.size() > 1) {
+        checkOtherShards(own, table, transaction, parties);
+      }
+      if (transaction.enforcesForeignKeys() && !transaction.scope().isCopy(table)) {
+        new ReferenceValidation(state, transaction, parties).check(own, table);
+      }
+    }
+  }
+
+  /** The constraints that rows on other shards can violate. */
+  private void checkOtherShards(
+      TableWriteSet own,
+      TableDefinition table,
+      EngineTransaction transaction,
+      List<Party> parties) {
+    for (Party other : parties) {
+      if (other.validator() == this || own.standingCount() == 0 || !other.contended(table.id())) {
+        continue;
+      }
+      if (PeriodKeys.spanShards(transaction.scope(), table)
+          || Exclusions.spanShards(transaction, table)) {
+        throw conflict("table " + table.name() + " on another shard");
+      }
+      TableWriteSet there = other.transaction().writeSet().find(table.id());
+      for (KeyDefinition key : table.keys()) {
+        if (own.hasNewKeys() && !transaction.scope().isColocated(table, key.columns())) {
+          other.validator().checkKey(own, table, key, there);
+        }
       }
     }
   }
@@ -120,7 +185,7 @@ final class CommitValidator {
         || store.anyChangeSince(transaction.firstSnapshot(), reads::contains);
   }
 
-  private static DatabaseException conflict(String what) {
+  static DatabaseException conflict(String what) {
     return new DatabaseException(
         SqlState.SERIALIZATION_FAILURE,
         "a concurrent transaction has changed " + what + "; run the transaction again");
@@ -208,79 +273,28 @@ final class CommitValidator {
     }
   }
 
-  private void checkKeys(TableWriteSet own, TableDefinition table) {
-    TableStore store = state.table(own.tableId());
-    for (KeyDefinition definition : table.keys()) {
-      KeyProbe probe = new KeyProbe(table, definition.columns());
-      StoredIndex index = store == null ? null : store.keys().find(probe.columns);
-      for (int i = 0; i < own.chunkCount(); i++) {
-        StandingRows rows = own.standingRows(i, table);
-        if (rows == null) {
-          continue;
-        }
-        ColumnVector[] key =
-            UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), definition.columns());
-        for (int row = 0; row < rows.rows().size(); row++) {
-          if (inFlight.bringKey(own.tableId(), probe, key, row, encoder)
-              || takenByCommitted(store, index, own, key, row)) {
-            throw UniqueKeys.violation(table, definition, key, row);
-          }
-        }
-      }
-    }
-  }
-
-  private boolean takenByCommitted(
-      @Nullable TableStore store,
-      @Nullable StoredIndex index,
+  /**
+   * Checks new rows against the committed rows of this engine.
+   *
+   * @param local what the transaction has written to the table in this engine, or null
+   */
+  private void checkKey(
       TableWriteSet own,
-      ColumnVector[] key,
-      int row) {
-    return store != null
-        && index != null
-        && index.index().find(key, row, encoder, id -> store.standing(id) && !own.hasEnded(id))
-            != 0;
-  }
-
-  /** Both sides of foreign keys, where the other side has changed since the snapshot. */
-  private void checkReferences(
-      TableWriteSet own, TableDefinition table, EngineTransaction transaction) {
-    CatalogVersion catalog = transaction.writeSet().catalog();
-    if (own.standingCount() > 0) {
-      for (Reference reference : ForeignKeys.of(catalog, table)) {
-        if (contended(reference.parent().id(), transaction)) {
-          checkParentsStand(reference, own, transaction.writeSet());
-        }
-      }
-    }
-    if (own.removesKeys()) {
-      CatalogVersion latest = state.published().catalog();
-      for (Reference reference : ForeignKeys.to(latest, table)) {
-        TableDefinition child = reference.child();
-        boolean known = child.equals(transaction.writeSet().base().table(child.id()));
-        if (!known || contended(child.id(), transaction)) {
-          checkNoChildren(reference, own, transaction.writeSet());
-        }
-      }
-    }
-  }
-
-  private void checkParentsStand(Reference reference, TableWriteSet own, WriteSet writes) {
-    KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
+      TableDefinition table,
+      KeyDefinition definition,
+      @Nullable TableWriteSet local) {
+    KeyProbe probe = new KeyProbe(table, definition.columns());
     for (int i = 0; i < own.chunkCount(); i++) {
-      StandingRows rows = own.standingRows(i, reference.child());
+      StandingRows rows = own.standingRows(i, table);
       if (rows == null) {
         continue;
       }
-      ColumnVector[] columns =
-          UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), reference.key().columns());
-      ColumnVector[] ordered = reference.inParentOrder(columns);
+      ColumnVector[] key =
+          UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), definition.columns());
       for (int row = 0; row < rows.rows().size(); row++) {
-        // No commit in flight removes keys here, but one may be replacing the row at this moment.
-        if (!ForeignKeys.anyNull(columns, row)
-            && !inFlight.bringKey(reference.parent().id(), probe, ordered, row, encoder)
-            && !stands(reference.parent().id(), probe, ordered, row, writes)) {
-          throw reference.missing(columns, row);
+        if (inFlight.bringKey(table.id(), probe, key, row, encoder)
+            || isCommitted(table.id(), probe, key, row, local)) {
+          throw UniqueKeys.violation(table, definition, key, row);
         }
       }
     }
@@ -293,6 +307,12 @@ final class CommitValidator {
     if (own != null && own.find(probe.columns, key, row, encoder) != 0) {
       return true;
     }
+    return isCommitted(tableId, probe, key, row, own);
+  }
+
+  /** Whether a committed row has the key, and the transaction has not ended it. */
+  private boolean isCommitted(
+      long tableId, KeyProbe probe, ColumnVector[] key, int row, @Nullable TableWriteSet own) {
     TableStore store = state.table(tableId);
     StoredIndex index = store == null ? null : store.keys().find(probe.columns);
     return store != null
@@ -305,31 +325,5 @@ final class CommitValidator {
                     encoder,
                     id -> store.standing(id) && (own == null || !own.hasEnded(id)))
             != 0;
-  }
-
-  private void checkNoChildren(Reference reference, TableWriteSet own, WriteSet writes) {
-    TableStore store = state.table(own.tableId());
-    if (store == null) {
-      return;
-    }
-    KeyProbe parentProbe = new KeyProbe(reference.parent(), reference.parentKey().columns());
-    KeyProbe childProbe = new KeyProbe(reference.child(), reference.key().columns());
-    ColumnSelection referenced =
-        ColumnSelection.of(
-            reference.parent(),
-            reference.key().referencedColumns().stream().mapToInt(Integer::intValue).toArray());
-    for (long[] ended : own.endedRows()) {
-      for (long rowId : ended) {
-        TableStore.Place place = store.place(rowId);
-        Batch row =
-            referenced.gather(
-                new RowBlock[] {place.block()}, new int[] {place.offset()}, new long[] {rowId}, 1);
-        ColumnVector[] columns = TransactionReader.columns(row);
-        if (!stands(own.tableId(), parentProbe, reference.inParentOrder(columns), 0, writes)
-            && stands(reference.child().id(), childProbe, columns, 0, writes)) {
-          throw reference.stillUsed(columns, 0);
-        }
-      }
-    }
   }
 }

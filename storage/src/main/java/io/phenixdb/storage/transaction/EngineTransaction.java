@@ -43,7 +43,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,31 +72,71 @@ final class EngineTransaction implements Transaction, RowSource {
   private boolean modesChanged;
   private RowRules rowRules = RowRules.NONE;
   private final Participation participation = new Participation();
+  private @Nullable ConstraintScope scope;
   private boolean ended;
 
+  /** What a transaction is begun with. */
+  record Options(long id, IsolationLevel isolation, boolean readOnly, boolean recorded) {}
+
   EngineTransaction(
-      long id,
-      IsolationLevel isolation,
-      boolean readOnly,
-      boolean recorded,
+      Options options,
       TransactionSystem system,
-      SnapshotRegistry.Pin pin) {
-    this.id = id;
-    this.isolation = isolation;
-    this.readOnly = readOnly;
-    this.recorded = recorded;
+      SnapshotRegistry.Pin pin,
+      CatalogVersion catalog,
+      TransactionLocks locks) {
+    this.id = options.id();
+    this.isolation = options.isolation();
+    this.readOnly = options.readOnly();
+    this.recorded = options.recorded();
     this.system = system;
     this.state = system.state();
     this.pin = pin;
-    this.writes = new WriteSet(system.catalogAt(pin), state.hotBudget(), system.files());
+    this.writes = new WriteSet(catalog, state.hotBudget(), system.files());
     this.sequences = new TransactionSequences(writes, state);
     this.firstSnapshot = pin.snapshot();
-    this.locks = new TransactionLocks(system.locks());
+    this.locks = locks;
     this.changes = new RowChanges(this, system, writes, locks);
     this.readers = new TransactionReaders(this, state);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
     this.traces = new ReadTraces(id, recorded, system, writes);
+  }
+
+  /** A branch of this transaction on another shard, with the same snapshot, locks and settings. */
+  EngineTransaction branch(TransactionSystem other, int shard) {
+    EngineTransaction branch =
+        new EngineTransaction(
+            new Options(id, isolation, readOnly, recorded),
+            other,
+            pin,
+            writes.base(),
+            new TransactionLocks(locks, shard));
+    branch.firstSnapshot = firstSnapshot;
+    branch.foreignKeys = foreignKeys;
+    branch.constraintModes = constraintModes;
+    branch.modesChanged = modesChanged;
+    branch.rowRules = rowRules;
+    return branch;
+  }
+
+  /** Where its constraints look for rows. */
+  ConstraintScope scope() {
+    if (scope == null) {
+      scope = new LocalScope(this);
+    }
+    return scope;
+  }
+
+  void setScope(ConstraintScope wider) {
+    scope = wider;
+  }
+
+  TransactionSystem system() {
+    return system;
+  }
+
+  RowChanges changes() {
+    return changes;
   }
 
   @Override
@@ -227,7 +266,7 @@ final class EngineTransaction implements Transaction, RowSource {
     system.checkOpen();
   }
 
-  private void checkWritable() {
+  void checkWritable() {
     checkActive();
     if (readOnly) {
       throw new DatabaseException(
@@ -248,14 +287,19 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void startAgain() {
+    DatabaseState.Published newest = system.newestUnsharded();
+    pin.moveTo(newest.timestamp());
+    startAgain(newest.catalog());
+  }
+
+  /** Forgets all work, after the snapshot has moved. */
+  void startAgain(CatalogVersion newest) {
     participation.end();
     rollbackTo(0);
     reads.clear();
     locks.unwritten().clear();
-    DatabaseState.Published newest = state.published();
-    pin.moveTo(newest.timestamp());
     firstSnapshot = pin.snapshot();
-    writes.startAgain(newest.catalog());
+    writes.startAgain(newest);
   }
 
   @Override
@@ -263,16 +307,25 @@ final class EngineTransaction implements Transaction, RowSource {
     checkActive();
     traces.endStatement();
     if (isolation.hasStatementSnapshots()) {
-      DatabaseState.Published newest = state.published();
-      // First, so that a transaction which has lost a row cannot go on by asking once more.
-      changes.requireEndedStanding(pin.snapshot());
-      system.sequencer().lockRules().check(this);
+      DatabaseState.Published newest = system.newestUnsharded();
+      requireNoLostRace();
       pin.moveTo(newest.timestamp());
-      if (!writes.hasCatalogChanges() && newest.catalog() != writes.catalog()) {
-        writes.rebase(newest.catalog());
-      }
-      readers.clear();
+      continueWith(newest.catalog());
     }
+  }
+
+  /** Called before the snapshot moves, so that a lost row cannot be won by asking once more. */
+  void requireNoLostRace() {
+    changes.requireEndedStanding(pin.snapshot());
+    system.sequencer().lockRules().check(this);
+  }
+
+  /** Goes on after the snapshot has moved. */
+  void continueWith(CatalogVersion newest) {
+    if (!writes.hasCatalogChanges() && newest != writes.catalog()) {
+      writes.rebase(newest);
+    }
+    readers.clear();
   }
 
   @Override
@@ -319,7 +372,7 @@ final class EngineTransaction implements Transaction, RowSource {
     return isolation != IsolationLevel.SERIALIZABLE && writes.find(tableId) == null;
   }
 
-  private TableReads reads(long tableId) {
+  TableReads reads(long tableId) {
     return reads.computeIfAbsent(tableId, id -> new TableReads());
   }
 
@@ -355,15 +408,13 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public UncommittedRows ownRows(long tableId) {
+    long[] rowIds = ownRowIds(tableId);
+    return rowIds.length == 0 ? UncommittedRows.NONE : UncommittedRows.of(reader(tableId), rowIds);
+  }
+
+  long[] ownRowIds(long tableId) {
     TableWriteSet own = writes.find(tableId);
-    long[] rowIds = own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
-    if (rowIds.length == 0) {
-      return UncommittedRows.NONE;
-    }
-    TableReader reader = reader(tableId);
-    int[] columns = IntStream.range(0, reader.table().columns().size()).toArray();
-    return new UncommittedRows(
-        rowIds, reader.fetch(rowIds, rowIds.length, columns, new ScanStatistics()));
+    return own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
   }
 
   @Override
@@ -461,7 +512,10 @@ final class EngineTransaction implements Transaction, RowSource {
     CatalogVersion before = writes.catalog();
     CatalogVersion after = before.apply(change, system.nextPrivateVersion());
     new CatalogChecks(this, system).check(change, before, after);
-    writes.changeCatalog(change, after);
+    if (change instanceof CatalogChange.SetDistribution set) {
+      new StaleSpans(this).redistributed(set.distribution().tableId());
+    }
+    adopt(change, after);
     if (change instanceof CatalogChange.CreateTable create) {
       new StaleSpans(this).created(create.table());
     } else if (change instanceof CatalogChange.AlterTable alter
@@ -469,6 +523,11 @@ final class EngineTransaction implements Transaction, RowSource {
         && before.table(continuous.staleTableId()) == null) {
       new StaleSpans(this).created(alter.table());
     }
+  }
+
+  /** Takes over a change of the catalog that has been checked. */
+  void adopt(CatalogChange change, CatalogVersion after) {
+    writes.changeCatalog(change, after);
     readers.clear();
   }
 
@@ -560,7 +619,7 @@ final class EngineTransaction implements Transaction, RowSource {
     }
   }
 
-  private void checkDeferred() {
+  void checkDeferred() {
     if (foreignKeys) {
       new ForeignKeys(this).completeTransaction();
     }
@@ -593,7 +652,10 @@ final class EngineTransaction implements Transaction, RowSource {
     }
   }
 
-  private void end() {
+  void end() {
+    if (ended) {
+      return;
+    }
     ended = true;
     locks.release();
     traces.end();

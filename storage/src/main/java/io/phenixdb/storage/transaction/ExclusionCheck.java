@@ -11,7 +11,7 @@ import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.type.RangeKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +31,7 @@ import java.util.stream.IntStream;
 final class ExclusionCheck {
   private static final int FETCHED_ROWS = 2_048;
 
-  private final TransactionReader reader;
+  private final TableReader reader;
   private final TableDefinition table;
   private final IndexDefinition index;
   private final IndexConstraint constraint;
@@ -41,8 +42,8 @@ final class ExclusionCheck {
 
   /** The rows that count. */
   interface Rows {
-    /** Those that have a key in some columns. */
-    long[] find(KeyProbe probe, ColumnVector[] key, int row);
+    /** Finds those that have the key of a row in some columns. */
+    BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals);
 
     /** All of them. */
     long[] all();
@@ -58,7 +59,7 @@ final class ExclusionCheck {
     }
   }
 
-  ExclusionCheck(TransactionReader reader, IndexDefinition index) {
+  ExclusionCheck(TableReader reader, IndexDefinition index) {
     this.reader = reader;
     this.table = reader.table();
     this.index = index;
@@ -78,14 +79,14 @@ final class ExclusionCheck {
       checkGroup(rowIds.length == 0 ? rowIds : rows.all());
       return;
     }
-    KeyProbe probe = new KeyProbe(table, equal);
+    BiFunction<ColumnVector[], Integer, long[]> groups = rows.byKey(equal);
     Set<Long> checked = new HashSet<>();
     for (int from = 0; from < rowIds.length; from += FETCHED_ROWS) {
       long[] part = part(rowIds, from);
       ColumnVector[] key = fetch(part, equal);
       for (int row = 0; row < part.length; row++) {
         if (!ForeignKeys.anyNull(key, row) && !checked.remove(part[row])) {
-          long[] group = rows.find(probe, key, row);
+          long[] group = groups.apply(key, row);
           if (group.length > 1) {
             checkGroup(group);
             Arrays.stream(group).forEach(checked::add);

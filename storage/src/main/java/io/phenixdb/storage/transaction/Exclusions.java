@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -51,8 +52,11 @@ final class Exclusions {
     written(writes, position)
         .forEach((tableId, builder) -> {
           TableDefinition table = Objects.requireNonNull(writes.catalog().table(tableId));
-          TransactionReader reader = transaction.reader(table);
-          long[] rowIds = builder.build().toArray();
+          ConstraintScope scope = transaction.scope();
+          if (scope.isCopy(table)) {
+            return;
+          }
+          long[] rowIds = builder.build().map(scope::rowId).toArray();
           for (IndexDefinition index : writes.catalog().constraintIndexesOf(tableId)) {
             IndexConstraint constraint = Objects.requireNonNull(index.constraint());
             boolean deferred =
@@ -61,7 +65,8 @@ final class Exclusions {
                         .constraintModes()
                         .defers(table, index.name().name(), constraint.deferred());
             if (atCommit ? constraint.deferrable() : !deferred) {
-              new ExclusionCheck(reader, index).check(rowIds, new Visible(reader));
+              new ExclusionCheck(scope.reader(table), index)
+                  .check(rowIds, new Visible(scope, table));
             }
           }
         });
@@ -86,9 +91,8 @@ final class Exclusions {
   /** Checks all rows of a table against a new constraint. */
   static void checkAll(
       EngineTransaction transaction, TableDefinition table, IndexDefinition index) {
-    TransactionReader reader = transaction.reader(table);
-    Visible rows = new Visible(reader);
-    new ExclusionCheck(reader, index).check(rows.all(), rows);
+    Visible rows = new Visible(transaction.scope(), table);
+    new ExclusionCheck(transaction.scope().reader(table), index).check(rows.all(), rows);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
@@ -108,6 +112,15 @@ final class Exclusions {
     }
   }
 
+  /** Whether rows on different shards can violate a constraint of a table. */
+  static boolean spanShards(EngineTransaction transaction, TableDefinition table) {
+    return transaction.writeSet().catalog().constraintIndexesOf(table.id()).stream()
+        .map(index ->
+            Objects.requireNonNull(index.constraint())
+                .columns(index, IndexConstraint.Operator.EQUAL))
+        .anyMatch(equal -> !transaction.scope().isColocated(table, equal));
+  }
+
   private static LongStream.Builder rowIds(BatchCursor scan) {
     LongStream.Builder rowIds = LongStream.builder();
     try (scan) {
@@ -119,15 +132,17 @@ final class Exclusions {
   }
 
   /** The rows that a transaction sees. */
-  private record Visible(TransactionReader reader) implements ExclusionCheck.Rows {
+  private record Visible(ConstraintScope scope, TableDefinition table)
+      implements ExclusionCheck.Rows {
     @Override
-    public long[] find(KeyProbe probe, ColumnVector[] key, int row) {
-      return reader.findAll(probe, key, row);
+    public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
+      return scope.lookup(table, ordinals)::findAll;
     }
 
     @Override
     public long[] all() {
-      return rowIds(reader.scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics()))
+      return rowIds(
+              scope.reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics()))
           .build()
           .toArray();
     }
@@ -137,7 +152,12 @@ final class Exclusions {
   private record Latest(TableStore store, TableDefinition table, TableWriteSet own, long timestamp)
       implements ExclusionCheck.Rows {
     @Override
-    public long[] find(KeyProbe probe, ColumnVector[] key, int row) {
+    public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
+      KeyProbe probe = new KeyProbe(table, ordinals);
+      return (key, row) -> find(probe, key, row);
+    }
+
+    private long[] find(KeyProbe probe, ColumnVector[] key, int row) {
       LongStream.Builder found = LongStream.builder();
       KeyEncoder encoder = new KeyEncoder();
       // Without an index the constraint is new, and any concurrent change is a conflict already.

@@ -14,7 +14,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignKeys {
   private final EngineTransaction transaction;
+  private final ConstraintScope scope;
 
   /**
    * The keys of a check of all that the transaction has written; null at the end of a statement.
@@ -43,6 +44,7 @@ final class ForeignKeys {
 
   ForeignKeys(EngineTransaction transaction) {
     this.transaction = transaction;
+    this.scope = transaction.scope();
   }
 
   /** A foreign key with both of its tables. */
@@ -57,6 +59,14 @@ final class ForeignKeys {
         }
       }
       throw new IllegalStateException("no key of " + parent.name() + " for " + key.name());
+    }
+
+    KeyLookup parents(ConstraintScope scope) {
+      return scope.lookup(parent, parentKey().columns());
+    }
+
+    KeyLookup children(ConstraintScope scope) {
+      return scope.lookup(child, key.columns());
     }
 
     /** Columns in the order of the foreign key, put into the order of the parent's key. */
@@ -173,6 +183,12 @@ final class ForeignKeys {
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#completeStatement} says. */
   void complete(int position) {
+    applyActions(position);
+    requireParents(position);
+  }
+
+  /** Runs the referential actions for the rows that were ended since a position. */
+  void applyActions(int position) {
     WriteSet writes = transaction.writeSet();
     // Actions append operations of their own, which are looked at in turn.
     for (int i = position; i < writes.position(); i++) {
@@ -193,6 +209,11 @@ final class ForeignKeys {
         }
       }
     }
+  }
+
+  /** Checks that the rows written since a position have their parents (23503). */
+  void requireParents(int position) {
+    WriteSet writes = transaction.writeSet();
     for (int i = position; i < writes.position(); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted) {
         TableDefinition child = writes.catalog().table(inserted.table().tableId());
@@ -222,37 +243,33 @@ final class ForeignKeys {
    * @param firstNew the ordinal of the new version of the first row, or -1
    */
   private void release(Reference reference, Operation.Ended ended, int firstNew) {
-    TransactionReader parent = transaction.reader(reference.parent());
-    TransactionReader child = transaction.reader(reference.child());
     long[] rowIds = ended.rowIds();
     Batch keys =
-        parent.fetch(
-            rowIds,
-            rowIds.length,
-            toArray(reference.key().referencedColumns()),
-            new ScanStatistics());
+        transaction
+            .reader(reference.parent())
+            .fetch(
+                rowIds,
+                rowIds.length,
+                toArray(reference.key().referencedColumns()),
+                new ScanStatistics());
     ColumnVector[] columns = TransactionReader.columns(keys);
     ColumnVector[] parentOrder = reference.inParentOrder(columns);
-    KeyProbe parentProbe = new KeyProbe(reference.parent(), reference.parentKey().columns());
-    KeyProbe childProbe = new KeyProbe(reference.child(), reference.key().columns());
+    KeyLookup parents = reference.parents(scope);
+    KeyLookup children = reference.children(scope);
     // An action may give rows the old key of another parent, so all are found before it runs.
     Map<Integer, long[]> users = new LinkedHashMap<>();
     boolean followsRow =
         firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
     for (int row = 0; row < rowIds.length; row++) {
-      long holder = parent.find(parentProbe, parentOrder, row);
+      long holder = parents.find(parentOrder, row);
       boolean released =
           holder == 0
               || (followsRow
-                  && holder != TableWriteSet.rowId(firstNew + row)
+                  && holder != scope.rowId(TableWriteSet.rowId(firstNew + row))
                   && holder
-                      != parent.find(
-                          parentProbe,
-                          reference.inParentOrder(newKey(reference, firstNew + row)),
-                          0));
-      if (released
-          && child.findAll(childProbe, columns, row) instanceof long[] found
-          && found.length > 0) {
+                      != parents.find(
+                          reference.inParentOrder(newKey(reference, firstNew + row)), 0));
+      if (released && children.findAll(columns, row) instanceof long[] found && found.length > 0) {
         users.put(row, found);
       }
     }
@@ -277,7 +294,7 @@ final class ForeignKeys {
       case RESTRICT -> throw reference.stillUsed(columns, row);
       case CASCADE -> {
         if (successor < 0) {
-          transaction.rowRules().delete(transaction, reference.child(), users);
+          transaction.rowRules().delete(scope.transaction(), reference.child(), users);
         } else {
           refer(reference, users, key.columns(), newKey(reference, successor), false);
         }
@@ -322,7 +339,7 @@ final class ForeignKeys {
     for (int i = 0; i < all.length; i++) {
       all[i] = i;
     }
-    Batch old = transaction.reader(child).fetch(users, users.length, all, new ScanStatistics());
+    Batch old = scope.reader(child).fetch(users, users.length, all, new ScanStatistics());
     ColumnVector[] changed = TransactionReader.columns(old);
     for (int i = 0; i < ordinals.size(); i++) {
       DataType type = child.columns().get(ordinals.get(i)).type();
@@ -341,10 +358,12 @@ final class ForeignKeys {
     transaction
         .rowRules()
         .update(
-            transaction,
+            scope.transaction(),
             change,
             users,
-            change.hasRules() ? transaction.rowRules().apply(transaction, change, rows) : rows);
+            change.hasRules()
+                ? transaction.rowRules().apply(scope.transaction(), change, rows)
+                : rows);
   }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */
@@ -363,13 +382,12 @@ final class ForeignKeys {
     int[] key = toArray(reference.key().referencedColumns());
     ColumnVector[] keys =
         TransactionReader.columns(
-            transaction
+            scope
                 .reader(reference.parent())
                 .fetch(rowIds, rowIds.length, key, new ScanStatistics()));
-    TransactionReader child = transaction.reader(reference.child());
-    KeyProbe probe = new KeyProbe(reference.child(), reference.key().columns());
+    KeyLookup children = reference.children(scope);
     return IntStream.range(0, rowIds.length)
-        .filter(row -> child.findAll(probe, keys, row).length == 0)
+        .filter(row -> children.findAll(keys, row).length == 0)
         .mapToLong(row -> rowIds[row])
         .toArray();
   }
@@ -391,10 +409,9 @@ final class ForeignKeys {
         child.fetch(rowIds, count, toArray(reference.key().columns()), new ScanStatistics());
     ColumnVector[] columns = TransactionReader.columns(keys);
     ColumnVector[] parentOrder = reference.inParentOrder(columns);
-    TransactionReader parent = transaction.reader(reference.parent());
-    KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
+    KeyLookup parents = reference.parents(scope);
     for (int row = 0; row < count; row++) {
-      if (reference.needsParent(columns, row) && parent.find(probe, parentOrder, row) == 0) {
+      if (reference.needsParent(columns, row) && parents.find(parentOrder, row) == 0) {
         throw reference.missing(columns, row);
       }
     }

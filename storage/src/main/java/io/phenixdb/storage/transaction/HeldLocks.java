@@ -25,4 +25,8 @@ final class HeldLocks {
   Set<Claim> of(LockStrength strength) {
     return claims.getOrDefault(strength, Set.of());
   }
+
+  boolean isEmpty() {
+    return claims.isEmpty();
+  }
 }

@@ -15,6 +15,7 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
@@ -33,6 +34,13 @@ final class PeriodKeys {
   /** Whether a table has any. */
   static boolean areOn(TableDefinition table) {
     return table.validTime() != null && !table.validTime().keys().isEmpty();
+  }
+
+  /** Whether rows on different shards can violate one of a table. */
+  static boolean spanShards(ConstraintScope scope, TableDefinition table) {
+    return table.validTime() instanceof ValidTime time
+        && time.keys().stream()
+            .anyMatch(key -> !scope.isColocated(table, keyColumns(ordinals(table, time, key))));
   }
 
   /** The key's columns, then the start and the end of the period, by their ordinals. */
@@ -61,7 +69,7 @@ final class PeriodKeys {
     for (int i = position; i < writes.position(); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted) {
         TableDefinition table = writes.catalog().table(inserted.table().tableId());
-        if (table != null && areOn(table)) {
+        if (table != null && areOn(table) && !transaction.scope().isCopy(table)) {
           ValidTime time = Objects.requireNonNull(table.validTime());
           time.keys().forEach(key -> check(transaction, table, time, key, inserted));
         }
@@ -76,7 +84,8 @@ final class PeriodKeys {
       ValidTime.Key key,
       Operation.Inserted inserted) {
     int[] ordinals = ordinals(table, time, key);
-    KeyProbe probe = new KeyProbe(table, keyColumns(ordinals));
+    ConstraintScope scope = transaction.scope();
+    KeyLookup rows = scope.lookup(table, keyColumns(ordinals));
     int[] period = {ordinals[ordinals.length - 2], ordinals[ordinals.length - 1]};
     TransactionReader reader = transaction.reader(table);
     for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
@@ -90,10 +99,11 @@ final class PeriodKeys {
       if (ForeignKeys.anyNull(keys, 0)) {
         continue;
       }
-      long[] others = reader.findAll(probe, keys, 0);
-      Batch periods = reader.fetch(others, others.length, period, new ScanStatistics());
+      long[] others = rows.findAll(keys, 0);
+      Batch periods =
+          scope.reader(table).fetch(others, others.length, period, new ScanStatistics());
       for (int other = 0; other < others.length; other++) {
-        if (others[other] != own[0]
+        if (others[other] != scope.rowId(own[0])
             && overlap(row, 0, periods.column(0), periods.column(1), other)) {
           throw violation(table, key, keys);
         }

@@ -3,13 +3,13 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.StaleTable;
-import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +49,7 @@ final class RowChanges {
 
   /** Loads versions with their times; returns the ids of those that are current. */
   private long[] insertVersions(TableDefinition history, Batch versions) {
-    TableDefinition table =
-        writes.catalog().tables().values().stream()
-            .filter(each ->
-                each.versioning() instanceof SystemVersioning own
-                    && own.historyTableId() == history.id())
-            .findFirst()
-            .orElseThrow();
+    TableDefinition table = Objects.requireNonNull(writes.catalog().ownerOfHistory(history.id()));
     Batch current =
         new RowVersions(transaction, table)
             .load(
@@ -71,6 +65,16 @@ final class RowChanges {
    */
   private long[] append(
       TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
+    long[] rowIds = store(table, rows, changed, ofCommitted);
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new StaleSpans(transaction).added(table, followers, rows);
+    }
+    return rowIds;
+  }
+
+  private long[] store(
+      TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
     ColumnVector[] columns = RowChecks.check(table, rows);
     keyLocks.take(table, columns, rows.size(), changed);
     int position = writes.position();
@@ -84,11 +88,24 @@ final class RowChanges {
       writes.rollbackTo(position);
       throw e;
     }
-    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
-    if (!followers.isEmpty()) {
-      new StaleSpans(transaction).added(table, followers, rows);
-    }
     return rowIds;
+  }
+
+  /**
+   * Appends row versions that another shard has made. That shard keeps their history and tells the
+   * continuous aggregates.
+   *
+   * @param changed the columns whose constraints are to be checked here; null for all
+   */
+  long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed) {
+    return store(table, rows, changed, true);
+  }
+
+  /** Ends row versions that go on in another shard, without history or referential actions. */
+  void release(TableDefinition table, long[] rowIds) {
+    locks.takeRows(table.id(), rowIds, rowIds.length);
+    requireStanding(table, rowIds, rowIds.length);
+    writes.end(writes.table(table.id()), rowIds, rowIds.length, false, false);
   }
 
   /**

@@ -167,7 +167,8 @@ final class RowVersions {
             .toList();
     return transaction
         .rowRules()
-        .apply(transaction, new RowRules.Change(table, given, false), current);
+        .apply(
+            transaction.scope().transaction(), new RowRules.Change(table, given, false), current);
   }
 
   /** Writes old versions into the history. */

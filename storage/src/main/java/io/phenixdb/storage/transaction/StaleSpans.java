@@ -58,6 +58,15 @@ final class StaleSpans {
     }
   }
 
+  /** The rows of a table are about to get new ids, by which added rows are recognized. */
+  void redistributed(long tableId) {
+    for (Follower follower : transaction.writeSet().catalog().followersOf(tableId)) {
+      if (follower.additive()) {
+        everything(follower.stale());
+      }
+    }
+  }
+
   /** Rows have been inserted, or are the new versions of others. */
   void added(TableDefinition table, List<Follower> followers, Batch rows) {
     for (Follower follower : followers) {

@@ -15,8 +15,16 @@ import org.jspecify.annotations.Nullable;
  * against it. What is locked without being written is noted besides, for the commit to check.
  */
 final class TransactionLocks {
+  /** The bits of a claim's table id that name the shard, since row ids repeat in each. */
+  private static final int SHARD_SHIFT = 48;
+
   private final LockTable table;
   private final HeldLocks unwritten = new HeldLocks();
+
+  /** The locks that have the holder: these, or those of the transaction's branch on shard 0. */
+  private final TransactionLocks owner;
+
+  private final long shardBits;
   private LockWait wait = LockWait.SLEEPING;
   private @Nullable Object caller;
   private boolean single;
@@ -24,6 +32,15 @@ final class TransactionLocks {
 
   TransactionLocks(LockTable table) {
     this.table = table;
+    this.owner = this;
+    this.shardBits = 0;
+  }
+
+  /** The locks of a branch. With one holder for all branches, deadlocks are found across shards. */
+  TransactionLocks(TransactionLocks owner, int shard) {
+    this.table = owner.table;
+    this.owner = owner;
+    this.shardBits = (long) shard << SHARD_SHIFT;
   }
 
   /**
@@ -41,13 +58,22 @@ final class TransactionLocks {
   }
 
   private LockHolder holder() {
-    LockHolder known = holder;
+    LockHolder known = owner.holder;
     if (known == null) {
-      Object driving = caller;
+      Object driving = owner.caller;
       known = new LockHolder(driving == null ? Thread.currentThread() : driving);
-      holder = known;
+      owner.holder = known;
     }
     return known;
+  }
+
+  /** Turns a claim of this shard into that of the lock table, and back. */
+  private Claim translated(Claim claim) {
+    return shardBits == 0 ? claim : new Claim(claim.tableId() ^ shardBits, claim.rowId());
+  }
+
+  private boolean isOfShard(Claim claim) {
+    return claim.tableId() >>> SHARD_SHIFT == shardBits >>> SHARD_SHIFT;
   }
 
   /** Locks committed rows for writing; ids of own rows are passed over. */
@@ -65,12 +91,12 @@ final class TransactionLocks {
         committed[committedCount++] = rowIds[i];
       }
     }
-    table.takeRows(tableId, committed, committedCount, holder(), wait);
+    table.takeRows(tableId | shardBits, committed, committedCount, holder(), owner.wait);
   }
 
   /** Waits for a lock; false when the one who has it is driven by the same caller. */
   boolean take(Claim claim, LockStrength strength) {
-    return table.take(claim, holder(), strength, wait);
+    return table.take(translated(claim), holder(), strength, owner.wait);
   }
 
   /**
@@ -78,21 +104,25 @@ final class TransactionLocks {
    * only where others stay open.
    */
   boolean areForKeys() {
-    return !single || table.hasKeys();
+    return !owner.single || table.hasKeys();
   }
 
+  /** Locks a unique key on all shards. */
   void takeKey(Claim key) {
-    table.takeKey(key, holder(), wait);
+    table.takeKey(key, holder(), owner.wait);
   }
 
   /** Takes a lock if it is free. */
   boolean tryTake(Claim claim, LockStrength strength) {
-    return table.tryTake(claim, holder(), strength);
+    return table.tryTake(translated(claim), holder(), strength);
   }
 
   /** Rows that were written without their locks. */
   List<Claim> untaken() {
-    return holder == null ? List.of() : holder.untaken();
+    LockHolder known = owner.holder;
+    return known == null || known.untaken().isEmpty()
+        ? List.of()
+        : known.untaken().stream().filter(this::isOfShard).map(this::translated).toList();
   }
 
   /** What is locked and not written. */
@@ -102,8 +132,9 @@ final class TransactionLocks {
 
   /** Lets those who wait for rows of this transaction wait for their new versions. */
   void handDown(Successors successors) {
-    if (holder != null) {
-      table.handDown(holder, successors);
+    if (owner.holder instanceof LockHolder known) {
+      table.handDown(
+          known, claim -> isOfShard(claim) ? successors.applyAsLong(translated(claim)) : 0);
     }
   }
 

@@ -19,6 +19,7 @@ import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.StoredRowReader;
 import io.phenixdb.storage.table.TableStore;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +41,7 @@ public final class TransactionSystem {
   private final LongAdder conflicts = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
   private volatile @Nullable AccessRecorder learning;
+  private volatile @Nullable Coordinator coordinator;
   private volatile boolean closed;
   private volatile boolean retired;
 
@@ -123,8 +125,51 @@ public final class TransactionSystem {
 
   private Transaction begin(IsolationLevel isolation, boolean readOnly, boolean recorded) {
     checkOpen();
+    Coordinator sharded = coordinator;
+    if (sharded != null) {
+      return sharded.begin(isolation, readOnly, recorded);
+    }
     SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
-    return new EngineTransaction(ids.next(), isolation, readOnly, recorded, this, pin);
+    CatalogVersion catalog = catalogAt(pin);
+    if (catalog.sharding().hasShards()) { // They were added just now.
+      state.snapshots().unpin(pin);
+      return Objects.requireNonNull(coordinator).begin(isolation, readOnly, recorded);
+    }
+    return begin(
+        new EngineTransaction.Options(ids.next(), isolation, readOnly, recorded), pin, catalog);
+  }
+
+  EngineTransaction begin(
+      EngineTransaction.Options options, SnapshotRegistry.Pin pin, CatalogVersion catalog) {
+    return new EngineTransaction(options, this, pin, catalog, new TransactionLocks(locks));
+  }
+
+  /** Begins the transactions of a database with shards. */
+  @FunctionalInterface
+  public interface Coordinator {
+    /** Begins a transaction; {@code recorded} is false for work of the engine itself. */
+    Transaction begin(IsolationLevel isolation, boolean readOnly, boolean recorded);
+  }
+
+  /** Leaves new transactions to a coordinator. Those that are open can no longer commit writes. */
+  public void coordinateBy(Coordinator sharded) {
+    var unused = sequencer.quiesced(() -> coordinator = sharded);
+  }
+
+  /** Raises 40001 if a transaction that knows nothing of shards must not go on. */
+  void requireUnsharded() {
+    if (coordinator != null) {
+      throw new DatabaseException(
+          SqlState.SERIALIZATION_FAILURE,
+          "shards were added to the database; run the transaction again");
+    }
+  }
+
+  /** The newest state, for a transaction that knows nothing of shards. */
+  DatabaseState.Published newestUnsharded() {
+    DatabaseState.Published newest = state.published();
+    requireUnsharded();
+    return newest;
   }
 
   /**

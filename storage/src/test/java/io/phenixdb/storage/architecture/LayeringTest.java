@@ -67,6 +67,7 @@ class LayeringTest {
           "table",
           "state",
           "transaction",
+          "shard",
           "replication",
           "database");
 

@@ -70,7 +70,7 @@ class ColdVectorsTest {
       rows.add(rowId);
     }
     engine.moveToTier(TABLE, rows, tier, count -> {});
-    ((StorageDatabase) engine).maintainIndexes();
+    ((ShardedEngine) engine).shard(0).maintainIndexes();
   }
 
   /** The nearest rows to some points. */
@@ -118,7 +118,7 @@ class ColdVectorsTest {
       transaction.commit();
     }
     for (int i = 0; i < 16; i++) {
-      ((StorageDatabase) engine).maintainIndexes();
+      ((ShardedEngine) engine).shard(0).maintainIndexes();
     }
   }
 
@@ -139,7 +139,7 @@ class ColdVectorsTest {
         // What the opening had read would be in the cache.
         assertTrue(method == Method.HNSW || engine.metrics().cacheUse().misses() > read);
         assertEquals(opening == 0 ? ROWS : ROWS + 500, engine.derivedIndex(index.id()).entries());
-        ((StorageDatabase) engine).maintainIndexes();
+        ((ShardedEngine) engine).shard(0).maintainIndexes();
         assertFinds(before, engine, index);
         if (opening == 0) {
           change(engine);
@@ -184,7 +184,7 @@ class ColdVectorsTest {
       }
       engine.checkpoint();
       insert(engine, ROWS + round * 300, ROWS + (round + 1) * 300);
-      ((StorageDatabase) engine).maintainIndexes();
+      ((ShardedEngine) engine).shard(0).maintainIndexes();
     }
   }
 }

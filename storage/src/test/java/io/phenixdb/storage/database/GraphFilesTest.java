@@ -264,7 +264,7 @@ class GraphFilesTest {
     try (StorageEngine engine = open()) {
       assertGraph(engine);
       addCitations(engine, CITATIONS);
-      ((StorageDatabase) engine).maintainIndexes();
+      ((ShardedEngine) engine).shard(0).maintainIndexes();
       churn(engine, 30);
       engine.checkpoint();
       assertEquals(1, files().size());

@@ -180,7 +180,7 @@ class HeatLayoutTest {
       readHotRows(engine, new Random(2), 10_000);
     }
     try (StorageEngine engine = open()) {
-      ((StorageDatabase) engine).warmUp();
+      ((ShardedEngine) engine).shard(0).warmUp();
       assertEquals(0, readHotRows(engine, new Random(3), 1_000));
     }
   }

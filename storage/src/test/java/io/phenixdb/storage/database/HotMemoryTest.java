@@ -78,7 +78,7 @@ final class HotMemoryTest {
       }
     }
     try (StorageEngine engine = open(path, 4 << 20, Overflow.FREEZE)) {
-      HotBudget budget = ((StorageDatabase) engine).state().hotBudget();
+      HotBudget budget = ((ShardedEngine) engine).shard(0).state().hotBudget();
       assertTrue(budget.keyBytes() > budget.keyLimitBytes() / 3, budget.keyBytes() + " bytes");
       assertFalse(budget.isFilling());
     }

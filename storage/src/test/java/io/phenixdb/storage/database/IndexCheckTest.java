@@ -86,7 +86,7 @@ class IndexCheckTest {
   }
 
   private static KeyIndex index(StorageEngine engine, int column) {
-    DatabaseState state = ((StorageDatabase) engine).state();
+    DatabaseState state = ((ShardedEngine) engine).shard(0).state();
     return state.table(TABLE.id()).keys().find(new IndexColumns(TABLE, List.of(column))).index();
   }
 

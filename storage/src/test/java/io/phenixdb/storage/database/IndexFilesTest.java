@@ -86,7 +86,7 @@ class IndexFilesTest {
 
   private static void settle(StorageEngine engine, VectorIndexDefinition index) {
     for (int i = 0; i < 16; i++) {
-      ((StorageDatabase) engine).maintainIndexes();
+      ((ShardedEngine) engine).shard(0).maintainIndexes();
     }
     assertEquals("ready", engine.derivedIndex(index.id()).state());
   }
@@ -170,7 +170,7 @@ class IndexFilesTest {
       insert(engine, 0, rows);
       change(engine, new CatalogChange.CreateVectorIndex(index));
       assertEquals(0, arranged(engine, index));
-      ((StorageDatabase) engine).maintainIndexes();
+      ((ShardedEngine) engine).shard(0).maintainIndexes();
       engine.checkpoint();
       arranged = arranged(engine, index);
       assertTrue(arranged > 0 && arranged < rows / 2, () -> "arranged: " + arranged(engine, index));

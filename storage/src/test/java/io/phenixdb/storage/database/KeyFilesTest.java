@@ -55,12 +55,13 @@ class KeyFilesTest {
 
   /** With so little memory that the keys of {@link #ROWS} rows do not fit. */
   private static StorageDatabase open(Path path) {
-    return (StorageDatabase)
+    StorageEngine engine =
         DatabaseFiles.open(
             new StorageOptions(
                     path, true, Durability.OFF, 10, 8_192, null, false, Clock.systemUTC())
                 .with(new HotMemory(2 << 20, Overflow.FREEZE)),
             new NoDerivedIndexes());
+    return ((ShardedEngine) engine).shard(0);
   }
 
   private static Object[] row(long id, int version) {

@@ -44,7 +44,7 @@ class VectorCrashTest {
       long entries = engine.derivedIndex(index.id()).entries();
       assertTrue(entries >= rows, entries + " entries, " + rows + " rows were acknowledged");
       while (!engine.derivedIndex(index.id()).state().equals("ready")) {
-        ((StorageDatabase) engine).maintainIndexes();
+        ((ShardedEngine) engine).shard(0).maintainIndexes();
       }
       assertTrue(recall(engine, index) >= 0.93, () -> "recall " + recall(engine, index));
     }

@@ -12,8 +12,10 @@ import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ProbabilityCall;
 import io.phenixdb.planner.routine.InterpretedCall;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -89,7 +91,7 @@ final class SpecialCalls {
 
   private @Nullable RexNode byName(SqlCall call) {
     return switch (CallBinder.nameOf(call)) {
-      case "TIER_OF", "TIER_REASON", "LAST_READ", "LAST_WRITTEN" -> rowFact(call);
+      case "TIER_OF", "TIER_REASON", "LAST_READ", "LAST_WRITTEN", "SHARD_OF" -> rowFact(call);
       case "JSON_OBJECT", "JSON_ARRAY", "JSON_VALUE", "JSON_QUERY", "JSON_EXISTS" ->
           new JsonSyntax(binder, scope).bind(call);
       case "JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD" ->
@@ -178,6 +180,7 @@ final class SpecialCalls {
     return binder.bind(
         switch (function) {
           case "TIER_OF" -> alias.plus(HiddenColumns.TIER, position);
+          case "SHARD_OF" -> shardOf(alias.plus(HiddenColumns.ROW_ID, position));
           case "LAST_READ" -> alias.plus(HiddenColumns.LAST_READ, position);
           case "LAST_WRITTEN" -> alias.plus(HiddenColumns.WRITTEN, position);
           default ->
@@ -188,5 +191,14 @@ final class SpecialCalls {
                   .reason();
         },
         scope);
+  }
+
+  private static SqlNode shardOf(SqlNode rowId) {
+    return Trees.cast(
+        Trees.apply(
+            SqlStdOperatorTable.DIVIDE,
+            Trees.call("abs", rowId),
+            Trees.number(1L << ShardRowIds.SHIFT)),
+        DataType.INTEGER);
   }
 }

@@ -20,6 +20,7 @@ import io.phenixdb.parser.ddl.alter.RenameTable;
 import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.ddl.alter.SetDistribution;
 import io.phenixdb.parser.ddl.alter.SetLineage;
 import io.phenixdb.parser.ddl.alter.SetRowSecurity;
 import io.phenixdb.parser.ddl.alter.SetTier;
@@ -39,6 +40,7 @@ import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.ddl.table.DistributionPlanner;
 import io.phenixdb.planner.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.ddl.table.LineagePlanner;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
@@ -347,6 +349,9 @@ public final class AlterTablePlanner {
       case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
       case SetLineage set -> new LineagePlanner(scope, alteration.draft).alter(set);
       case SetTiering set -> setTiering(alteration.draft, set);
+      case SetDistribution set ->
+          alteration.after.add(
+              DistributionPlanner.ofExisting(alteration.draft.definition(), set.clause()));
       case AddPeriod add -> addPeriod(alteration, add.period());
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
       case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.ForeignTable;
@@ -39,6 +40,7 @@ import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.RowType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -137,7 +139,24 @@ public final class DdlText {
         + (parents.isEmpty() ? "" : " INHERITS (" + String.join(", ", parents) + ")")
         + partitioning(table)
         + (tiering == null ? "" : ' ' + tiering(table, tiering))
-        + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning));
+        + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning))
+        + (distribution(table) instanceof String clause ? ' ' + clause : "");
+  }
+
+  /** The DISTRIBUTED clause of a table, or null if it has none that can be written. */
+  public @Nullable String distribution(TableDefinition table) {
+    Distribution distribution = catalog.sharding().of(table.id());
+    if (distribution == null
+        || (distribution.isPartitioned() && distribution.columnIds().isEmpty())) {
+      return null;
+    }
+    String columns =
+        ObjectText.columns(table, Arrays.stream(distribution.ordinals(table)).boxed().toList());
+    return switch (distribution.kind()) {
+      case HASH -> "DISTRIBUTED BY " + columns;
+      case SIMILARITY -> "DISTRIBUTED BY SIMILARITY " + columns;
+      case REPLICATED -> "DISTRIBUTED REPLICATED";
+    };
   }
 
   private static String partitioning(TableDefinition table) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.ddl.session;
 
 import io.phenixdb.parser.statement.AlterNodes;
+import io.phenixdb.parser.statement.AlterShards;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.BeginTransaction;
 import io.phenixdb.parser.statement.ChannelStatement;
@@ -223,6 +224,16 @@ public final class SessionPlanner {
             added == null ? null : Options.text(added, added),
             address == null ? "" : Options.text(address, address),
             drained == null ? null : Options.text(drained, drained)));
+  }
+
+  /** Plans a change of the shards. */
+  public static Command shards(AlterShards statement) {
+    return switch (statement.action()) {
+      case ADD -> new Command.ChangeShards(statement.number(), false, null);
+      case ADD_IF_NONE -> new Command.ChangeShards(statement.number(), true, null);
+      case SPLIT -> new Command.ChangeShards(null, false, statement.number());
+      case REBALANCE -> new Command.ChangeShards(null, false, null);
+    };
   }
 
   /** The name of a setting, in lower case. */

@@ -85,6 +85,8 @@ public final class CreateTablePlanner {
     CompanionKeys.reconcile(scope, draft);
     new GenerationPlanner(scope).check(statement, draft.definition());
     changes.add(new CatalogChange.CreateTable(draft.definition()));
+    changes.addAll(
+        DistributionPlanner.ofNew(draft.definition(), statement.clauses().distribution()));
     changes.addAll(after);
     draft.newIndexes.forEach(index -> changes.add(new CatalogChange.CreateIndex(index)));
     return DdlScope.changed(statement.title(), changes);
@@ -157,6 +159,8 @@ public final class CreateTablePlanner {
     draft.onCommit = onCommit(statement);
     List<CatalogChange> changes = schema(statement);
     changes.add(new CatalogChange.CreateTable(draft.definition()));
+    changes.addAll(
+        DistributionPlanner.ofNew(draft.definition(), statement.clauses().distribution()));
     if (!statement.clauses().withData()) {
       return DdlScope.changed(statement.title(), changes);
     }

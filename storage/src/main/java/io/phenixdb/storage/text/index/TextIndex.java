@@ -1,6 +1,7 @@
 package io.phenixdb.storage.text.index;
 
 import io.phenixdb.storage.pgm.GraphMemory;
+import io.phenixdb.storage.text.CorpusStatistics;
 import io.phenixdb.storage.text.QueryWeights;
 import io.phenixdb.storage.text.TextAnalyzer;
 import io.phenixdb.storage.text.TextQuery;
@@ -102,6 +103,11 @@ public final class TextIndex {
    * they do in Lucene.
    */
   public QueryWeights weights(TextQuery query) {
+    return statistics().weights(query);
+  }
+
+  /** The statistics of the texts that are there now. */
+  public CorpusStatistics statistics() {
     PartCounts counts;
     long texts;
     long length;
@@ -114,7 +120,7 @@ public final class TextIndex {
       texts += part.texts();
       length += part.length();
     }
-    return QueryWeights.of(query, texts, length, counts);
+    return new CorpusStatistics(texts, length, counts);
   }
 
   /**

@@ -1,0 +1,157 @@
+package io.phenixdb.storage.catalog;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Assigns the positions of the hash ring to the shards 1 to {@link #count}. Shard 0 owns no
+ * position: it holds the tables that are not distributed.
+ *
+ * @param ranges ascending and starting at position 0; empty for a database without shards
+ */
+public record ShardMap(List<Range> ranges) {
+  /** The map of a database without shards. */
+  public static final ShardMap NONE = new ShardMap(List.of());
+
+  /** The number of positions on the ring. */
+  public static final long RING = 1L << 32;
+
+  /** The most shards of one process. Each is a storage engine with its own threads. */
+  public static final int MAX_SHARDS = 32;
+
+  /** The positions from {@code first} up to the next range. */
+  public record Range(long first, int shard) {}
+
+  public ShardMap {
+    ranges = List.copyOf(ranges);
+    long previous = -1;
+    for (Range range : ranges) {
+      boolean ascends = previous < 0 ? range.first() == 0 : range.first() > previous;
+      if (!ascends || range.first() >= RING || range.shard() < 1 || range.shard() > MAX_SHARDS) {
+        throw new IllegalArgumentException("invalid shard map " + ranges);
+      }
+      previous = range.first();
+    }
+  }
+
+  /** The number of shards besides shard 0. */
+  public int count() {
+    int count = 0;
+    for (Range range : ranges) {
+      count = Math.max(count, range.shard());
+    }
+    return count;
+  }
+
+  /** The shard that owns a position, in logarithmic time. */
+  public int shardAt(long position) {
+    int low = 0;
+    int high = ranges.size() - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (ranges.get(middle).first() <= position) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return ranges.get(low).shard();
+  }
+
+  /** The number of positions that a shard owns. */
+  public long positions(int shard) {
+    return IntStream.range(0, ranges.size())
+        .filter(i -> ranges.get(i).shard() == shard)
+        .mapToLong(i -> end(i) - ranges.get(i).first())
+        .sum();
+  }
+
+  private long end(int range) {
+    return range + 1 < ranges.size() ? ranges.get(range + 1).first() : RING;
+  }
+
+  /**
+   * The map with more shards, in which all own the same share. Positions change their owner only as
+   * far as that requires.
+   *
+   * @throws DatabaseException 22023 for fewer than one shard, 54000 above {@link #MAX_SHARDS}
+   */
+  public ShardMap adding(int more) {
+    int total = requireRoom(more);
+    long[] wanted = new long[total + 1];
+    for (int shard = 1; shard <= total; shard++) {
+      wanted[shard] = RING * shard / total - RING * (shard - 1) / total;
+    }
+    return (ranges.isEmpty() ? new ShardMap(List.of(new Range(0, 1))) : this).resized(wanted);
+  }
+
+  /**
+   * The map in which a new shard owns half of the positions of an existing one.
+   *
+   * @throws DatabaseException 22023 for a shard that cannot be split, 54000 as {@link #adding}
+   */
+  public ShardMap splitting(int shard) {
+    if (positions(shard) < 2) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "shard %d cannot be split: it owns no range of the hash ring; sys.shards lists the shards"
+              .formatted(shard));
+    }
+    int total = requireRoom(1);
+    long[] wanted = IntStream.rangeClosed(0, total).mapToLong(this::positions).toArray();
+    wanted[total] = wanted[shard] / 2;
+    wanted[shard] -= wanted[total];
+    return resized(wanted);
+  }
+
+  private int requireRoom(int more) {
+    if (more < 1) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "cannot add " + more + " shards; add at least one");
+    }
+    if (more > MAX_SHARDS - count()) {
+      throw new DatabaseException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "cannot add %d shards to %d; a database has at most %d"
+              .formatted(more, count(), MAX_SHARDS));
+    }
+    return count() + more;
+  }
+
+  /** Each shard keeps its first positions. The surplus goes to the shards that have too few. */
+  private ShardMap resized(long[] wanted) {
+    long[] keep = new long[wanted.length];
+    long[] lack = new long[wanted.length];
+    for (int shard = 1; shard < wanted.length; shard++) {
+      keep[shard] = Math.min(wanted[shard], positions(shard));
+      lack[shard] = wanted[shard] - keep[shard];
+    }
+    List<Range> resized = new ArrayList<>();
+    int taker = 1;
+    for (int i = 0; i < ranges.size(); i++) {
+      int owner = ranges.get(i).shard();
+      long at = ranges.get(i).first();
+      at += take(resized, new Range(at, owner), end(i), keep);
+      while (at < end(i)) {
+        while (lack[taker] == 0) {
+          taker++;
+        }
+        at += take(resized, new Range(at, taker), end(i), lack);
+      }
+    }
+    return new ShardMap(resized);
+  }
+
+  /** Appends as much of a range as its shard may still take, and returns that length. */
+  private static long take(List<Range> ranges, Range range, long end, long[] allowance) {
+    long length = Math.min(end - range.first(), allowance[range.shard()]);
+    allowance[range.shard()] -= length;
+    if (length > 0 && (ranges.isEmpty() || ranges.getLast().shard() != range.shard())) {
+      ranges.add(range);
+    }
+    return length;
+  }
+}

@@ -1,0 +1,194 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.database.DatabaseFiles.Shard;
+import io.phenixdb.storage.effects.SharedPlace;
+import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.indexing.DerivedIndexFactory;
+import io.phenixdb.storage.journal.JournalFolders;
+import io.phenixdb.storage.learning.EdgeLearner;
+import io.phenixdb.storage.log.CommitLog;
+import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.manifest.Manifest;
+import io.phenixdb.storage.replication.Replica;
+import io.phenixdb.storage.replication.ReplicatedLog;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.IndexFollowers.SavedIndexes;
+import io.phenixdb.storage.state.TimestampSource;
+import io.phenixdb.storage.transaction.CommitSequencer;
+import io.phenixdb.storage.transaction.TransactionIds;
+import io.phenixdb.storage.transaction.TransactionSystem;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The one place that wires an engine together. Stateless. */
+final class EngineAssembly {
+  private static final Logger LOGGER = LoggerFactory.getLogger(EngineAssembly.class);
+
+  private EngineAssembly() {}
+
+  /** An engine whose state is recovered. */
+  record Opened(
+      @Nullable DatabaseDirectory directory,
+      Shard shard,
+      Manifest manifest,
+      CommitLog log,
+      DatabaseState state,
+      SegmentStores depot,
+      @Nullable KeyFiles keyFiles,
+      long replayedBytes,
+      SharedPlace place,
+      PendingAlignments agreed) {
+    LiveSettings settings() {
+      return shard.settings();
+    }
+
+    Encryption encryption() {
+      return shard.encryption();
+    }
+  }
+
+  /** Builds the transaction system and the maintenance around a recovered state. */
+  static StorageDatabase start(StorageOptions options, DerivedIndexFactory factory, Opened opened) {
+    DatabaseState state = opened.state();
+    opened.depot().leaveRoomFor(state.followers()::memoryBytes);
+    DatabaseDirectory directory = opened.directory();
+    IndexFiles indexFiles =
+        directory == null
+            ? null
+            : new IndexFiles(directory, state.followers(), opened.manifest().indexes());
+    state.startFollowing(indexFiles == null ? SavedIndexes.NONE : indexFiles);
+    TimestampSource timestamps = new TimestampSource(options.clock());
+    timestamps.startAbove(state.published().timestamp());
+    CommitSequencer sequencer =
+        new CommitSequencer(state, opened.log(), timestamps, opened.encryption().schemas());
+    TransactionSystem transactions =
+        new TransactionSystem(
+            state,
+            sequencer,
+            factory,
+            new TransactionIds(options.clock(), ThreadLocalRandom.current().nextInt()),
+            options.durability(),
+            Math.max(opened.manifest().nextObjectId(), state.nextObjectId()));
+    LogRetention retention =
+        new LogRetention(
+            directory == null ? new LocalDisk() : directory.disk(),
+            opened.log(),
+            directory == null ? null : directory.path().resolve("wal"),
+            options.operations().logArchive());
+    Checkpointer checkpointer =
+        new Checkpointer(
+            directory,
+            state,
+            sequencer,
+            transactions,
+            opened.log(),
+            opened.depot(),
+            indexFiles,
+            retention,
+            options.segmentRows(),
+            opened.manifest(),
+            opened.agreed());
+    JournalFeeder journal = journal(options, opened, retention);
+    if (journal != null) {
+      checkpointer.follow(journal);
+      transactions.record(journal.recorder());
+    }
+    EdgeLearner learner = null;
+    if (options.operations().learning()) {
+      learner =
+          new EdgeLearner(
+              () -> state.published().catalog(), transactions::beginUnrecorded, options.clock());
+      transactions.learn(learner.reads());
+    }
+    StorageDatabase database =
+        new StorageDatabase(
+            new StorageDatabase.Parts(
+                options,
+                directory,
+                opened.log(),
+                state,
+                sequencer,
+                transactions,
+                opened.depot(),
+                opened.keyFiles(),
+                checkpointer,
+                new OnlineBackup(
+                    options,
+                    opened.settings(),
+                    opened.depot().places(),
+                    directory,
+                    opened.encryption(),
+                    state,
+                    sequencer,
+                    opened.log(),
+                    checkpointer,
+                    retention),
+                journal,
+                learner,
+                opened.replayedBytes(),
+                opened.shard(),
+                factory));
+    if (options.shared() != null) {
+      NoShards.require(database);
+      database.start(database::releaseLog); // Otherwise it starts once its shards are open.
+    }
+    if (opened.log() instanceof ReplicatedLog log && options.shared() instanceof SharedLog shared) {
+      Runnable continueAfterOthers =
+          () -> {
+            timestamps.startAbove(state.published().timestamp());
+            transactions.objectIdsFrom(state.nextObjectId());
+          };
+      try {
+        shared.start(
+            new Replica(
+                log,
+                shared,
+                state,
+                sequencer,
+                opened.place(),
+                continueAfterOthers,
+                new Replica.Gifts(
+                    folder -> database.backup(folder.toString(), (done, total) -> {}),
+                    opened.encryption()::handOver,
+                    content -> SegmentRepair.find(content, state, opened.depot()))));
+      } catch (RuntimeException | Error e) {
+        database.close();
+        throw e;
+      }
+    }
+    return database;
+  }
+
+  /** The journal that the options ask for; null, said once, where this JVM cannot open it. */
+  private static @Nullable JournalFeeder journal(
+      StorageOptions options, Opened opened, LogRetention retention) {
+    DatabaseDirectory directory = opened.directory();
+    JournalOptions wanted = options.operations().journal();
+    if (directory == null || !wanted.any()) {
+      return null;
+    }
+    if (!JournalFolders.supported()) {
+      LOGGER.warn(
+          "{} keeps no journal: it needs a JVM with the flags that ./phenix jvmflags prints",
+          directory.path());
+      return null;
+    }
+    return JournalFeeder.open(
+        opened.state(),
+        opened.log(),
+        () -> opened.settings().current().journal(),
+        options.clock(),
+        new JournalFeeder.Place(opened.encryption(), directory.path(), retention.folders()),
+        new JournalFeeder.Start(
+            opened.manifest().applied(),
+            opened.manifest().timestamp(),
+            CatalogVersion.of(opened.manifest().catalog())));
+  }
+}

@@ -1,0 +1,48 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.report.ShardInfo;
+import io.phenixdb.storage.report.ShardMove;
+import java.util.List;
+
+/** The shards of a database in a cluster, which has none. */
+final class NoShards implements ShardControl {
+  /** Closes a database with shards that was opened as a node, and raises 0A000. */
+  static void require(StorageDatabase node) {
+    if (node.catalog().sharding().hasShards()) {
+      node.close();
+      throw refusal();
+    }
+  }
+
+  private static DatabaseException refusal() {
+    return new DatabaseException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "shards are not supported in a cluster; a database with shards runs embedded or on one server");
+  }
+
+  @Override
+  public void add(int count) {
+    throw refusal();
+  }
+
+  @Override
+  public void split(int shard) {
+    throw refusal();
+  }
+
+  @Override
+  public void rebalance(Progress progress) {}
+
+  @Override
+  public List<ShardInfo> list() {
+    return List.of();
+  }
+
+  @Override
+  public List<ShardMove> moves() {
+    return List.of();
+  }
+}

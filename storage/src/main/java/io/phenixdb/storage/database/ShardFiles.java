@@ -1,0 +1,127 @@
+package io.phenixdb.storage.database;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.engine.HotMemory;
+import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.manifest.Manifest;
+import io.phenixdb.storage.manifest.ManifestFile;
+import io.phenixdb.storage.state.DatabaseState;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens and creates the engines of the shards from 1 on.
+ *
+ * @param first shard 0, whose settings, encryption keys and snapshots they share
+ */
+record ShardFiles(StorageDatabase.Parts first) {
+  /** The folder of a shard; XX001 if it holds no engine. */
+  static Path requireExists(Disk disk, Path root, int shard) {
+    Path folder = Sharding.folder(root, shard);
+    if (!disk.exists(folder.resolve(ManifestFile.NAME))) {
+      throw new DatabaseException(
+          SqlState.DATA_CORRUPTED,
+          "shard %d of the database is missing from %s; nothing was changed, put the folder back or restore a backup"
+              .formatted(shard, folder));
+    }
+    return folder;
+  }
+
+  /** Opens a shard that the catalog names. The caller starts and closes it. */
+  StorageDatabase open(int number) {
+    DatabaseDirectory root = requireNonNull(first.directory());
+    return open(number, requireExists(root.disk(), root.path(), number), null);
+  }
+
+  /** Creates a shard without rows, in place of what an unfinished attempt may have left. */
+  StorageDatabase create(int number, DatabaseState.Published start) {
+    Manifest manifest = DatabaseFiles.withoutRows(start);
+    DatabaseDirectory root = first.directory();
+    if (root == null) {
+      return DatabaseFiles.inMemory(
+          options(number), first.factory(), shard(number, ShardLogs.WHOLE), manifest);
+    }
+    Path folder = Sharding.folder(root.path(), number);
+    try {
+      delete(root.disk(), folder);
+      root.disk().createFolders(folder);
+      root.disk().syncFolder(root.path().resolve(Sharding.FOLDER));
+      root.disk().syncFolder(root.path());
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot create " + folder, e);
+    }
+    return open(number, folder, manifest);
+  }
+
+  private StorageDatabase open(int number, Path folder, @Nullable Manifest created) {
+    DatabaseDirectory directory =
+        DatabaseDirectory.open(first.encryption().disk(), folder, created != null);
+    try {
+      if (created != null) {
+        ManifestFile.write(directory.disk(), folder, created);
+      }
+      Manifest manifest = created == null ? requireNonNull(directory.manifest()) : created;
+      ShardLogs logs = created == null ? first.shard().logs() : ShardLogs.WHOLE;
+      return EngineRecovery.recover(
+          options(number), first.factory(), directory, shard(number, logs), manifest);
+    } catch (IOException e) {
+      directory.close();
+      throw DiskFailure.of("cannot write the manifest of " + folder, e);
+    } catch (RuntimeException | Error e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  private static void delete(Disk disk, Path path) throws IOException {
+    if (disk.isFolder(path)) {
+      for (Path entry : disk.entries(path)) {
+        delete(disk, entry);
+      }
+    }
+    if (disk.exists(path)) {
+      disk.delete(path);
+    }
+  }
+
+  private DatabaseFiles.Shard shard(int number, ShardLogs logs) {
+    return new DatabaseFiles.Shard(
+        number, first.settings(), first.encryption(), first.state().snapshots(), logs);
+  }
+
+  /** The journal and learning belong to shard 0. */
+  private StorageOptions options(int number) {
+    StorageOptions options = first.options();
+    OperationOptions operations = options.operations();
+    HotMemory memory = options.hotMemory();
+    return new StorageOptions(
+        folder(options.directory(), number),
+        true,
+        options.durability(),
+        options.groupMillis(),
+        options.segmentRows(),
+        folder(options.coldDirectory(), number),
+        options.background(),
+        options.clock(),
+        operations
+            .withJournal(JournalOptions.off())
+            .withLearning(false)
+            .withLogArchive(folder(operations.logArchive(), number)),
+        memory.share() == null ? memory : memory.sharedBy(memory.share().sibling()),
+        options.readOnly());
+  }
+
+  private static @Nullable Path folder(@Nullable Path root, int number) {
+    return root == null ? null : Sharding.folder(root, number);
+  }
+}

@@ -1,0 +1,114 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.report.CheckReport;
+import io.phenixdb.storage.report.ColumnCompression;
+import io.phenixdb.storage.report.DerivedIndexInfo;
+import io.phenixdb.storage.report.EngineMetrics;
+import io.phenixdb.storage.report.RemoteUsage;
+import io.phenixdb.storage.vector.VectorIndexStatus;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sums the statistics of the shards of a database. Stateless. */
+final class ShardReports {
+  private ShardReports() {}
+
+  /** Counters of transactions are those of shard 0, which counts them for all shards. */
+  static EngineMetrics metrics(List<EngineMetrics> shards) {
+    EngineMetrics first = shards.getFirst();
+    return new EngineMetrics(
+        first.commits(),
+        first.rollbacks(),
+        sum(shards, EngineMetrics::conflicts),
+        sum(shards, EngineMetrics::walBytes),
+        sum(shards, EngineMetrics::walSyncs),
+        sum(shards, EngineMetrics::rowsInserted),
+        sum(shards, EngineMetrics::rowsDeleted),
+        sum(shards, EngineMetrics::deltaRows),
+        sum(shards, EngineMetrics::deltaBytes),
+        sum(shards, EngineMetrics::derivedIndexBytes),
+        first.activeTransactions(),
+        first.waitingTransactions(),
+        first.oldestSnapshotTimestamp(),
+        first.commitTimes(),
+        new EngineMetrics.HotUse(
+            sum(shards, each -> each.hotUse().usedBytes()), first.hotUse().budgetBytes()),
+        cacheUse(shards.stream().map(EngineMetrics::cacheUse).toList()),
+        shards.stream().anyMatch(EngineMetrics::logFailed),
+        sum(shards, EngineMetrics::backgroundFailures));
+  }
+
+  static EngineMetrics.CacheUse cacheUse(List<EngineMetrics.CacheUse> shards) {
+    return new EngineMetrics.CacheUse(
+        sum(shards, EngineMetrics.CacheUse::hits), sum(shards, EngineMetrics.CacheUse::misses));
+  }
+
+  static CheckReport check(List<CheckReport> shards) {
+    List<String> problems = new ArrayList<>(shards.getFirst().problems());
+    for (int shard = 1; shard < shards.size(); shard++) {
+      for (String problem : shards.get(shard).problems()) {
+        problems.add("shard " + shard + ": " + problem);
+      }
+    }
+    return new CheckReport(
+        sum(shards, CheckReport::blocksVerified),
+        sum(shards, CheckReport::rowsVerified),
+        sum(shards, CheckReport::indexEntriesVerified),
+        problems);
+  }
+
+  static List<ColumnCompression> compression(List<List<ColumnCompression>> shards) {
+    Map<Integer, ColumnCompression> columns = new LinkedHashMap<>();
+    shards.stream()
+        .flatMap(List::stream)
+        .forEach(column -> columns.merge(column.columnId(), column, ShardReports::both));
+    return List.copyOf(columns.values());
+  }
+
+  private static ColumnCompression both(ColumnCompression left, ColumnCompression right) {
+    List<String> codecs =
+        Stream.concat(left.codecs().stream(), right.codecs().stream()).distinct().toList();
+    return new ColumnCompression(
+        left.columnId(), codecs, left.values() + right.values(), left.bytes() + right.bytes());
+  }
+
+  static @Nullable RemoteUsage remoteUsage(List<RemoteUsage> shards) {
+    return shards.isEmpty()
+        ? null
+        : new RemoteUsage(
+            sum(shards, RemoteUsage::storedBytes), sum(shards, RemoteUsage::waitingBytes));
+  }
+
+  /** The sizes of all shards' indexes, with the state of the least advanced or else the largest. */
+  static DerivedIndexInfo derivedIndex(List<DerivedIndexInfo> shards) {
+    DerivedIndexInfo shown =
+        Collections.min(
+            shards,
+            Comparator.comparing((DerivedIndexInfo each) ->
+                    each.vectors() == null ? VectorIndexStatus.State.READY : each.vectors().state())
+                .thenComparingLong(each -> -each.entries()));
+    VectorIndexStatus vectors = shown.vectors();
+    long inStructure =
+        sum(shards, each -> each.vectors() == null ? 0 : each.vectors().inStructure());
+    return new DerivedIndexInfo(
+        sum(shards, DerivedIndexInfo::entries),
+        sum(shards, DerivedIndexInfo::memoryBytes),
+        shown.state(),
+        vectors == null
+            ? null
+            : new VectorIndexStatus(
+                vectors.state(), inStructure, vectors.measuredRecall(), vectors.effort()),
+        shown.gpu());
+  }
+
+  private static <T> long sum(List<T> shards, ToLongFunction<T> figure) {
+    return shards.stream().mapToLong(figure).sum();
+  }
+}

@@ -1,0 +1,280 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.EngineSettings;
+import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.PointReader;
+import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.TableStorage;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.indexing.IndexBuildWait;
+import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.report.BackupProgress;
+import io.phenixdb.storage.report.BackupReport;
+import io.phenixdb.storage.report.CheckReport;
+import io.phenixdb.storage.report.ColumnCompression;
+import io.phenixdb.storage.report.DerivedIndexInfo;
+import io.phenixdb.storage.report.EngineMetrics;
+import io.phenixdb.storage.report.RemoteUsage;
+import io.phenixdb.storage.report.SegmentHeat;
+import io.phenixdb.storage.report.SegmentInfo;
+import io.phenixdb.storage.report.TierMove;
+import io.phenixdb.storage.report.TierUsage;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine of a database that has shards or may get them. It passes calls to shard 0, whose
+ * transactions span all shards, and repeats maintenance and reports on each shard. Thread-safe.
+ */
+final class ShardedEngine extends ForwardingEngine {
+  private final StorageDatabase first;
+  private final Shards shards;
+
+  private ShardedEngine(StorageDatabase first) {
+    this.first = first;
+    this.shards = new Shards(first);
+  }
+
+  /** Opens the other shards of a database and starts them all. It closes shard 0 if that fails. */
+  static ShardedEngine open(StorageDatabase first) {
+    ShardedEngine engine = new ShardedEngine(first);
+    first.tiering().ageMovesAreMadeBy(engine::moveByAge);
+    try {
+      engine.shards.start();
+      return engine;
+    } catch (RuntimeException | Error e) {
+      engine.close();
+      throw e;
+    }
+  }
+
+  /** The engine of one shard. */
+  StorageDatabase shard(int number) {
+    return shards.engines().get(number);
+  }
+
+  @Override
+  <T extends @Nullable Object> T call(Function<StorageEngine, T> call) {
+    return call.apply(first);
+  }
+
+  @Override
+  void register(Consumer<StorageEngine> registration) {
+    registration.accept(first);
+  }
+
+  private <T> List<T> ofAll(Function<StorageDatabase, T> call) {
+    return shards.engines().stream().map(call).toList();
+  }
+
+  private <T> List<T> concatenated(Function<StorageDatabase, List<T>> call) {
+    return ofAll(call).stream().flatMap(List::stream).toList();
+  }
+
+  /** Asks the shards that have a table's rows, counting a replicated table once. */
+  private <T> List<T> ofTable(long tableId, Function<StorageDatabase, T> call) {
+    return isAtHome(tableId) ? List.of(call.apply(first)) : ofAll(call);
+  }
+
+  private boolean isAtHome(long tableId) {
+    Sharding sharding = catalog().sharding();
+    return !sharding.hasShards()
+        || (sharding.of(tableId) != null && !sharding.isPartitioned(tableId));
+  }
+
+  @Override
+  public ShardControl shards() {
+    return shards;
+  }
+
+  @Override
+  public Catalog catalog() {
+    return first.catalog();
+  }
+
+  @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly) {
+    return first.begin(isolation, readOnly);
+  }
+
+  @Override
+  public @Nullable PointReader pointReader(
+      Catalog catalog,
+      TableDefinition table,
+      List<Integer> keyColumns,
+      int[] columns,
+      long sessionId) {
+    IntFunction<@Nullable PointReader> readers =
+        number -> shard(number).pointReader(catalog, table, keyColumns, columns, sessionId);
+    if (!catalog.sharding().hasShards()) {
+      return readers.apply(0);
+    }
+    CatalogVersion published = first.state().published().catalog();
+    return published.version() == catalog.version()
+        ? shards.coordinator().pointReader(published, table, keyColumns, readers)
+        : null;
+  }
+
+  @Override
+  public EngineSettings settings() {
+    return first.settings();
+  }
+
+  @Override
+  public EventJournal journal() {
+    return new ShardedJournal(first.journal(), this::catalog);
+  }
+
+  @Override
+  public long moveTo(
+      TableDefinition table,
+      RowIdSet rowIds,
+      TierPlace target,
+      String reason,
+      LongConsumer progress) {
+    if (isAtHome(table.id())) {
+      return first.moveTo(table, rowIds, target, reason, progress);
+    }
+    long moved = 0;
+    for (Map.Entry<Integer, RowIdSet> part : ShardRowIds.split(rowIds).entrySet()) {
+      StorageDatabase engine = shard(part.getKey());
+      long before = moved;
+      moved +=
+          engine.moveTo(
+              table, part.getValue(), target, reason, rows -> progress.accept(before + rows));
+    }
+    return moved;
+  }
+
+  private long moveByAge(RowMove move) {
+    TableDefinition table = catalog().table(move.tableId());
+    return table == null || isAtHome(table.id())
+        ? first.tiering().move(move, _ -> {})
+        : moveTo(table, move.rowIds(), move.target(), move.reason(), _ -> {});
+  }
+
+  @Override
+  public List<TableStorage> storageOf(long tableId) {
+    return ofTable(tableId, engine -> engine.storageOf(tableId)).stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public void requireEmptyTier(String name) {
+    shards.engines().forEach(engine -> engine.requireEmptyTier(name));
+  }
+
+  @Override
+  public long placeByHeat() {
+    return shards.engines().stream().mapToLong(StorageDatabase::placeByHeat).sum();
+  }
+
+  @Override
+  public void sync() {
+    shards.engines().forEach(StorageDatabase::sync);
+  }
+
+  @Override
+  public void checkpoint() {
+    shards.engines().forEach(StorageDatabase::checkpoint);
+  }
+
+  @Override
+  public CheckReport check() {
+    return ShardReports.check(ofAll(StorageDatabase::check));
+  }
+
+  @Override
+  public BackupReport backup(String location, BackupProgress progress) {
+    return shards.backup(location, progress);
+  }
+
+  @Override
+  public void awaitArranged(long indexId, IndexBuildWait wait) {
+    shards.engines().forEach(engine -> engine.awaitArranged(indexId, wait));
+  }
+
+  @Override
+  public void yieldMemory(long heldByStatements) {
+    for (StorageDatabase engine : shards.engines()) {
+      engine.yieldMemory(heldByStatements);
+    }
+  }
+
+  @Override
+  public long rowCount(long tableId) {
+    return isAtHome(tableId)
+        ? first.rowCount(tableId)
+        : shards.engines().stream().mapToLong(engine -> engine.rowCount(tableId)).sum();
+  }
+
+  @Override
+  public List<TierUsage> tierUsage(long tableId) {
+    return TierUsage.sum(ofTable(tableId, engine -> engine.tierUsage(tableId)));
+  }
+
+  @Override
+  public @Nullable RemoteUsage remoteUsage(long tableId, TierPlace place) {
+    return ShardReports.remoteUsage(
+        shards.engines().stream()
+            .map(engine -> engine.remoteUsage(tableId, place))
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  @Override
+  public List<ColumnCompression> compression(long tableId) {
+    return ShardReports.compression(ofTable(tableId, engine -> engine.compression(tableId)));
+  }
+
+  @Override
+  public List<SegmentInfo> segments() {
+    return concatenated(StorageDatabase::segments);
+  }
+
+  @Override
+  public List<SegmentHeat> heat() {
+    return concatenated(StorageDatabase::heat);
+  }
+
+  @Override
+  public List<TierMove> tierMoves() {
+    return concatenated(StorageDatabase::tierMoves);
+  }
+
+  @Override
+  public EngineMetrics.CacheUse cacheUse(long tableId) {
+    return ShardReports.cacheUse(ofAll(engine -> engine.cacheUse(tableId)));
+  }
+
+  @Override
+  public EngineMetrics metrics() {
+    return ShardReports.metrics(ofAll(StorageDatabase::metrics));
+  }
+
+  @Override
+  public DerivedIndexInfo derivedIndex(long objectId) {
+    return ShardReports.derivedIndex(ofAll(engine -> engine.derivedIndex(objectId)));
+  }
+
+  @Override
+  public void close() {
+    shards.close();
+  }
+}

@@ -1,0 +1,242 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.delta.HotShare;
+import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.report.BackupProgress;
+import io.phenixdb.storage.report.BackupReport;
+import io.phenixdb.storage.report.ShardInfo;
+import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.shard.Rebalancer;
+import io.phenixdb.storage.shard.ShardCoordinator;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.ShardGroup;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The open shards of one database, and how more are added. Thread-safe. */
+final class Shards implements ShardControl {
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
+  private static final Duration BLOCKED_PAUSE = Duration.ofMillis(20);
+
+  /** How often a change of the shard map is tried while others change the catalog. */
+  private static final int ATTEMPTS = 10;
+
+  private final StorageDatabase first;
+  private final ShardFiles files;
+  private final ShardGroup group;
+  private final ShardCoordinator coordinator;
+  private final Rebalancer rebalancer;
+
+  /** Exclusive for changes of the list of shards; shared by backups. */
+  private final ReadWriteLock changing = new ReentrantReadWriteLock();
+
+  private volatile List<StorageDatabase> engines;
+  private boolean coordinating;
+
+  Shards(StorageDatabase first) {
+    this.first = first;
+    this.files = new ShardFiles(first.parts());
+    this.group = new ShardGroup(first.parts().transactions());
+    this.coordinator = new ShardCoordinator(group);
+    this.rebalancer = new Rebalancer(coordinator, first.parts().options().clock());
+    this.engines = List.of(first);
+  }
+
+  /** Opens the shards that the catalog names, and starts all engines. */
+  void start() {
+    int count = map().count();
+    for (int shard = 1; shard <= count; shard++) {
+      join(files.open(shard));
+    }
+    if (count > 0) {
+      coordinate();
+    }
+    engines.forEach(this::start);
+  }
+
+  private void start(StorageDatabase engine) {
+    engine.start(() -> engines.forEach(StorageDatabase::releaseLog));
+  }
+
+  /** The engines by the numbers of their shards; shard 0 alone in a database without shards. */
+  List<StorageDatabase> engines() {
+    return engines;
+  }
+
+  ShardCoordinator coordinator() {
+    return coordinator;
+  }
+
+  private ShardMap map() {
+    return first.catalog().sharding().map();
+  }
+
+  private void join(StorageDatabase shard) {
+    group.add(shard.parts().transactions());
+    engines = Stream.concat(engines.stream(), Stream.of(shard)).toList();
+    first.parts().settings().sharedBy(engines.size());
+  }
+
+  private void coordinate() {
+    if (coordinating) {
+      return;
+    }
+    first.parts().transactions().coordinateBy(coordinator);
+    coordinating = true;
+    if (first.parts().options().background()) {
+      first.background().schedule("rebalancing", IDLE_PAUSE, _ -> rebalanceInBackground());
+    }
+  }
+
+  private Duration rebalanceInBackground() {
+    coordinator.retain(first.catalog());
+    return switch (rebalancer.step()) {
+      case DONE -> IDLE_PAUSE;
+      case ADVANCED -> Duration.ZERO;
+      case BLOCKED -> BLOCKED_PAUSE;
+    };
+  }
+
+  @Override
+  public void add(int count) {
+    grow(map -> map.adding(count), "ADD SHARDS " + count);
+  }
+
+  @Override
+  public void split(int shard) {
+    grow(map -> map.splitting(shard), "SPLIT SHARD " + shard);
+  }
+
+  private void grow(UnaryOperator<ShardMap> change, String reason) {
+    first.checkWritable();
+    changing.writeLock().lock();
+    try {
+      // The logs of a commit that is in doubt may name the folders that this would replace.
+      if (first.parts().sequencer().broken() instanceof DatabaseException broken) {
+        throw broken;
+      }
+      CatalogChange.SetShardMap set = new CatalogChange.SetShardMap(change.apply(map()), reason);
+      coordinate();
+      for (int attempt = 1; !tryGrow(set, attempt == ATTEMPTS); attempt++) {
+        closeAbove(map().count());
+      }
+      // From here on an older release refuses the directory for its manifest.
+      first.parts().checkpointer().checkpoint();
+    } catch (RuntimeException e) {
+      closeAbove(map().count());
+      throw e;
+    } finally {
+      changing.writeLock().unlock();
+    }
+  }
+
+  /** Creates shards with the current catalog, and commits the map on the old and the new ones. */
+  private boolean tryGrow(CatalogChange.SetShardMap set, boolean lastAttempt) {
+    DatabaseState.Published start = first.state().published();
+    for (int shard = engines.size(); shard <= set.map().count(); shard++) {
+      join(files.create(shard, start));
+      start(engines.getLast());
+    }
+    try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
+      transaction.change(set);
+      transaction.commit();
+      return true;
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.SERIALIZATION_FAILURE || lastAttempt) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void closeAbove(int shard) {
+    List<StorageDatabase> all = engines;
+    engines = List.copyOf(all.subList(0, shard + 1));
+    group.removeAbove(shard);
+    first.parts().settings().sharedBy(engines.size());
+    all.subList(shard + 1, all.size()).forEach(Shards::close);
+  }
+
+  private static void close(StorageDatabase shard) {
+    shard.close();
+    if (shard.parts().options().hotMemory().share() instanceof HotShare share) {
+      share.leave();
+    }
+  }
+
+  @Override
+  public void rebalance(Progress progress) {
+    long before = rebalancer.history().rows();
+    while (first.catalog().sharding().hasShards()
+        && progress.moved(rebalancer.history().rows() - before)) {
+      switch (rebalancer.step()) {
+        case DONE -> {
+          return;
+        }
+        case ADVANCED -> {}
+        case BLOCKED -> LockSupport.parkNanos(BLOCKED_PAUSE.toNanos());
+      }
+    }
+  }
+
+  @Override
+  public List<ShardInfo> list() {
+    ShardMap map = map();
+    List<ShardInfo> shards = new ArrayList<>();
+    for (int shard = 0; map.count() > 0 && shard <= map.count(); shard++) {
+      List<TableStore> tables = engines.get(shard).state().tables();
+      shards.add(
+          new ShardInfo(
+              shard,
+              (double) map.positions(shard) / ShardMap.RING,
+              tables.stream().mapToLong(TableStore::liveRows).sum(),
+              tables.stream()
+                  .flatMap(table -> table.tierUsage().stream())
+                  .mapToLong(TierUsage::bytes)
+                  .sum()));
+    }
+    return shards;
+  }
+
+  @Override
+  public List<ShardMove> moves() {
+    return rebalancer.history().all();
+  }
+
+  /** Backs up all shards as of one moment. */
+  BackupReport backup(String location, BackupProgress progress) {
+    changing.readLock().lock();
+    try {
+      return engines.size() == 1
+          ? first.backup(location, progress)
+          : new ShardedBackup(group, engines, progress).write(location);
+    } finally {
+      changing.readLock().unlock();
+    }
+  }
+
+  /** Closes shard 0 last: its lock keeps other processes out of the whole directory. */
+  void close() {
+    try {
+      if (engines.size() > 1) {
+        first.background().close();
+        engines.stream().skip(1).forEach(Shards::close);
+      }
+    } finally {
+      first.close();
+    }
+  }
+}

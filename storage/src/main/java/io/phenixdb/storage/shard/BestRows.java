@@ -1,0 +1,61 @@
+package io.phenixdb.storage.shard;
+
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.text.index.TextMatches;
+import io.phenixdb.storage.vector.VectorMatches;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Merges the rows that the shards have found for one search. Ties are ordered by row id. */
+final class BestRows {
+  private final List<Match> matches = new ArrayList<>();
+  private long scanned;
+  private long ranked;
+
+  private record Match(long rowId, double value) {}
+
+  int size() {
+    return matches.size();
+  }
+
+  void add(int shard, VectorMatches found) {
+    add(shard, found.rowIds(), found.distances(), found.count());
+    scanned += found.vectorsScanned();
+    ranked += found.vectorsRanked();
+  }
+
+  void add(int shard, TextMatches found) {
+    add(shard, found.rowIds(), found.scores(), found.count());
+  }
+
+  private void add(int shard, long[] rowIds, double[] values, int count) {
+    for (int i = 0; i < count; i++) {
+      matches.add(new Match(ShardRowIds.global(shard, rowIds[i]), values[i]));
+    }
+  }
+
+  /** The rows with the smallest distances. */
+  VectorMatches nearest(int limit) {
+    List<Match> best = first(Comparator.comparingDouble(Match::value), limit);
+    return new VectorMatches(rowIds(best), values(best), best.size(), scanned, ranked);
+  }
+
+  /** The rows with the highest scores. */
+  TextMatches highest(int limit) {
+    List<Match> best = first(Comparator.comparingDouble(Match::value).reversed(), limit);
+    return new TextMatches(rowIds(best), values(best), best.size());
+  }
+
+  private List<Match> first(Comparator<Match> order, int limit) {
+    return matches.stream().sorted(order.thenComparingLong(Match::rowId)).limit(limit).toList();
+  }
+
+  private static long[] rowIds(List<Match> rows) {
+    return rows.stream().mapToLong(Match::rowId).toArray();
+  }
+
+  private static double[] values(List<Match> rows) {
+    return rows.stream().mapToDouble(Match::value).toArray();
+  }
+}

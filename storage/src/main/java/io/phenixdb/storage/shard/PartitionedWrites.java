@@ -1,0 +1,125 @@
+package io.phenixdb.storage.shard;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.transaction.Branches;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes to a table whose rows are each on one shard. The caller undoes a write that fails. */
+record PartitionedWrites(Branches branches, Router router) {
+  private TableDefinition table() {
+    return router.table();
+  }
+
+  private Transaction on(RowGroup group) {
+    return branches.on(group.shard()).transaction();
+  }
+
+  /** As {@link Transaction#insert}. */
+  long[] insert(Batch rows) {
+    long[] rowIds = new long[rows.size()];
+    for (RowGroup group : RowGroup.of(router.place(rows))) {
+      group.scatter(on(group).insert(table(), group.select(rows)), rowIds);
+    }
+    requireUnique(rowIds, rows, null);
+    return rowIds;
+  }
+
+  /** Loads versions into the table's history, and returns the ids of those that are current. */
+  long[] insertVersions(TableDefinition history, Batch versions) {
+    LongStream.Builder current = LongStream.builder();
+    for (RowGroup group : RowGroup.of(router.place(versions))) {
+      long[] local = on(group).insert(history, group.select(versions));
+      long[] rowIds = ShardRowIds.global(group.shard(), local, local.length);
+      requireUnique(rowIds, wholeRows(group.shard(), local), null);
+      Arrays.stream(rowIds).forEach(current);
+    }
+    return current.build().toArray();
+  }
+
+  /** As {@link Transaction#delete}. */
+  void delete(long[] rowIds, int count) {
+    for (RowGroup group : RowGroup.of(rowIds, count)) {
+      on(group).delete(table(), group.localIds(rowIds), group.size());
+    }
+  }
+
+  /**
+   * As {@link Transaction#update}. Each row is replaced in its shard, which records history and
+   * referential actions. A new version that belongs elsewhere then moves there.
+   */
+  long[] update(long[] rowIds, Batch rows, BitSet changed) {
+    long[] versions = new long[rows.size()];
+    for (RowGroup group : RowGroup.of(rowIds, rows.size())) {
+      group.scatter(
+          on(group).update(table(), group.localIds(rowIds), group.select(rows), changed), versions);
+    }
+    if (router.mayMove(changed)) {
+      boolean ofCommitted = Arrays.stream(rowIds, 0, rows.size()).allMatch(rowId -> rowId > 0);
+      move(versions, router.place(rows), ofCommitted ? changed : null);
+    }
+    requireUnique(versions, rows, changed);
+    return versions;
+  }
+
+  /**
+   * Moves row versions that are not on their target shards, and replaces their ids.
+   *
+   * @param unchecked the columns whose constraints the targets must check; null for all
+   */
+  void move(long[] rowIds, int[] targets, @Nullable BitSet unchecked) {
+    int[] sources = new int[rowIds.length];
+    Arrays.setAll(
+        sources,
+        row ->
+            ShardRowIds.shard(rowIds[row]) == targets[row]
+                ? Router.ANY
+                : ShardRowIds.shard(rowIds[row]));
+    List<RowGroup> leaving = RowGroup.of(sources);
+    // All leave first, since one may take the key that another had.
+    leaving.forEach(group -> branches.on(group.shard()).release(table(), group.localIds(rowIds)));
+    for (RowGroup source : leaving) {
+      Batch rows = wholeRows(source.shard(), source.localIds(rowIds));
+      long[] moved = new long[source.size()];
+      for (RowGroup target :
+          RowGroup.of(Arrays.stream(source.positions()).map(row -> targets[row]).toArray())) {
+        target.scatter(
+            branches.on(target.shard()).receive(table(), target.select(rows), unchecked), moved);
+      }
+      for (int i = 0; i < moved.length; i++) {
+        rowIds[source.positions()[i]] = moved[i];
+      }
+    }
+  }
+
+  private Batch wholeRows(int shard, long[] localIds) {
+    return Batches.peek(
+        branches.on(shard).transaction().read(table()), localIds, Batches.allColumns(table()));
+  }
+
+  /**
+   * Checks new rows against the other shards, for the unique keys that do not determine the shard.
+   */
+  private void requireUnique(long[] rowIds, Batch rows, @Nullable BitSet changed) {
+    for (KeyDefinition key : table().keys()) {
+      if (router.isDeterminedBy(key.columns())
+          || (changed != null && key.columns().stream().noneMatch(changed::get))) {
+        continue;
+      }
+      Batch values = rows.project(Batches.ordinals(key.columns()));
+      for (RowGroup group : RowGroup.of(rowIds, rowIds.length)) {
+        Batch own = group.select(values);
+        Arrays.stream(router.shards())
+            .filter(shard -> shard != group.shard())
+            .forEach(shard -> branches.on(shard).requireAbsent(table(), key, own));
+      }
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.phenixdb.storage.shard;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.read.TableReader;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Moves rows to the shards that their distribution selects, while they are read and written.
+ * Thread-safe.
+ *
+ * <p>While a table is marked as moving, readers and constraints look at all shards, and writers put
+ * new versions in the right place. Each step moves a few rows in an ordinary transaction and skips
+ * those that others have locked. When a whole pass finds no misplaced row, the mark is removed. The
+ * mark is in the catalog, so that a move resumes after a restart.
+ */
+public final class Rebalancer {
+  /** The rows that one transaction moves at most. */
+  private static final int MOVED_ROWS = 1_024;
+
+  private final ShardCoordinator coordinator;
+  private final MoveHistory history;
+  private final CellUpkeep cells = new CellUpkeep();
+  private final ReentrantLock lock = new ReentrantLock(true);
+  private final Map<Long, Pass> passes = new HashMap<>();
+  private int turn;
+
+  /** What a step has done. */
+  public enum Outcome {
+    /** Nothing is left to do. */
+    DONE,
+    /** There may be more. */
+    ADVANCED,
+    /** Other transactions are in the way; it should be repeated after a pause. */
+    BLOCKED
+  }
+
+  /** A scan of all shards for the rows that one version of a distribution puts elsewhere. */
+  private static final class Pass {
+    final Distribution distribution;
+    final ShardMap map;
+
+    /** The shard that was scanned last, and its misplaced rows that were not tried yet. */
+    int shard = -1;
+
+    PrimitiveIterator.OfLong misplaced = LongStream.empty().iterator();
+    boolean found;
+    boolean moved;
+
+    Pass(Distribution distribution, ShardMap map) {
+      this.distribution = distribution;
+      this.map = map;
+    }
+  }
+
+  /** A rebalancer that does nothing until it is asked for a step. */
+  public Rebalancer(ShardCoordinator coordinator, Clock clock) {
+    this.coordinator = coordinator;
+    this.history = new MoveHistory(clock);
+  }
+
+  /** What has moved since opening. */
+  public MoveHistory history() {
+    return history;
+  }
+
+  /** Scans a shard, moves some rows, or ends a move. Tables take turns. */
+  public Outcome step() {
+    lock.lock();
+    try (ShardedTransaction transaction =
+        new ShardedTransaction(coordinator, IsolationLevel.SNAPSHOT, false, false)) {
+      transaction.setCaller(this, LockWait.SLEEPING, true);
+      return step(transaction);
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.SERIALIZATION_FAILURE && e.state() != SqlState.DEADLOCK_DETECTED) {
+        throw e;
+      }
+      return Outcome.BLOCKED;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Outcome step(ShardedTransaction transaction) {
+    Catalog catalog = transaction.catalog();
+    passes.keySet().removeIf(tableId -> catalog.table(tableId) == null);
+    List<Distribution> distributions = catalog.sharding().distributions();
+    for (Distribution distribution : distributions) {
+      if (distribution.kind() == Distribution.Kind.SIMILARITY
+          && cells.retrained(transaction, distribution) instanceof Distribution trained) {
+        return commit(transaction, trained);
+      }
+    }
+    List<Distribution> moving =
+        distributions.stream().filter(each -> each.moving() != null).toList();
+    return moving.isEmpty()
+        ? Outcome.DONE
+        : advance(transaction, moving.get(Math.floorMod(turn++, moving.size())));
+  }
+
+  private Outcome advance(ShardedTransaction transaction, Distribution distribution) {
+    TableDefinition table = requireNonNull(transaction.catalog().table(distribution.tableId()));
+    ShardMap map = transaction.catalog().sharding().map();
+    Pass pass =
+        passes.compute(
+            table.id(),
+            (_, old) ->
+                old != null && old.distribution.equals(distribution) && old.map.equals(map)
+                    ? old
+                    : new Pass(distribution, map));
+    Router router = transaction.routing().relyingOn(table);
+    while (!pass.misplaced.hasNext() && pass.shard < map.count()) {
+      pass.misplaced = misplaced(transaction, router, pass.shard + 1);
+      pass.shard++;
+    }
+    if (pass.misplaced.hasNext()) {
+      pass.found = true;
+      moveNext(transaction, router, pass);
+      return Outcome.ADVANCED;
+    }
+    passes.remove(table.id());
+    if (pass.found) {
+      return pass.moved ? Outcome.ADVANCED : Outcome.BLOCKED;
+    }
+    return commit(transaction, distribution.settled());
+  }
+
+  private static Outcome commit(Transaction transaction, Distribution changed) {
+    transaction.change(new CatalogChange.SetDistribution(changed));
+    transaction.commit();
+    return Outcome.ADVANCED;
+  }
+
+  /** The local ids of a shard's rows that belong elsewhere. */
+  private static PrimitiveIterator.OfLong misplaced(
+      ShardedTransaction transaction, Router router, int shard) {
+    int width = router.key().size();
+    RowIdSet misplaced = new RowIdSet();
+    Batches.forEach(
+        transaction.branches().on(shard).transaction().read(router.table()),
+        Batches.withRowId(Batches.ordinals(router.key())),
+        rows -> {
+          int[] targets = router.place(Arrays.copyOf(Batches.columns(rows), width), rows.size());
+          LongColumn rowIds = (LongColumn) rows.column(width);
+          IntStream.range(0, rows.size())
+              .filter(row -> targets[row] != shard)
+              .forEach(row -> misplaced.add(rowIds.get(row)));
+        });
+    return Stream.iterate(misplaced.pieces(), Iterator::hasNext, UnaryOperator.identity())
+        .map(Iterator::next)
+        .flatMapToLong(Arrays::stream)
+        .iterator();
+  }
+
+  /** Moves the next rows, except those that others have changed or locked. */
+  private void moveNext(ShardedTransaction transaction, Router router, Pass pass) {
+    TableDefinition table = router.table();
+    TableReader reader = transaction.read(table);
+    LongStream.Builder claimed = LongStream.builder();
+    for (int i = 0; i < MOVED_ROWS && pass.misplaced.hasNext(); i++) {
+      long rowId = ShardRowIds.global(pass.shard, pass.misplaced.nextLong());
+      if (reader.visible(rowId) && transaction.claim(table, rowId, LockStrength.EXCLUSIVE, false)) {
+        claimed.add(rowId);
+      }
+    }
+    long[] rowIds = claimed.build().toArray();
+    if (rowIds.length > 0) {
+      int[] targets =
+          router.place(
+              Batches.columns(Batches.peek(reader, rowIds, Batches.ordinals(router.key()))),
+              rowIds.length);
+      transaction.enforceForeignKeys(false); // No key appears or disappears.
+      new PartitionedWrites(transaction.branches(), router).move(rowIds, targets, new BitSet());
+      transaction.commit();
+      pass.moved = true;
+      history.add(table.id(), pass.shard, targets, requireNonNull(pass.distribution.moving()));
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package io.phenixdb.storage.shard;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.key.IndexCursor;
+import io.phenixdb.storage.key.KeyRange;
+import io.phenixdb.storage.key.MergedCursor;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A table whose rows are on several shards, under one transaction. Confined to one thread. */
+final class ShardedTableReader implements TableReader {
+  private final Router router;
+  private final IntFunction<TableReader> open;
+  private final @Nullable TableReader[] readers = new TableReader[ShardMap.MAX_SHARDS + 1];
+
+  /** A reader that opens a shard's reader when it first needs it. */
+  ShardedTableReader(Router router, IntFunction<TableReader> open) {
+    this.router = router;
+    this.open = open;
+  }
+
+  private TableReader on(int shard) {
+    TableReader reader = readers[shard];
+    if (reader == null) {
+      reader = open.apply(shard);
+      readers[shard] = reader;
+    }
+    return reader;
+  }
+
+  private Stream<TableReader> on(int[] shards) {
+    return Arrays.stream(shards).mapToObj(this::on);
+  }
+
+  @Override
+  public TableDefinition table() {
+    return router.table();
+  }
+
+  @Override
+  public BatchCursor scan(ScanRequest request, ScanStatistics statistics) {
+    int[] shards = router.shardsOf(request.ranges());
+    return new ShardedScan(
+        shards,
+        request.columns(),
+        shard -> on(shard).scan(ShardedScan.partOf(request, shard, shards.length), statistics));
+  }
+
+  @Override
+  public void lookup(int key, Batch keys, long[] rowIds) {
+    List<Integer> ordinals = table().key(key).columns();
+    Arrays.fill(rowIds, 0, keys.size(), NO_ROW);
+    int[] shards = new int[keys.size()];
+    if (router.isDeterminedBy(ordinals)) {
+      ColumnVector[] values = Batches.columns(keys);
+      Arrays.setAll(shards, row -> router.shardOf(ordinals, values, row));
+      lookup(key, keys, shards, rowIds);
+      return;
+    }
+    for (int shard : router.shards()) {
+      Arrays.setAll(shards, row -> rowIds[row] == NO_ROW ? shard : Router.ANY);
+      lookup(key, keys, shards, rowIds);
+    }
+  }
+
+  private void lookup(int key, Batch keys, int[] shards, long[] rowIds) {
+    for (RowGroup group : RowGroup.of(shards)) {
+      long[] found = new long[group.size()];
+      on(group.shard()).lookup(key, group.select(keys), found);
+      group.scatter(found, rowIds);
+    }
+  }
+
+  @Override
+  public long lookupLong(int key, long value) {
+    List<Integer> ordinals = table().key(key).columns();
+    DataType type = table().columns().get(ordinals.getFirst()).type();
+    ColumnVector[] values = {new LongColumn(type, new long[] {value}, null, 1)};
+    for (int shard : router.shardsOf(ordinals, values, 0)) {
+      long found = on(shard).lookupLong(key, value);
+      if (found != NO_ROW) {
+        return ShardRowIds.global(shard, found);
+      }
+    }
+    return NO_ROW;
+  }
+
+  @Override
+  public long[] lookupAll(LookupIndex index, Batch keys, int row) {
+    return gather(
+        router.shardsOf(index.columns(), Batches.columns(keys), row),
+        shard -> on(shard).lookupAll(index, keys, row));
+  }
+
+  /** The rows that some shards find, in ascending order of their global ids. */
+  static long[] gather(int[] shards, IntFunction<long[]> find) {
+    return Arrays.stream(shards)
+        .boxed()
+        .flatMapToLong(
+            shard -> Arrays.stream(find.apply(shard)).map(id -> ShardRowIds.global(shard, id)))
+        .sorted()
+        .toArray();
+  }
+
+  @Override
+  public IndexCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
+    List<MergedCursor.Source> sources = new ArrayList<>();
+    for (int shard : router.shardsOf(index, ranges)) {
+      sources.add(
+          new MergedCursor.Source(
+              on(shard).scanIndex(index, ranges, descending),
+              rowId -> ShardRowIds.global(shard, rowId)));
+    }
+    return new MergedCursor(sources, descending);
+  }
+
+  @Override
+  public long estimatedRows(LookupIndex index, List<KeyRange> ranges) {
+    return on(router.shardsOf(index, ranges))
+        .mapToLong(reader -> reader.estimatedRows(index, ranges))
+        .sum();
+  }
+
+  @Override
+  public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return fetch(
+        rowIds,
+        count,
+        columns,
+        (reader, local) -> reader.fetch(local, local.length, columns, statistics));
+  }
+
+  @Override
+  public Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return fetch(
+        rowIds,
+        count,
+        columns,
+        (reader, local) -> reader.peek(local, local.length, columns, statistics));
+  }
+
+  private Batch fetch(
+      long[] rowIds, int count, int[] columns, BiFunction<TableReader, long[], Batch> read) {
+    if (count == 0) {
+      return read.apply(on(0), new long[0]);
+    }
+    List<RowGroup> groups = RowGroup.of(rowIds, count);
+    List<Batch> parts = new ArrayList<>(groups.size());
+    for (RowGroup group : groups) {
+      parts.add(
+          Batches.withGlobalIds(
+              group.shard(), read.apply(on(group.shard()), group.localIds(rowIds)), columns));
+    }
+    return parts.size() == 1 ? parts.getFirst() : Batches.interleave(groups, parts, count);
+  }
+
+  /** The timestamp of the last commit to the table on any shard, shard 0 included. */
+  @Override
+  public long version() {
+    long newest = on(0).version();
+    for (int shard : router.shards()) {
+      long version = on(shard).version();
+      newest =
+          version == NO_VERSION || newest == NO_VERSION ? NO_VERSION : Math.max(newest, version);
+    }
+    return newest;
+  }
+
+  @Override
+  public boolean isKeptSince(long rowId, long timestamp) {
+    return on(ShardRowIds.shard(rowId)).isKeptSince(ShardRowIds.local(rowId), timestamp);
+  }
+
+  @Override
+  public boolean visible(long rowId) {
+    return on(ShardRowIds.shard(rowId)).visible(ShardRowIds.local(rowId));
+  }
+
+  @Override
+  public Tier tier(long rowId) {
+    return on(ShardRowIds.shard(rowId)).tier(ShardRowIds.local(rowId));
+  }
+
+  @Override
+  public long estimatedRows() {
+    return on(router.shards()).mapToLong(TableReader::estimatedRows).sum();
+  }
+
+  @Override
+  public long estimatedRows(ScanRequest request) {
+    return on(router.shardsOf(request.ranges()))
+        .mapToLong(reader -> reader.estimatedRows(request))
+        .sum();
+  }
+
+  @Override
+  public List<TierUsage> tierUsage() {
+    return TierUsage.sum(on(router.shards()).map(TableReader::tierUsage).toList());
+  }
+}

@@ -1,0 +1,373 @@
+package io.phenixdb.storage.shard;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ConstraintModes;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Participant;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.SequencePlace;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.GraphReader;
+import io.phenixdb.storage.read.PartitionedScan;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.read.TextReader;
+import io.phenixdb.storage.read.VectorReader;
+import io.phenixdb.storage.transaction.Branches;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction of a database with shards. It presents them as one engine, so that nothing above
+ * storage depends on where rows are. Confined to one thread at a time.
+ */
+final class ShardedTransaction implements Transaction {
+  private final ShardCoordinator coordinator;
+  private final Routing routing;
+  private final Branches branches;
+  private final ShardedWrites writes;
+
+  ShardedTransaction(
+      ShardCoordinator coordinator, IsolationLevel isolation, boolean readOnly, boolean recorded) {
+    this.coordinator = coordinator;
+    this.routing = new Routing(this::branches, coordinator.cells());
+    this.branches =
+        new Branches(
+            coordinator.group(),
+            isolation,
+            readOnly,
+            recorded,
+            shard -> new ShardScope(this, shard));
+    this.writes = new ShardedWrites(branches, routing);
+  }
+
+  Branches branches() {
+    return branches;
+  }
+
+  Routing routing() {
+    return routing;
+  }
+
+  private Transaction on(int shard) {
+    return branches.on(shard).transaction();
+  }
+
+  private void onBegun(Consumer<Transaction> action) {
+    branches.begun().forEach(branch -> action.accept(branch.transaction()));
+  }
+
+  /** A serializable read also depends on the rows that a new distribution would put elsewhere. */
+  private Router forReading(TableDefinition table) {
+    return isolation() == IsolationLevel.SERIALIZABLE
+        ? routing.relyingOn(table)
+        : routing.of(table);
+  }
+
+  private Router forReading(long tableId) {
+    TableDefinition table = catalog().table(tableId);
+    if (table == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_TABLE, "the table with id " + tableId + " does not exist");
+    }
+    return forReading(table);
+  }
+
+  @Override
+  public TableReader read(TableDefinition table) {
+    Router router = forReading(table);
+    return router.isAtHome()
+        ? on(0).read(table)
+        : new ShardedTableReader(router, shard -> on(shard).read(table));
+  }
+
+  @Override
+  public @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
+    Router router = forReading(table);
+    if (router.isAtHome()) {
+      return on(0).partition(table, request, most);
+    }
+    return readsCommitted(table) && request.maxBlocks() == ScanRequest.ALL_BLOCKS
+        ? ShardedPartitions.of(
+            Arrays.stream(router.shardsOf(request.ranges())).mapToObj(branches::on).toList(),
+            table,
+            request,
+            most)
+        : null;
+  }
+
+  @Override
+  public @Nullable TableReader readElsewhere(TableDefinition table) {
+    Router router = routing.newRouter(table);
+    if (router.isAtHome()) {
+      return on(0).readElsewhere(table);
+    }
+    return readsCommitted(table)
+        ? new ShardedTableReader(router, shard -> requireNonNull(on(shard).readElsewhere(table)))
+        : null;
+  }
+
+  private boolean readsCommitted(TableDefinition table) {
+    return branches.begun().stream()
+        .allMatch(branch -> branch.transaction().readElsewhere(table) != null);
+  }
+
+  @Override
+  public VectorReader read(VectorIndexDefinition index) {
+    Router router = forReading(index.tableId());
+    return router.isAtHome()
+        ? on(0).read(index)
+        : new ShardedVectorReader(index, router, shard -> on(shard).read(index));
+  }
+
+  @Override
+  public TextReader read(TextIndexDefinition index) {
+    Router router = forReading(index.tableId());
+    return router.isAtHome()
+        ? on(0).read(index)
+        : new ShardedTextReader(router.shards(), shard -> on(shard).read(index));
+  }
+
+  @Override
+  public GraphReader read(PropertyGraphDefinition graph) {
+    return graph.tableIds().stream().allMatch(tableId -> forReading(tableId).isAtHome())
+        ? on(0).read(graph)
+        : coordinator.graphs().read(graph, this);
+  }
+
+  @Override
+  public long[] insert(TableDefinition table, Batch rows) {
+    return writes.insert(table, rows);
+  }
+
+  @Override
+  public void delete(TableDefinition table, long[] rowIds, int count) {
+    writes.delete(table, rowIds, count);
+  }
+
+  @Override
+  public long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
+    return writes.update(table, rowIds, rows, changed);
+  }
+
+  @Override
+  public void truncate(TableDefinition table) {
+    Batches.forEach(
+        new ShardScope(this, 0).reader(table),
+        ScanRequest.of(ScanRequest.ROW_ID),
+        rows -> delete(table, ((LongColumn) rows.column(0)).values(), rows.size()));
+  }
+
+  @Override
+  public void change(CatalogChange change) {
+    writes.change(change);
+  }
+
+  @Override
+  public boolean hasRowsOf(long tableId) {
+    return branches.begun().stream().anyMatch(branch -> branch.transaction().hasRowsOf(tableId));
+  }
+
+  @Override
+  public long[] unreferenced(TableDefinition table, long[] rowIds) {
+    return on(0).unreferenced(table, rowIds); // Its constraints see all shards.
+  }
+
+  @Override
+  public boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait) {
+    return on(ShardRowIds.shard(rowId)).claim(table, ShardRowIds.local(rowId), strength, wait);
+  }
+
+  @Override
+  public void share(TableDefinition table, long[] rowIds) {
+    RowGroup.of(rowIds, rowIds.length)
+        .forEach(group -> on(group.shard()).share(table, group.localIds(rowIds)));
+  }
+
+  @Override
+  public void lock(TableDefinition table, LockStrength strength, boolean atOnce) {
+    // Shard 0 comes first, so that two who lock the table meet there whatever its distribution.
+    IntStream.concat(IntStream.of(0), Arrays.stream(routing.relyingOn(table).shards()))
+        .distinct()
+        .forEach(shard -> on(shard).lock(table, strength, atOnce));
+  }
+
+  @Override
+  public void enforceForeignKeys(boolean enforced) {
+    onBegun(branch -> branch.enforceForeignKeys(enforced));
+  }
+
+  @Override
+  public void setConstraintModes(ConstraintModes modes) {
+    onBegun(branch -> branch.setConstraintModes(modes));
+  }
+
+  @Override
+  public void checkImmediateConstraints() {
+    onBegun(Transaction::checkImmediateConstraints);
+  }
+
+  @Override
+  public void setRowRules(RowRules rules) {
+    onBegun(branch -> branch.setRowRules(rules));
+  }
+
+  @Override
+  public void setSequence(long sequenceId, long value, boolean taken) {
+    on(0).setSequence(sequenceId, value, taken);
+    coordinator.group().awaitDecided(0); // Recovery keeps nothing after an undecided commit.
+  }
+
+  @Override
+  public void startStatement() {
+    branches.startStatement(routing::validate);
+  }
+
+  @Override
+  public void startAgain() {
+    branches.startAgain();
+    routing.clear();
+  }
+
+  @Override
+  public long commit(CommitWait wait) {
+    return branches.commit(wait, routing::validate);
+  }
+
+  @Override
+  public void close() {
+    rollback();
+  }
+
+  @Override
+  public int position() {
+    return branches.position();
+  }
+
+  @Override
+  public Participant participant(Supplier<Participant> first) {
+    return branches.participant(first);
+  }
+
+  @Override
+  public void rollbackTo(int position) {
+    branches.rollbackTo(position);
+  }
+
+  @Override
+  public void completeStatement(int position) {
+    branches.completeStatement(position);
+  }
+
+  @Override
+  public void rollback() {
+    branches.rollback();
+  }
+
+  // ---- What the branch on shard 0 does for the whole transaction ----
+
+  @Override
+  public long id() {
+    return branches.home().id();
+  }
+
+  @Override
+  public long name() {
+    return branches.home().name();
+  }
+
+  @Override
+  public IsolationLevel isolation() {
+    return branches.home().isolation();
+  }
+
+  @Override
+  public boolean readOnly() {
+    return branches.home().readOnly();
+  }
+
+  @Override
+  public void setSession(long sessionId) {
+    branches.home().setSession(sessionId);
+  }
+
+  @Override
+  public long snapshotTimestamp() {
+    return branches.home().snapshotTimestamp();
+  }
+
+  @Override
+  public ConstraintModes constraintModes() {
+    return branches.home().constraintModes();
+  }
+
+  @Override
+  public Durability durability() {
+    return branches.home().durability();
+  }
+
+  @Override
+  public void setDurability(Durability durability) {
+    branches.home().setDurability(durability);
+  }
+
+  @Override
+  public void setCaller(Object caller, LockWait wait, boolean ofOneStatement) {
+    branches.home().setCaller(caller, wait, ofOneStatement);
+  }
+
+  @Override
+  public Catalog catalog() {
+    return branches.home().catalog();
+  }
+
+  @Override
+  public long newObjectId() {
+    return branches.home().newObjectId();
+  }
+
+  @Override
+  public long nextSequenceValues(long sequenceId, int count) {
+    return branches.home().nextSequenceValues(sequenceId, count);
+  }
+
+  @Override
+  public SequencePlace sequencePlace(long sequenceId) {
+    return branches.home().sequencePlace(sequenceId);
+  }
+
+  @Override
+  public void advanceSequence(long sequenceId, long value) {
+    branches.home().advanceSequence(sequenceId, value);
+  }
+
+  @Override
+  public void restartSequence(long sequenceId, long value) {
+    branches.home().restartSequence(sequenceId, value);
+  }
+
+  @Override
+  public void participantWrites() {
+    branches.home().participantWrites();
+  }
+}

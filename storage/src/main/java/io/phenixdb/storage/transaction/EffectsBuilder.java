@@ -1,0 +1,120 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.delta.DeltaChunk;
+import io.phenixdb.storage.delta.RowSizes;
+import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.effects.CommitEffects;
+import io.phenixdb.storage.effects.InsertedRows;
+import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns write sets into the effects of commits, and reserves their row ids. Guarded by the
+ * sequencer's lock.
+ */
+final class EffectsBuilder {
+  /** Rows from which on a transaction's rows begin a new chunk of the table. */
+  static final int MIN_ALIGNED_ROWS = 4 * DeltaChunk.ROWS;
+
+  private final DatabaseState state;
+  private final LongAdder inserted = new LongAdder();
+  private final LongAdder ended = new LongAdder();
+
+  EffectsBuilder(DatabaseState state) {
+    this.state = state;
+  }
+
+  CommitEffects effects(EngineTransaction transaction, long timestamp) {
+    WriteSet writes = transaction.writeSet();
+    for (CatalogChange change : writes.catalogChanges()) {
+      if (change instanceof CatalogChange.AlterTable alter
+          && state.table(alter.table().id()) instanceof TableStore altered) {
+        altered.alignRowIds(); // Rows of one chunk have the same columns.
+      }
+    }
+    CommitTimes times = new CommitTimes(writes.catalog(), timestamp);
+    List<TableEffects> tables = new ArrayList<>();
+    for (TableWriteSet own : writes.tables()) {
+      TableDefinition table = writes.catalog().table(own.tableId());
+      if (table != null && !own.untouched()) {
+        tables.add(tableEffects(own, table, times));
+      }
+    }
+    long version = state.published().catalog().version();
+    return new CommitEffects(
+        transaction.id(),
+        timestamp,
+        writes.hasCatalogChanges() ? version + 1 : version,
+        writes.catalogChanges(),
+        transaction.sequences().advances(),
+        tables);
+  }
+
+  private TableEffects tableEffects(TableWriteSet own, TableDefinition table, CommitTimes times) {
+    TableStore store = state.table(own.tableId());
+    // A table of this very transaction: nobody else can reserve ids in it.
+    TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
+    List<InsertedRows> rows = new ArrayList<>();
+    if (own.standingCount() >= MIN_ALIGNED_ROWS) {
+      // Full chunks of the transaction become chunks of the table as they are.
+      reserving.alignRowIds();
+    }
+    for (int i = 0; i < own.chunkCount(); i++) {
+      InsertedRows added = insertedRows(own, i, table, reserving);
+      if (added != null) {
+        rows.add(times.in(added, table));
+      }
+    }
+    inserted.add(own.standingCount());
+    ended.add(own.endedCount());
+    String schema = table.name().schema();
+    return new TableEffects(
+        own.tableId(),
+        own.endedRows(),
+        rows,
+        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
+  }
+
+  private static @Nullable InsertedRows insertedRows(
+      TableWriteSet own, int chunk, TableDefinition table, TableStore reserving) {
+    StoredColumns file = own.stored(chunk, table);
+    if (file != null) {
+      int count = own.standingPositions(chunk).length;
+      reserving.alignRowIds(); // A chunk in a file is one of the table, however few its rows.
+      long first = reserving.reserveRowIds(count, 0);
+      reserving.alignRowIds();
+      return count == 0
+          ? null
+          : new InsertedRows(first, count, file, () -> own.standingPositions(chunk));
+    }
+    StandingRows standing = own.standingRows(chunk, table);
+    if (standing == null) {
+      return null;
+    }
+    int count = standing.rows().size();
+    long bytes = RowSizes.bytes(TransactionReader.columns(standing.rows()), 0, count);
+    long first = reserving.reserveRowIds(count, bytes);
+    long[] rowIds = new long[count];
+    for (int row = 0; row < count; row++) {
+      rowIds[row] = first + row;
+    }
+    return new InsertedRows(rowIds, table.columnIds(), standing.rows(), true);
+  }
+
+  long rowsInserted() {
+    return inserted.sum();
+  }
+
+  long rowsDeleted() {
+    return ended.sum();
+  }
+}

@@ -1,0 +1,182 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.effects.Participants;
+import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.log.LogPosition;
+import io.phenixdb.storage.state.NamedCommits;
+import io.phenixdb.storage.transaction.CommitSequencer.Staged;
+import io.phenixdb.storage.transaction.CommitValidator.Party;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The commit of a transaction on one or more shards, in one round of log writes.
+ *
+ * <ol>
+ *   <li>Lock the participants' sequencers in the order of their shards, and validate all branches.
+ *   <li>Draw one timestamp, and append each branch to its shard's log, after a PREPARE record that
+ *       lists the participants. Unlock.
+ *   <li>Sync the logs in parallel. The commit is decided once it is durable on all participants,
+ *       and every earlier distributed commit on them is decided.
+ *   <li>Each participant applies it in the order of its log.
+ * </ol>
+ *
+ * <p>No decision is logged. Recovery discards an incomplete commit and all that follows it in the
+ * participants' logs, none of which was visible or acknowledged. Used for one commit.
+ */
+final class JointCommit {
+  private final ShardGroup group;
+  private final EngineTransaction home;
+  private final long unsafeCeilings;
+  private final List<Branch> participants;
+
+  JointCommit(ShardGroup group, Branch home, List<Branch> begun) {
+    this.group = group;
+    this.home = home.local();
+    this.unsafeCeilings = group.unsafeCeilings();
+    // Shard 0 has the sequences, and answers for the outcome of a named transaction.
+    boolean needsHome = unsafeCeilings > 0 || (this.home.id() & NamedCommits.NAMED) != 0;
+    this.participants =
+        begun.stream()
+            .filter(branch -> branch.participates() || (needsHome && branch.shard() == 0))
+            .toList();
+  }
+
+  private static CommitSequencer sequencer(Branch branch) {
+    return branch.local().system().sequencer();
+  }
+
+  private boolean isDistributed() {
+    return participants.size() > 1;
+  }
+
+  /** Commits, and returns the timestamp. */
+  long run(CommitWait wait, Consumer<CatalogVersion> validation) {
+    long start = System.nanoTime();
+    CommitSequencer counting = home.system().sequencer();
+    participants.forEach(branch -> sequencer(branch).makeRoom(branch.local().writeSet()));
+    Runnable afterwards = counting.prepareOwnKeys(home.writeSet());
+    List<InFlight> flights;
+    try {
+      participants.forEach(branch -> sequencer(branch).lock().lock());
+      try {
+        validate(validation);
+        flights = log(wait);
+      } finally {
+        participants.forEach(branch -> sequencer(branch).lock().unlock());
+      }
+      await(flights, wait);
+    } catch (DatabaseException e) {
+      counting.countFailure(e);
+      throw e;
+    }
+    if (flights.getFirst().durability == Durability.ON) {
+      group.ceilingsAreSafe(unsafeCeilings);
+    }
+    counting.finish(afterwards, start);
+    return flights.getFirst().timestamp;
+  }
+
+  private void validate(Consumer<CatalogVersion> validation) {
+    List<Party> parties =
+        participants.stream()
+            .map(branch -> new Party(sequencer(branch).validator(), branch.local()))
+            .toList();
+    CommitValidator.drain(parties);
+    CatalogVersion latest = catalog(participants.getFirst());
+    for (Branch branch : participants) {
+      // Only a shard that is being added can have missed a change.
+      if (catalog(branch).version() != latest.version()) {
+        throw CommitValidator.conflict("the catalog");
+      }
+    }
+    validation.accept(latest);
+    CommitValidator.validate(parties);
+  }
+
+  private static CatalogVersion catalog(Branch branch) {
+    return branch.local().system().state().published().catalog();
+  }
+
+  private List<InFlight> log(CommitWait wait) {
+    boolean ownMoment =
+        participants.stream().anyMatch(branch -> CommitTimes.areIn(branch.local().writeSet()));
+    long timestamp = group.announce(participants, home.id(), ownMoment);
+    List<Staged> staged = new ArrayList<>();
+    try {
+      participants.forEach(
+          branch -> staged.add(sequencer(branch).stage(branch.local(), timestamp, wait)));
+    } catch (RuntimeException | Error e) {
+      staged.forEach(each -> each.room().release());
+      participants.forEach(branch -> group.resolve(branch.shard(), timestamp));
+      throw e;
+    }
+    List<InFlight> flights =
+        isDistributed() ? logOnAll(staged) : List.of(logOnOne(staged.getFirst()));
+    for (int i = 0; i < flights.size(); i++) {
+      int shard = participants.get(i).shard();
+      var unused = flights.get(i).done.thenRun(() -> group.resolve(shard, timestamp));
+    }
+    return flights;
+  }
+
+  private InFlight logOnOne(Staged staged) {
+    CommitSequencer sequencer = sequencer(participants.getFirst());
+    Durability durability = home.durability();
+    return sequencer.track(staged, sequencer.enqueue(staged, null, durability), durability, false);
+  }
+
+  /**
+   * It always syncs: a part that a crash takes back would take later commits of other shards with
+   * it.
+   */
+  private List<InFlight> logOnAll(List<Staged> staged) {
+    Participants names = new Participants(participants.stream().map(Branch::shard).toList());
+    List<CompletableFuture<LogPosition>> logged = new ArrayList<>();
+    List<CompletableFuture<?>> conditions = new ArrayList<>();
+    for (int i = 0; i < staged.size(); i++) {
+      Branch branch = participants.get(i);
+      logged.add(enqueue(branch, staged.get(i), names));
+      conditions.add(logged.getLast());
+      conditions.add(group.member(branch.shard()).decided);
+    }
+    CompletableFuture<Void> decided =
+        CompletableFuture.allOf(conditions.toArray(CompletableFuture[]::new));
+    List<InFlight> flights = new ArrayList<>();
+    for (int i = 0; i < staged.size(); i++) {
+      Branch branch = participants.get(i);
+      CompletableFuture<LogPosition> own = logged.get(i);
+      group.member(branch.shard()).decided = decided;
+      flights.add(
+          sequencer(branch)
+              .track(staged.get(i), decided.thenCompose(_ -> own), Durability.ON, true));
+    }
+    return flights;
+  }
+
+  /** Other shards may have their part by now, so a failure must reach them as one of the log. */
+  private static CompletableFuture<LogPosition> enqueue(
+      Branch branch, Staged staged, Participants names) {
+    try {
+      return sequencer(branch).enqueue(staged, names.toRecord(staged.effects()), Durability.ON);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private void await(List<InFlight> flights, CommitWait wait) {
+    if (!flights.getFirst().future.isDone()) {
+      participants.stream().skip(1).forEach(branch -> sequencer(branch).log().handOver());
+      sequencer(participants.getFirst()).log().advance(flights.getFirst().durability);
+    }
+    wait.await(
+        CompletableFuture.allOf(
+            flights.stream().map(flight -> flight.done).toArray(CompletableFuture[]::new)));
+    flights.forEach(InFlight::requireApplied);
+  }
+}
