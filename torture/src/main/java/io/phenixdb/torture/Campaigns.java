@@ -35,7 +35,8 @@ final class Campaigns {
     List<Campaign> campaigns = new ArrayList<>();
     if (part != Part.SQL) {
       campaigns.addAll(StorageCampaigns.all());
-      campaigns.add(new ListAppendCampaign());
+      campaigns.add(new ListAppendCampaign(0));
+      campaigns.add(new ListAppendCampaign(3));
     }
     if (part != Part.STORAGE) {
       campaigns.addAll(SqlCampaigns.all());

@@ -27,9 +27,16 @@ public final class ListAppendCampaign implements Campaign {
   private static final long START_SECONDS = 60;
   private static final long LAST_ID = Long.MAX_VALUE / 100;
 
+  private final int shards;
+
+  /** A campaign on a database with some shards, or with none. In memory, it adds as many again. */
+  public ListAppendCampaign(int shards) {
+    this.shards = shards;
+  }
+
   @Override
   public String name() {
-    return "list-append";
+    return shards == 0 ? "list-append" : "list-append-shards";
   }
 
   @Override
@@ -54,7 +61,7 @@ public final class ListAppendCampaign implements Campaign {
     Map<Long, ObservedTransaction> history = new ConcurrentHashMap<>();
     // This connection keeps the database in memory alive.
     try (var keeper = java.sql.DriverManager.getConnection(url)) {
-      ListSessions.create(url);
+      ListSessions.create(url, shards);
       ListSessions sessions =
           new ListSessions(url, level, seed, seen -> history.put(seen.id(), seen));
       List<Thread> threads = new ArrayList<>();
@@ -71,6 +78,7 @@ public final class ListAppendCampaign implements Campaign {
                   }
                 }));
       }
+      ListSessions.addShards(url, shards);
       for (Thread thread : threads) {
         thread.join();
       }
@@ -93,7 +101,8 @@ public final class ListAppendCampaign implements Campaign {
               url,
               level.name(),
               Long.toString(seed & 0xFFFF),
-              Integer.toString(1 + life * 10))) {
+              Integer.toString(1 + life * 10),
+              Integer.toString(shards))) {
         String first = child.nextLine(START_SECONDS);
         if (first == null) {
           String what = child.isAlive() ? child.threadDump() : child.errors();

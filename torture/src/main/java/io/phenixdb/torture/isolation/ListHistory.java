@@ -71,7 +71,7 @@ public final class ListHistory {
 
   /** Makes the lists unless they are there; returns how many they are. */
   public int create() throws SQLException {
-    ListSessions.create(url);
+    ListSessions.create(url, 0);
     return ListSessions.KEYS;
   }
 

@@ -42,11 +42,16 @@ final class ListSessions {
     this.observer = observer;
   }
 
-  /** Makes the lists unless they are there. */
-  static void create(String url) throws SQLException {
+  /** Makes the lists unless they are there, on some shards or on none. */
+  static void create(String url, int shards) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE IF NOT EXISTS lists (k INTEGER PRIMARY KEY, v VARCHAR)");
+      if (shards > 0) {
+        statement.execute("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + shards);
+      }
+      statement.execute(
+          "CREATE TABLE IF NOT EXISTS lists (k INTEGER PRIMARY KEY, v VARCHAR)"
+              + (shards > 0 ? " DISTRIBUTED BY (k)" : ""));
       try (ResultSet rows = statement.executeQuery("SELECT COUNT(*) FROM lists")) {
         rows.next();
         if (rows.getInt(1) > 0) {
@@ -58,6 +63,16 @@ final class ListSessions {
         statement.execute("INSERT INTO lists VALUES (" + key + ", '')");
       }
       connection.commit();
+    }
+  }
+
+  /** Adds shards one by one, so that the lists move while the sessions run. */
+  static void addShards(String url, int count) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      for (int i = 0; i < count; i++) {
+        statement.execute("ALTER DATABASE ADD SHARDS 1");
+      }
     }
   }
 

@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 public final class ListWriter {
   private ListWriter() {}
 
-  /** Arguments: the URL, the level, the seed, the number of the first session. Never ends. */
+  /**
+   * Arguments: the URL, the level, the seed, the number of the first session, the shards. Never
+   * ends.
+   */
   public static void main(String[] arguments) throws Exception {
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
       error.printStackTrace();
@@ -16,7 +19,7 @@ public final class ListWriter {
     });
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     String url = arguments[0];
-    ListSessions.create(url);
+    ListSessions.create(url, Integer.parseInt(arguments[4]));
     int first = Integer.parseInt(arguments[3]);
     ListSessions sessions =
         new ListSessions(

@@ -15,6 +15,7 @@ public final class SqlCampaigns {
         new RandomQueriesCampaign(),
         new DyingClientsCampaign(),
         new AggregatesCampaign(),
+        new ShardsCampaign(),
         new SchemaChangeCampaign(),
         new TenantIsolationCampaign());
   }
