@@ -47,6 +47,7 @@ import io.phenixdb.benchmarks.storage.LogAppendBenchmark;
 import io.phenixdb.benchmarks.storage.MixedUseBenchmark;
 import io.phenixdb.benchmarks.storage.RecoveryBenchmark;
 import io.phenixdb.benchmarks.storage.SaturatedReadBenchmark;
+import io.phenixdb.benchmarks.storage.ShardsBenchmark;
 import io.phenixdb.benchmarks.storage.SortedSearchBenchmark;
 import io.phenixdb.benchmarks.storage.SustainedUpdateBenchmark;
 import io.phenixdb.benchmarks.storage.SyncedCommitBenchmark;
@@ -59,6 +60,7 @@ import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
 import io.phenixdb.benchmarks.vector.MappedVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
 import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
+import io.phenixdb.benchmarks.vector.SimilarityShardsBenchmark;
 import io.phenixdb.benchmarks.ycsb.YcsbBenchmark;
 import java.util.List;
 import java.util.Optional;
@@ -159,6 +161,10 @@ public final class BenchmarkSuites {
                     List.<Benchmark>of(new DriftBenchmark(), new PinningBenchmark()))
                 .flatMap(List::stream)
                 .toList()),
+        new BenchmarkSuite(
+            "shards",
+            "commits across shards, online moves, and vector search in the nearest shards",
+            List.of(new ShardsBenchmark(), new SimilarityShardsBenchmark())),
         new BenchmarkSuite(
             "ycsb",
             "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",

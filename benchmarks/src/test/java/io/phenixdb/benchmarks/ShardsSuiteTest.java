@@ -1,0 +1,21 @@
+package io.phenixdb.benchmarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class ShardsSuiteTest {
+  @TempDir Path folder;
+
+  @Test
+  void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
+    SuiteRun run = SuiteRun.of("shards", folder);
+    run.assertPositive();
+    assertEquals(20, run.measurements().size());
+  }
+}
