@@ -67,10 +67,10 @@ public final class AutoTuneBenchmark implements Benchmark {
       Summary untuned = Pairs.percentOf(own, reference, UNTUNED_ROUNDS, turn);
       long cpuBefore = tunerCpuNanos();
       long start = System.nanoTime();
-      tuned.set("auto_tune = on");
       if (load.earlier() instanceof TuningLoad.Client earlier) {
         tuneForEarlier(tuned, earlier, bench);
       }
+      tuned.set("auto_tune = on");
       int transactions = Pairs.together(own, reference, tuning);
       double cpuShare = (double) (tunerCpuNanos() - cpuBefore) / (System.nanoTime() - start);
       bench.say(warmUps + " transactions ran before tuning, and " + transactions + " during it");
@@ -88,7 +88,10 @@ public final class AutoTuneBenchmark implements Benchmark {
 
   private static void tuneForEarlier(
       TunedDatabase tuned, TuningLoad.Client earlier, Workbench bench) throws Exception {
+    // The warm-up has run the later workload, which the tuner must not know yet.
+    var unused = tuned.rows("SELECT pg_stat_statements_reset()");
     tuned.set("auto_tune_retention = '10s'");
+    tuned.set("auto_tune = on");
     boolean quick = bench.scale().isQuick();
     if (!tuned.runUntil(earlier.on(tuned.terminal()), "kept", quick ? QUICK_TUNING : TUNING)
         && !quick) {
