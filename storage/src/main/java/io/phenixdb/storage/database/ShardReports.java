@@ -105,7 +105,8 @@ final class ShardReports {
             ? null
             : new VectorIndexStatus(
                 vectors.state(), inStructure, vectors.measuredRecall(), vectors.effort()),
-        shown.gpu());
+        shown.gpu(),
+        sum(shards, DerivedIndexInfo::upkeepNanos));
   }
 
   private static <T> long sum(List<T> shards, ToLongFunction<T> figure) {
