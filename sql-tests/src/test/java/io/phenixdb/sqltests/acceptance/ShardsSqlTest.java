@@ -173,7 +173,7 @@ class ShardsSqlTest {
   }
 
   @Test
-  void rowsOfEveryShardGoToATierOfTheirOwnAndExpire() throws Exception {
+  void rowsOfEveryShardGoToACustomTierStayThereWhenTheyMoveAndExpire() throws Exception {
     try (Connection connection = open("db")) {
       fill(connection);
       Answers.run(
@@ -188,9 +188,19 @@ class ShardsSqlTest {
           Answers.rows(
               connection, "SELECT TIER_OF(event), COUNT(*) FROM event GROUP BY 1 ORDER BY 1"));
       assertEquals("200", one(connection, "SELECT COUNT(*) FROM account FOR TIER (COLD)"));
+      String tiers =
+          "SELECT TIER_OF(account), COUNT(*), SUM(id) FROM account GROUP BY 1 ORDER BY 1";
+      Answers.run(connection, "ALTER TABLE account SET TIER WARM WHERE id <= 50");
+      List<String> before = Answers.rows(connection, tiers);
+      for (String move :
+          List.of(
+              "ALTER DATABASE ADD SHARDS 1", "ALTER TABLE account SET DISTRIBUTED BY (owner)")) {
+        Answers.run(connection, move);
+        assertEquals(before, Answers.rows(connection, tiers), move);
+      }
       refused("2BP01", () -> Answers.run(connection, "DROP TIER archive"));
     }
-    assertHolds("db", FILLED);
+    assertHolds("db", List.of("300 | 3000 | 4 | "));
   }
 
   @Test

@@ -51,7 +51,11 @@ final class Shards implements ShardControl {
     this.files = new ShardFiles(first.parts());
     this.group = new ShardGroup(first.parts().transactions());
     this.coordinator = new ShardCoordinator(group);
-    this.rebalancer = new Rebalancer(coordinator, first.parts().options().clock());
+    this.rebalancer =
+        new Rebalancer(
+            coordinator,
+            (shard, move) -> engines().get(shard).move(move, _ -> {}),
+            first.parts().options().clock());
     this.engines = List.of(first);
   }
 

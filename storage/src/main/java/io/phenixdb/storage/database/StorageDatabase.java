@@ -381,8 +381,12 @@ final class StorageDatabase implements StorageEngine {
       TierPlace target,
       String reason,
       LongConsumer progress) {
+    return move(new RowMove(table.id(), rowIds, target, reason), progress);
+  }
+
+  long move(RowMove move, LongConsumer progress) {
     checkWritable();
-    long moved = tiering.move(new RowMove(table.id(), rowIds, target, reason), progress);
+    long moved = tiering.move(move, progress);
     storeRemotely();
     return moved;
   }

@@ -2,34 +2,27 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.PrimitiveIterator;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
 /**
  * Moves rows to the shards that their distribution selects, while they are read and written.
@@ -46,6 +39,7 @@ public final class Rebalancer {
 
   private final ShardCoordinator coordinator;
   private final MoveHistory history;
+  private final TierRestorer tiers;
   private final CellUpkeep cells = new CellUpkeep();
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Map<Long, Pass> passes = new HashMap<>();
@@ -69,7 +63,7 @@ public final class Rebalancer {
     /** The shard that was scanned last, and its misplaced rows that were not tried yet. */
     int shard = -1;
 
-    PrimitiveIterator.OfLong misplaced = LongStream.empty().iterator();
+    final MisplacedRows misplaced = new MisplacedRows();
     boolean found;
     boolean moved;
 
@@ -79,8 +73,14 @@ public final class Rebalancer {
     }
   }
 
-  /** A rebalancer that does nothing until it is asked for a step. */
-  public Rebalancer(ShardCoordinator coordinator, Clock clock) {
+  /**
+   * A rebalancer that does nothing until it is asked for a step.
+   *
+   * @param tierMover moves rows between the tiers of the shard with a number
+   */
+  public Rebalancer(
+      ShardCoordinator coordinator, BiConsumer<Integer, RowMove> tierMover, Clock clock) {
+    this.tiers = new TierRestorer(tierMover);
     this.coordinator = coordinator;
     this.history = new MoveHistory(clock);
   }
@@ -135,11 +135,14 @@ public final class Rebalancer {
                     ? old
                     : new Pass(distribution, map));
     Router router = transaction.routing().relyingOn(table);
-    while (!pass.misplaced.hasNext() && pass.shard < map.count()) {
-      pass.misplaced = misplaced(transaction, router, pass.shard + 1);
+    if (pass.misplaced.isEmpty() || tiers.isFull()) {
+      tiers.flush(transaction.catalog());
+    }
+    while (pass.misplaced.isEmpty() && pass.shard < map.count()) {
+      pass.misplaced.find(transaction, router, pass.shard + 1);
       pass.shard++;
     }
-    if (pass.misplaced.hasNext()) {
+    if (!pass.misplaced.isEmpty()) {
       pass.found = true;
       moveNext(transaction, router, pass);
       return Outcome.ADVANCED;
@@ -157,39 +160,17 @@ public final class Rebalancer {
     return Outcome.ADVANCED;
   }
 
-  /** The local ids of a shard's rows that belong elsewhere. */
-  private static PrimitiveIterator.OfLong misplaced(
-      ShardedTransaction transaction, Router router, int shard) {
-    int width = router.key().size();
-    RowIdSet misplaced = new RowIdSet();
-    Batches.forEach(
-        transaction.branches().on(shard).transaction().read(router.table()),
-        Batches.withRowId(Batches.ordinals(router.key())),
-        rows -> {
-          int[] targets = router.place(Arrays.copyOf(Batches.columns(rows), width), rows.size());
-          LongColumn rowIds = (LongColumn) rows.column(width);
-          IntStream.range(0, rows.size())
-              .filter(row -> targets[row] != shard)
-              .forEach(row -> misplaced.add(rowIds.get(row)));
-        });
-    return Stream.iterate(misplaced.pieces(), Iterator::hasNext, UnaryOperator.identity())
-        .map(Iterator::next)
-        .flatMapToLong(Arrays::stream)
-        .iterator();
-  }
-
   /** Moves the next rows, except those that others have changed or locked. */
   private void moveNext(ShardedTransaction transaction, Router router, Pass pass) {
     TableDefinition table = router.table();
     TableReader reader = transaction.read(table);
-    LongStream.Builder claimed = LongStream.builder();
-    for (int i = 0; i < MOVED_ROWS && pass.misplaced.hasNext(); i++) {
-      long rowId = ShardRowIds.global(pass.shard, pass.misplaced.nextLong());
-      if (reader.visible(rowId) && transaction.claim(table, rowId, LockStrength.EXCLUSIVE, false)) {
-        claimed.add(rowId);
-      }
-    }
-    long[] rowIds = claimed.build().toArray();
+    MisplacedRows.Portion portion = pass.misplaced.take(MOVED_ROWS);
+    long[] rowIds =
+        Arrays.stream(portion.rowIds())
+            .filter(rowId ->
+                reader.visible(rowId)
+                    && transaction.claim(table, rowId, LockStrength.EXCLUSIVE, false))
+            .toArray();
     if (rowIds.length > 0) {
       int[] targets =
           router.place(
@@ -199,6 +180,7 @@ public final class Rebalancer {
       new PartitionedWrites(transaction.branches(), router).move(rowIds, targets, new BitSet());
       transaction.commit();
       pass.moved = true;
+      tiers.add(transaction.branches().begun(), table, portion.place());
       history.add(table.id(), pass.shard, targets, requireNonNull(pass.distribution.moving()));
     }
   }

@@ -4,9 +4,13 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.effects.CommitEffects;
+import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.BitSet;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,7 @@ public final class Branch {
   private final int shard;
   private final EngineTransaction local;
   private boolean consulted;
+  private List<TableEffects> committed = List.of();
 
   Branch(int shard, EngineTransaction local) {
     this.shard = shard;
@@ -35,6 +40,18 @@ public final class Branch {
    */
   public Transaction transaction() {
     return local;
+  }
+
+  void setEffects(CommitEffects effects) {
+    committed = effects.tables();
+  }
+
+  /** The ids that the new rows of a table have on this shard, after the commit. */
+  public LongStream committedRowIds(TableDefinition table) {
+    return committed.stream()
+        .filter(effects -> effects.tableId() == table.id())
+        .flatMap(effects -> effects.inserted().stream())
+        .flatMapToLong(rows -> LongStream.of(rows.rowIds()));
   }
 
   EngineTransaction local() {

@@ -119,6 +119,7 @@ final class JointCommit {
     List<InFlight> flights =
         isDistributed() ? logOnAll(staged) : List.of(logOnOne(staged.getFirst()));
     for (int i = 0; i < flights.size(); i++) {
+      participants.get(i).setEffects(staged.get(i).effects());
       int shard = participants.get(i).shard();
       var unused = flights.get(i).done.thenRun(() -> group.resolve(shard, timestamp));
     }
