@@ -47,7 +47,8 @@ record RandomDatabases(
     return databases;
   }
 
-  private List<Connection> holders() {
+  /** One connection to each copy of the tables. */
+  List<Connection> holders() {
     return List.of(indexed, plain, sharded, other);
   }
 

@@ -15,8 +15,7 @@ class RandomTestTest {
     String query =
         "SELECT y.a FROM t0 y WHERE 1 > ALL (SELECT x.a FROM t1 x WHERE x.id IN (5, y.c, -2))";
     try (RandomDatabases databases = RandomDatabases.open("keys-out-of-range")) {
-      for (Connection connection :
-          List.of(databases.indexed(), databases.plain(), databases.other())) {
+      for (Connection connection : databases.holders()) {
         try (Statement statement = connection.createStatement()) {
           statement.execute("INSERT INTO t0 (id, a, c) VALUES (1, 2, 3000000000)");
           statement.execute("INSERT INTO t1 (id, a) VALUES (5, 0)");
