@@ -44,13 +44,14 @@ public final class ShardsBenchmark implements Benchmark {
       admin.execute("CREATE TABLE account (id INT PRIMARY KEY, balance BIGINT)");
       admin.execute("INSERT INTO account SELECT x, 0 FROM generate_series(1, " + rows + ") g (x)");
       Accounts accounts = new Accounts(connection, rows, bench);
-      figures.addAll(accounts.reads(UNSHARDED));
       figures.add(
           Measurement.of(
               "transfer on one shard",
               UNSHARDED,
               accounts.transferMicros(accounts.on(0), accounts.on(0)),
               "us"));
+      admin.execute("CHECKPOINT");
+      figures.addAll(accounts.reads(UNSHARDED));
 
       admin.execute("ALTER DATABASE ADD SHARDS 3");
       figures.addAll(
