@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
+import io.phenixdb.storage.transaction.ForeignKeys.Release;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -212,17 +213,29 @@ public final class Branches {
 
   /** An action may end rows on any shard, so it repeats until no branch has new operations. */
   private void applyActions(int[] done) {
-    boolean again = true;
-    while (again) {
-      again = false;
-      for (Branch branch : begun) {
-        if (done[branch.shard()] < branch.local().position()) {
-          new ForeignKeys(branch.local()).applyActions(done[branch.shard()]);
-          done[branch.shard()] = branch.local().position();
-          again = true;
-        }
+    for (List<Release> next = nextReleases(done); !next.isEmpty(); next = nextReleases(done)) {
+      next.getFirst().keys().applyActions(next);
+    }
+  }
+
+  /** The next release of any branch. For an update, also its parts on the other shards. */
+  private List<Release> nextReleases(int[] done) {
+    List<Release> releases = new ArrayList<>();
+    for (Branch branch : begun) {
+      if (new ForeignKeys(branch.local()).nextRelease(done[branch.shard()]) instanceof Release next
+          && (releases.isEmpty() || isOneUpdate(releases.getFirst(), next))) {
+        releases.add(next);
+        done[branch.shard()] = next.position() + 1;
       }
     }
+    return releases;
+  }
+
+  private boolean isOneUpdate(Release first, Release other) {
+    return first.firstNew() >= 0
+        && other.firstNew() >= 0
+        && first.parent().id() == other.parent().id()
+        && catalog().sharding().isPartitioned(first.parent().id());
   }
 
   /**

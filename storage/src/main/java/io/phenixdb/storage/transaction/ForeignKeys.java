@@ -20,9 +20,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -187,26 +185,59 @@ final class ForeignKeys {
     requireParents(position);
   }
 
-  /** Runs the referential actions for the rows that were ended since a position. */
-  void applyActions(int position) {
-    WriteSet writes = transaction.writeSet();
+  /**
+   * Ended rows whose keys may be referenced.
+   *
+   * @param firstNew the ordinal of the new version of the first row, or -1
+   * @param position of the operation in the write set
+   */
+  record Release(
+      ForeignKeys keys,
+      TableDefinition parent,
+      Operation.Ended ended,
+      int firstNew,
+      int position) {}
+
+  private void applyActions(int position) {
     // Actions append operations of their own, which are looked at in turn.
+    for (Release next = nextRelease(position);
+        next != null;
+        next = nextRelease(next.position() + 1)) {
+      applyActions(List.of(next));
+    }
+  }
+
+  /** The first release from a position on, or null. */
+  @Nullable Release nextRelease(int position) {
+    WriteSet writes = transaction.writeSet();
     for (int i = position; i < writes.position(); i++) {
-      if (writes.operation(i) instanceof Operation.Ended ended) {
-        TableDefinition parent = writes.catalog().table(ended.table().tableId());
-        if (parent != null && ended.removesKeys() && ended.rows().count() > 0) {
-          long firstNew =
-              ended.update()
-                      && i + 1 < writes.position()
-                      && writes.operation(i + 1) instanceof Operation.Inserted next
-                  ? next.from()
-                  : -1;
-          for (Reference reference : to(writes.catalog(), parent)) {
-            if (rechecked == null || isDue(reference)) {
-              release(reference, ended, (int) firstNew);
-            }
-          }
-        }
+      if (writes.operation(i) instanceof Operation.Ended ended
+          && ended.removesKeys()
+          && ended.rows().count() > 0
+          && writes.catalog().table(ended.table().tableId()) instanceof TableDefinition parent) {
+        long firstNew =
+            ended.update()
+                    && i + 1 < writes.position()
+                    && writes.operation(i + 1) instanceof Operation.Inserted next
+                ? next.from()
+                : -1;
+        return new Release(this, parent, ended, (int) firstNew, i);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Runs the referential actions for releases of one table. An action may give rows the old key of
+   * another parent, so all referring rows are found first.
+   */
+  void applyActions(List<Release> releases) {
+    for (Reference reference : to(transaction.writeSet().catalog(), releases.getFirst().parent())) {
+      if (rechecked == null || isDue(reference)) {
+        List<Runnable> actions = new ArrayList<>();
+        releases.forEach(
+            each -> actions.addAll(each.keys().actions(reference, each.ended(), each.firstNew())));
+        actions.forEach(Runnable::run);
       }
     }
   }
@@ -237,12 +268,12 @@ final class ForeignKeys {
   }
 
   /**
-   * Looks for rows that refer to ended ones. Only NO ACTION accepts another parent that has taken
-   * over the key of an updated one.
+   * The actions for rows that refer to ended ones. Only NO ACTION accepts another parent that has
+   * taken over the key of an updated one.
    *
    * @param firstNew the ordinal of the new version of the first row, or -1
    */
-  private void release(Reference reference, Operation.Ended ended, int firstNew) {
+  private List<Runnable> actions(Reference reference, Operation.Ended ended, int firstNew) {
     long[] rowIds = ended.rowIds();
     Batch keys =
         transaction
@@ -256,8 +287,7 @@ final class ForeignKeys {
     ColumnVector[] parentOrder = reference.inParentOrder(columns);
     KeyLookup parents = reference.parents(scope);
     KeyLookup children = reference.children(scope);
-    // An action may give rows the old key of another parent, so all are found before it runs.
-    Map<Integer, long[]> users = new LinkedHashMap<>();
+    List<Runnable> actions = new ArrayList<>();
     boolean followsRow =
         firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
     for (int row = 0; row < rowIds.length; row++) {
@@ -270,11 +300,11 @@ final class ForeignKeys {
                       != parents.find(
                           reference.inParentOrder(newKey(reference, firstNew + row)), 0));
       if (released && children.findAll(columns, row) instanceof long[] found && found.length > 0) {
-        users.put(row, found);
+        int at = row;
+        actions.add(() -> act(reference, firstNew < 0 ? -1 : firstNew + at, found, columns, at));
       }
     }
-    users.forEach(
-        (row, found) -> act(reference, firstNew < 0 ? -1 : firstNew + row, found, columns, row));
+    return actions;
   }
 
   private static ReferentialAction onUpdate(Reference reference) {
