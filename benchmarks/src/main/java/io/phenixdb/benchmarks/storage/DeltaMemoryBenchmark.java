@@ -24,7 +24,16 @@ public final class DeltaMemoryBenchmark implements Benchmark {
 
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
-    SqlEngine engine = new SqlEngine(SqlEngines.PHENIX, "jdbc:phenix:mem:delta_memory", List.of());
+    List<Measurement> figures = measure("delta_memory");
+    if (figures.stream().allMatch(figure -> figure.value().median() > 0)) {
+      return figures;
+    }
+    bench.say("memory of earlier work in this JVM was freed meanwhile; measuring again");
+    return measure("delta_memory_again");
+  }
+
+  private static List<Measurement> measure(String database) throws Exception {
+    SqlEngine engine = new SqlEngine(SqlEngines.PHENIX, "jdbc:phenix:mem:" + database, List.of());
     try (Connection connection = engine.connect()) {
       AccountTable.create(connection);
       // The first rows bring classes, plans and caches, which are no part of a row.
