@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ConstraintModes;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.ScanRequest;
@@ -15,6 +17,7 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +124,23 @@ public interface Transaction extends AutoCloseable {
    * thread waits; null when the table must be read in the transaction's thread.
    */
   @Nullable TableReader readElsewhere(TableDefinition table);
+
+  /**
+   * The shards that may have rows of a table within some ranges, in ascending order. While rows are
+   * moving, these are all shards including shard 0, and equal keys need not be in the same one.
+   */
+  default int[] shardsOf(TableDefinition table, List<ColumnRange> ranges) {
+    return new int[] {0};
+  }
+
+  /**
+   * Runs a task on the node that has a shard. Different shards may be run and read by different
+   * threads at once, while the transaction's thread does nothing else. The caller closes the
+   * cursor.
+   */
+  default BatchCursor run(int shard, ShardTask task) {
+    return task.open(this, shard);
+  }
 
   /** The vector index under this transaction. */
   VectorReader read(VectorIndexDefinition index);

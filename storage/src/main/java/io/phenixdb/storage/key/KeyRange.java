@@ -31,6 +31,11 @@ public final class KeyRange {
     return new KeyRange(prefix.before(), prefix.after());
   }
 
+  /** The lower and the upper bound; not to be changed. */
+  public byte[][] bounds() {
+    return new byte[][] {from, to};
+  }
+
   /** Whether no key lies in the range. */
   public boolean isEmpty() {
     return Arrays.compareUnsigned(from, to) >= 0;

@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -19,9 +20,11 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SequencePlace;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.ScanRequest;
@@ -32,6 +35,7 @@ import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.transaction.Branches;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -125,6 +129,16 @@ final class ShardedTransaction implements Transaction {
     return readsCommitted(table)
         ? new ShardedTableReader(router, shard -> requireNonNull(on(shard).readElsewhere(table)))
         : null;
+  }
+
+  @Override
+  public int[] shardsOf(TableDefinition table, List<ColumnRange> ranges) {
+    return forReading(table).shardsOf(ranges).clone();
+  }
+
+  @Override
+  public BatchCursor run(int shard, ShardTask task) {
+    return task.open(on(shard), shard);
   }
 
   private boolean readsCommitted(TableDefinition table) {

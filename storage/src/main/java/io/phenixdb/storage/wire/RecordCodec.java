@@ -1,0 +1,75 @@
+package io.phenixdb.storage.wire;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.codec.ByteReader;
+import io.phenixdb.storage.codec.ByteWriter;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** A record: its components in the order of their declaration. */
+final class RecordCodec implements Codec {
+  private final Codecs codecs;
+  private final RecordComponent[] components;
+  private final Method[] accessors;
+  private final Constructor<?> constructor;
+
+  /** Derived at the first use, because a record may contain its own type. */
+  private volatile Codec @Nullable [] parts;
+
+  RecordCodec(Class<?> type, Codecs codecs) {
+    this.codecs = codecs;
+    this.components = type.getRecordComponents();
+    this.accessors =
+        Arrays.stream(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
+    try {
+      this.constructor =
+          type.getDeclaredConstructor(
+              Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(type + " has no canonical constructor", e);
+    }
+    constructor.setAccessible(true);
+    Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
+  }
+
+  private Codec[] parts() {
+    Codec[] known = parts;
+    if (known == null) {
+      known =
+          Arrays.stream(components)
+              .map(component -> codecs.of(component.getGenericType()))
+              .toArray(Codec[]::new);
+      parts = known;
+    }
+    return known;
+  }
+
+  @Override
+  public void write(@Nullable Object value, ByteWriter out, Catalog catalog) {
+    Codec[] all = parts();
+    try {
+      for (int i = 0; i < all.length; i++) {
+        all[i].write(accessors[i].invoke(value), out, catalog);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read a " + constructor.getName(), e);
+    }
+  }
+
+  @Override
+  public Object read(ByteReader in, Catalog catalog) {
+    Codec[] all = parts();
+    @Nullable Object[] values = new Object[all.length];
+    for (int i = 0; i < all.length; i++) {
+      values[i] = all[i].read(in, catalog);
+    }
+    try {
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw in.corrupt("an invalid " + constructor.getName() + " (" + e.getCause() + ")");
+    }
+  }
+}
