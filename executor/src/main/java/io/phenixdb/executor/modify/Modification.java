@@ -13,6 +13,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
@@ -204,11 +205,11 @@ public abstract sealed class Modification implements CompiledModification
 
   /** Some columns of a batch. */
   static Batch columns(Batch batch, int from, int count) {
-    int[] indexes = new int[count];
+    ColumnVector[] columns = new ColumnVector[count];
     for (int i = 0; i < count; i++) {
-      indexes[i] = from + i;
+      columns[i] = batch.column(from + i);
     }
-    return batch.project(indexes);
+    return Batch.of(batch.size(), columns);
   }
 
   /** Row ids in an array of their own. */

@@ -60,11 +60,13 @@ public final class UpdateModification extends Modification {
             passed.of(rowIds),
             values,
             passed.positions() == null ? assigned : null);
-        Batch returned = columns(rows, 1, rows.width() - 1);
-        output.add(
-            passed.positions() instanceof int[] left
-                ? withValues(returned.select(left, left.length), values)
-                : returned);
+        if (!evaluators.returning().isEmpty()) {
+          Batch returned = columns(rows, 1, rows.width() - 1);
+          output.add(
+              passed.positions() instanceof int[] left
+                  ? withValues(returned.select(left, left.length), values)
+                  : returned);
+        }
         count += values.size();
       }
 

@@ -4,6 +4,7 @@ import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementProgress;
 import io.phenixdb.parser.text.SecretMasking;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that is running: what sys.statements, cancel and progress bars see of it. Written by
@@ -24,6 +25,17 @@ public final class StatementActivity implements StatementProgress {
     this.sql = sql;
     this.startedMillis = startedMillis;
     this.cancellation = cancellation;
+  }
+
+  /** The identity hash of a new object would cost a call into the JVM. */
+  @Override
+  public int hashCode() {
+    return (int) startedMillis;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
   }
 
   /** The statement's text without passwords. */

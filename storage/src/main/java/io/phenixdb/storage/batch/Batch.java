@@ -16,6 +16,8 @@ public final class Batch {
   /** Rows that operators aim for in a batch. */
   public static final int TARGET_ROWS = 2048;
 
+  private static final ColumnVector[] NO_COLUMNS = {};
+
   private final ColumnVector[] sources;
   private final @Nullable ColumnVector[] gathered;
   private final long @Nullable [] mask;
@@ -38,7 +40,8 @@ public final class Batch {
     this.selection = selection;
     this.mask = mask;
     this.size = size;
-    this.gathered = new ColumnVector[selection == null && mask == null ? 0 : sources.length];
+    this.gathered =
+        selection == null && mask == null ? NO_COLUMNS : new ColumnVector[sources.length];
   }
 
   /** A batch of whole columns, each of {@code size} rows. The array is not copied. */

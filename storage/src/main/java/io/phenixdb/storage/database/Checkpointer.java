@@ -389,7 +389,7 @@ final class Checkpointer {
 
   private void swap(
       TableStore store, List<Segment> replaced, long frozenBelow, List<Segment> added) {
-    betweenApplies(() -> store.swap(replaced, frozenBelow, added));
+    betweenApplies(store.prepareSwap(replaced, frozenBelow, added));
   }
 
   /**

@@ -26,6 +26,12 @@ public final class BlockTombstones {
   private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
 
   private final int rows;
+
+  /**
+   * A bit a row: whether it has ended. Written last, so that a reader who sees it finds the end.
+   */
+  private volatile long @Nullable [] ended;
+
   private volatile @Nullable Form form;
   private volatile long @Nullable [] each;
   private volatile int count;
@@ -37,8 +43,6 @@ public final class BlockTombstones {
 
   /** Ends of which most are alike; replaced when there is no more room for others. */
   private static final class Form {
-    /** A bit a row: whether it has ended. Written last, so that who sees it finds its end. */
-    final long[] ended;
 
     /** A bit a row: whether it ended long ago. Never changed. */
     final long[] gone;
@@ -50,19 +54,17 @@ public final class BlockTombstones {
     final long[] ends;
     int listed;
 
-    Form(long[] ended, long[] gone, long common, int room) {
-      this.ended = ended;
+    Form(long[] gone, long common, int room) {
       this.gone = gone;
       this.common = common;
       this.positions = new short[room];
       this.ends = new long[room];
     }
 
+    /** The end of a row that has ended. */
     long end(int position) {
       int word = position >>> 6;
-      if (((long) WORDS.getAcquire(ended, word) & 1L << position) == 0) {
-        return NO_END;
-      } else if (gone.length > 0 && (gone[word] & 1L << position) != 0) {
+      if (gone.length > 0 && (gone[word] & 1L << position) != 0) {
         return LONG_AGO;
       }
       for (int i = listed - 1; i >= 0; i--) {
@@ -75,12 +77,6 @@ public final class BlockTombstones {
 
     boolean takes(long end) {
       return end == common || listed < positions.length;
-    }
-
-    void set(int position, long end) {
-      list(position, end);
-      int word = position >>> 6;
-      WORDS.setRelease(ended, word, ended[word] | 1L << position);
     }
 
     void list(int position, long end) {
@@ -102,8 +98,11 @@ public final class BlockTombstones {
     if (all != null) {
       return all[position];
     }
-    Form current = form;
-    return current == null ? NO_END : current.end(position);
+    long[] bits = ended;
+    if (bits == null || ((long) WORDS.getAcquire(bits, position >>> 6) & 1L << position) == 0) {
+      return NO_END;
+    }
+    return Objects.requireNonNull(form).end(position);
   }
 
   /**
@@ -119,13 +118,16 @@ public final class BlockTombstones {
     if (all == null) {
       Form current = form;
       if (current == null) {
-        current = new Form(new long[(rows + 63) / 64], new long[0], end, 0);
+        current = new Form(new long[0], end, 0);
         form = current;
+        ended = new long[(rows + 63) / 64];
       } else if (!current.takes(end)) {
         current = withRoomFor(end, oldest);
       }
       if (current != null) {
-        current.set(position, end);
+        current.list(position, end);
+        long[] bits = Objects.requireNonNull(ended);
+        WORDS.setRelease(bits, position >>> 6, bits[position >>> 6] | 1L << position);
         count++;
         return true;
       }
@@ -140,8 +142,8 @@ public final class BlockTombstones {
   /** Arranges the ends anew for another one; null when too many of them differ. */
   private @Nullable Form withRoomFor(long end, long oldest) {
     Form old = Objects.requireNonNull(form);
-    long[] gone = old.gone.length == 0 ? new long[old.ended.length] : old.gone.clone();
-    long[] usual = old.ended.clone(); // Those that ended at the common time.
+    long[] usual = Objects.requireNonNull(ended).clone(); // Those that ended at the common time.
+    long[] gone = old.gone.length == 0 ? new long[usual.length] : old.gone.clone();
     int recent = 0;
     int same = 0;
     for (int i = 0; i < old.listed; i++) {
@@ -169,7 +171,7 @@ public final class BlockTombstones {
       return null;
     }
     long common = usualCount > same ? old.common : end;
-    Form next = new Form(old.ended.clone(), gone, common, Math.max(MIN_LISTED, 2 * others));
+    Form next = new Form(gone, common, Math.max(MIN_LISTED, 2 * others));
     for (int i = 0; i < old.listed; i++) {
       if (old.ends[i] > oldest) {
         next.list(old.positions[i], old.ends[i]);
@@ -207,7 +209,7 @@ public final class BlockTombstones {
         current.ends[i] = current.ends[last];
       }
     }
-    current.ended[position >>> 6] &= ~(1L << position);
+    Objects.requireNonNull(ended)[position >>> 6] &= ~(1L << position);
   }
 
   /** Bytes held in memory. */
@@ -219,6 +221,6 @@ public final class BlockTombstones {
     Form current = form;
     return current == null
         ? 0
-        : 8L * (current.ended.length + current.gone.length) + 10L * current.positions.length;
+        : 8L * ((rows + 63) / 64 + current.gone.length) + 10L * current.positions.length;
   }
 }

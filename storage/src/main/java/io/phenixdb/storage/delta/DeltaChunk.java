@@ -136,6 +136,38 @@ public final class DeltaChunk {
     count = end;
   }
 
+  /**
+   * Appends one row as {@link #append} does, if it has the chunk's columns and takes no new memory.
+   * Otherwise it changes nothing and returns false. Writer only.
+   */
+  public boolean appendInPlace(
+      long begin, int position, int[] columnIds, ColumnVector[] source, int row) {
+    long[] allBegins = begins;
+    Columns current = columns;
+    // The last row of a chunk trims its columns.
+    if (position != count
+        || position == ROWS - 1
+        || allBegins == null
+        || position >= allBegins.length
+        || current == Columns.NONE
+        || !Arrays.equals(columnIds, current.ids())) {
+      return false;
+    }
+    GrowingColumn[] targets = current.columns();
+    for (int i = 0; i < targets.length; i++) {
+      if (!targets[i].stage(source[i], row)) {
+        return false;
+      }
+    }
+    for (GrowingColumn target : targets) {
+      target.keepStaged();
+    }
+    lastBegin = begin;
+    allBegins[position] = begin;
+    count = position + 1;
+    return true;
+  }
+
   private void setBegins(long begin, int from, int to) {
     lastBegin = begin;
     long[] all = begins;

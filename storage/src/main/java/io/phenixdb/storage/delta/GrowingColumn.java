@@ -214,6 +214,42 @@ final class GrowingColumn {
     }
   }
 
+  /**
+   * Stores a number or string behind the last row if that takes no new memory. It becomes a row
+   * with {@link #keepStaged}; otherwise the next append overwrites it. Writer only.
+   */
+  boolean stage(ColumnVector source, int row) {
+    int at = size;
+    if (nulls != null && at >= (long) Long.SIZE * nulls.length) {
+      return false;
+    }
+    if (source instanceof LongColumn column && at < longs.length && !column.isNull(row)) {
+      longs[at] = column.get(row);
+    } else if (source instanceof DoubleColumn column
+        && at < doubles.length
+        && !column.isNull(row)) {
+      doubles[at] = column.get(row);
+    } else if (source instanceof BytesColumn column
+        && at + 1 < offsets.length
+        && !column.isNull(row)) {
+      int start = column.offsets()[row];
+      int length = column.offsets()[row + 1] - start;
+      if (length > bytes.length - offsets[at]) {
+        return false;
+      }
+      System.arraycopy(column.bytes(), start, bytes, offsets[at], length);
+      offsets[at + 1] = offsets[at] + length;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Makes the value of {@link #stage} a row. Writer only. */
+  void keepStaged() {
+    size++;
+  }
+
   private void appendBytes(BytesColumn column, int from, int count, int at) {
     int start = column.start(from);
     int length = column.offsets()[from + count] - start;

@@ -15,7 +15,11 @@ public final class RowSizes {
   public static long bytes(ColumnVector[] columns, int from, int to) {
     long sum = 0;
     for (ColumnVector column : columns) {
-      sum += bytes(column, from, to);
+      // Numbers are tested first, because that is cheaper than the switch.
+      sum +=
+          column instanceof LongColumn || column instanceof DoubleColumn
+              ? 8L * (to - from)
+              : bytes(column, from, to);
     }
     return sum;
   }

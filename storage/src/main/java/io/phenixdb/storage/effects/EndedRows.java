@@ -1,6 +1,7 @@
 package io.phenixdb.storage.effects;
 
 import io.phenixdb.storage.read.RowIdSet;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,24 +9,31 @@ import org.jspecify.annotations.Nullable;
 /** The ids of rows that a transaction ends, ascending: a few in an array, many as bits. */
 public final class EndedRows implements Iterable<long[]> {
   /** No rows. */
-  public static final EndedRows NONE = new EndedRows(new long[0], null);
+  public static final EndedRows NONE = new EndedRows(new long[0], true, null);
 
   private final long[] few;
+  private final boolean sorted;
   private final @Nullable RowIdSet many;
 
-  private EndedRows(long[] few, @Nullable RowIdSet many) {
+  private EndedRows(long[] few, boolean sorted, @Nullable RowIdSet many) {
+    this.sorted = sorted;
     this.few = few;
     this.many = many;
   }
 
   /** Some rows; the array is not to be changed. */
   public static EndedRows of(long... ascending) {
-    return ascending.length == 0 ? NONE : new EndedRows(ascending, null);
+    return ascending.length == 0 ? NONE : new EndedRows(ascending, true, null);
+  }
+
+  /** Distinct rows in any order, which are sorted only when they are read. */
+  public static EndedRows ofUnsorted(long[] rowIds) {
+    return new EndedRows(rowIds, false, null);
   }
 
   /** Many rows; the set is not to be changed. */
   public static EndedRows of(RowIdSet rows) {
-    return new EndedRows(NONE.few, rows);
+    return new EndedRows(NONE.few, true, rows);
   }
 
   /** Number of rows. */
@@ -43,6 +51,11 @@ public final class EndedRows implements Iterable<long[]> {
   public Iterator<long[]> iterator() {
     if (many != null) {
       return many.pieces();
+    }
+    if (!sorted) {
+      long[] ascending = few.clone();
+      Arrays.sort(ascending);
+      return List.of(ascending).iterator();
     }
     return few.length == 0 ? List.<long[]>of().iterator() : List.of(few).iterator();
   }

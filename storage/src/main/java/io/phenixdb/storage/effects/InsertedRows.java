@@ -171,7 +171,9 @@ public final class InsertedRows {
   public ColumnVector[] columns() {
     Batch all = rows();
     ColumnVector[] columns = new ColumnVector[all.width()];
-    Arrays.setAll(columns, all::column);
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = all.column(i);
+    }
     return columns;
   }
 

@@ -38,6 +38,9 @@ public final class OrderedIndex {
   /** With more runs than this a reader merges large ones too, because nobody else does. */
   private static final int MAX_HEAP_RUNS = 48;
 
+  /** An index that nobody reads is merged when it has more runs than this. */
+  private static final int MAX_UNREAD_RUNS = 8;
+
   /** Runs in the heap are not merged beyond this size. */
   private static final long MAX_RUN_BYTES = 1L << 30;
 
@@ -185,6 +188,16 @@ public final class OrderedIndex {
     if (due.size() > 1 || (due.size() == 1 && dead == large.size() - 1)) {
       replace(due, merge(due));
     }
+  }
+
+  /**
+   * Whether an index that nobody reads should be merged all the same: the heap has many runs, or
+   * two entries for each live row.
+   */
+  public boolean isBloated(long liveRows) {
+    List<KeyRun> heap = state.heap;
+    return heap.size() > MAX_UNREAD_RUNS
+        || heap.stream().mapToLong(KeyRun::entries).sum() > 2 * liveRows;
   }
 
   /** Gives a hash table to each run in the heap whose keys are looked up often. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.segment;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,35 @@ public final class CacheLookups {
     this.columnId = columnId;
     this.caches = new BlockCache.Slots[count];
     this.slots = new int[count];
+  }
+
+  /**
+   * As {@link Segment#residentColumn} for several columns of one block; a negative id is passed
+   * over. The hits are counted once at the end, because an atomic counter would keep the cache
+   * misses from overlapping.
+   */
+  public static void readColumns(
+      Segment segment,
+      int block,
+      int[] columnIds,
+      DataType[] types,
+      @Nullable ColumnVector[] columns) {
+    int hits = 0;
+    for (int i = 0; i < columnIds.length; i++) {
+      int slot = columnIds[i] < 0 ? -1 : segment.slotOfColumn(block, columnIds[i]);
+      if (slot >= 0) {
+        columns[i] = segment.cached().peekUncounted(slot);
+        hits += columns[i] == null ? 0 : 1;
+      } else if (columnIds[i] >= 0) {
+        columns[i] = NullColumns.of(types[i], segment.blockRows(block));
+      }
+    }
+    for (int i = 0; i < columnIds.length; i++) {
+      if (columns[i] instanceof ColumnVector column && !column.type().equals(types[i])) {
+        columns[i] = Segment.as(column, types[i]);
+      }
+    }
+    segment.cached().countHits(hits);
   }
 
   /** Asks for the column of a block; false when the segment is older than the column. */

@@ -43,6 +43,10 @@ public final class DatabaseState {
   private final AtomicLong loggedCeilings = new AtomicLong();
   private final Map<Long, TableStore> tables = new ConcurrentHashMap<>();
   private final Map<Long, SequenceState> sequences = new ConcurrentHashMap<>();
+
+  /** Some of the tables, by the low bits of their ids. The array is replaced, never changed. */
+  private volatile @Nullable TableStore[] tablesBySlot = new TableStore[1];
+
   private final HotBudget hotBudget;
   private final KeySpill spill;
   private final IndexFollowers followers;
@@ -138,7 +142,9 @@ public final class DatabaseState {
 
   /** A table's committed rows, or null when no committed catalog has it. */
   public @Nullable TableStore table(long id) {
-    return tables.get(id);
+    @Nullable TableStore[] known = tablesBySlot;
+    TableStore store = known[(int) id & (known.length - 1)];
+    return store != null && store.tableId() == id ? store : tables.get(id);
   }
 
   /** All tables by ascending id. */
@@ -316,6 +322,9 @@ public final class DatabaseState {
         store.releaseMemory();
       }
     }
+    @Nullable TableStore[] slots = new TableStore[4 * Integer.highestOneBit(tables.size() + 1)];
+    tables.forEach((id, store) -> slots[id.intValue() & (slots.length - 1)] = store);
+    tablesBySlot = slots;
     for (SequenceDefinition sequence : after.sequences().values()) {
       SequenceState existing = sequences.get(sequence.id());
       if (existing == null || !existing.definition().equals(sequence)) {

@@ -370,6 +370,9 @@ public final class IndexFollowers {
   }
 
   private List<DerivedIndex> followers(long tableId) {
+    if (indexes.isEmpty()) {
+      return List.of();
+    }
     List<DerivedIndex> followers = new ArrayList<>();
     for (DerivedIndex index : indexes.values()) {
       if (index.tableIds().contains(tableId)) {

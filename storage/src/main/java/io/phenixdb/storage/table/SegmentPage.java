@@ -137,8 +137,13 @@ final class SegmentPage implements RowPage {
     if (whole != null) {
       return whole.visible(position, snapshot);
     }
-    Part part = part(position);
-    return part != null && part.block().visible(part.offset(position), snapshot);
+    for (Part part : parts) {
+      int offset = part.offset(position);
+      if (offset >= 0) {
+        return part.block().visible(offset, snapshot);
+      }
+    }
+    return false;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.segment.CacheLookups;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,24 +22,36 @@ final class SingleRow {
       ColumnSelection selection, RowBlock block, int offset) {
     int[] ids = selection.ids();
     @Nullable ColumnVector[] columns = new ColumnVector[ids.length];
-    for (int i = 0; i < ids.length; i++) {
-      columns[i] = ids[i] < 0 ? null : selection.resident(i, block);
+    if (block instanceof SegmentPlace.SegmentBlock stored && selection.initial() == null) {
+      CacheLookups.readColumns(stored.segment(), stored.number(), ids, selection.types(), columns);
+    } else {
+      for (int i = 0; i < ids.length; i++) {
+        columns[i] = ids[i] < 0 ? null : selection.resident(i, block);
+      }
     }
     long[] loaded = new long[ids.length];
     for (int i = 0; i < ids.length; i++) {
       loaded[i] = load(columns[i], offset);
     }
-    int[] position = {offset};
     for (int i = 0; i < ids.length; i++) {
       ColumnVector whole = columns[i];
-      columns[i] = whole == null ? null : whole.gather(position, 1);
+      columns[i] = whole == null ? null : copy(whole, offset, loaded[i]);
     }
     return columns;
   }
 
-  /**
-   * Brings a value into the cache. Storing the result keeps the compiler from dropping the load.
-   */
+  private static ColumnVector copy(ColumnVector column, int offset, long loaded) {
+    if (column instanceof LongColumn longs && !longs.isNull(offset)) {
+      return new LongColumn(longs.type(), new long[] {loaded}, null, 1);
+    }
+    if (column instanceof DoubleColumn doubles && !doubles.isNull(offset)) {
+      return new DoubleColumn(
+          doubles.type(), new double[] {Double.longBitsToDouble(loaded)}, null, 1);
+    }
+    return column.gather(new int[] {offset}, 1);
+  }
+
+  /** The bits of a number. Of a string it loads the first byte, to bring it into the cache. */
   private static long load(@Nullable ColumnVector column, int offset) {
     if (column instanceof LongColumn longs) {
       return longs.get(offset);

@@ -214,14 +214,19 @@ public final class TableKeys {
       OrderedIndex ordered = index.index().ordered();
       KeyRuns files = ordered.files();
       long unsorted = ordered.unsortedRows();
-      if (written && !ordered.takeReadMark() && unsorted < MIN_SORTED_UNREAD_ROWS) {
+      boolean unread = written && !ordered.takeReadMark();
+      if (unread && unsorted < MIN_SORTED_UNREAD_ROWS) {
         postponed = true;
       } else {
         long start = System.nanoTime();
         if (unsorted >= MIN_SORTED_ROWS) {
           ordered.sortNewRows();
         }
-        ordered.maintain();
+        if (unread && !ordered.isBloated(liveRows)) {
+          postponed = true;
+        } else {
+          ordered.maintain();
+        }
         ordered.addUpkeep(System.nanoTime() - start);
       }
       if (sweeps || files.below() != ordered.files().below()) {

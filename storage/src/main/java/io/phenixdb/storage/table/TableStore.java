@@ -324,8 +324,11 @@ public final class TableStore {
       }
     }
     liveRows += rows.count() - first;
-    nextRowId.accumulateAndGet(rows.rowId(rows.count() - 1) + 1, Math::max);
-    appliedBelow = Math.max(appliedBelow, rows.rowId(rows.count() - 1) + 1);
+    long below = rows.rowId(rows.count() - 1) + 1;
+    if (below > nextRowId.get()) { // Only a replay has not reserved its ids.
+      nextRowId.accumulateAndGet(below, Math::max);
+    }
+    appliedBelow = Math.max(appliedBelow, below);
   }
 
   /** A chunk that takes rows over as they are, or null when they are no chunk by themselves. */
@@ -355,10 +358,12 @@ public final class TableStore {
         end++;
       }
       DeltaChunk chunk = chunk(page);
-      long before = chunk.memoryBytes();
-      chunk.append(
-          timestamp, DeltaPage.position(rowIds[from]), columnIds, columns, from, end - from);
-      hotBudget.addDelta(chunk.memoryBytes() - before);
+      int position = DeltaPage.position(rowIds[from]);
+      if (end - from > 1 || !chunk.appendInPlace(timestamp, position, columnIds, columns, from)) {
+        long before = chunk.memoryBytes();
+        chunk.append(timestamp, position, columnIds, columns, from, end - from);
+        hotBudget.addDelta(chunk.memoryBytes() - before);
+      }
       from = end;
     }
   }
@@ -446,27 +451,25 @@ public final class TableStore {
    * @param added what takes their place; ends of rows are carried over
    */
   public void swap(List<Segment> replaced, long newFrozenBelow, List<Segment> added) {
-    TableContents before = contents;
-    ContentsEditor editor = new ContentsEditor(before);
-    editor.removeDeltaBelow(newFrozenBelow);
-    editor.remove(replaced);
-    for (Segment segment : added) {
-      for (int block = 0; block < segment.blockCount(); block++) {
-        long[] rowIds = segment.rowIds(block);
-        for (int row = 0; row < segment.blockRows(block); row++) {
-          RowPage page = before.page(rowIds[row]);
-          long end = page == null ? 0 : page.end(rowIds[row]);
-          if (end != DeltaChunk.NO_END) {
-            var unused = segment.ends().mark(block, row, end, oldestSnapshot);
-          }
-        }
-      }
-      editor.add(segment);
-    }
-    long deltaBytes = deltaSize().bytes();
-    contents = editor.build();
-    frozenBelow = Math.max(frozenBelow, newFrozenBelow);
-    hotBudget.addDelta(deltaSize().bytes() - deltaBytes);
+    prepareSwap(replaced, newFrozenBelow, added).run();
+  }
+
+  /**
+   * Does the part of a {@link #swap} that takes time for each row, while commits go on. Until the
+   * result has run there must be no other swap and no {@link #purge}.
+   *
+   * @return completes the swap; writer only
+   */
+  public Runnable prepareSwap(List<Segment> replaced, long newFrozenBelow, List<Segment> added) {
+    long preparedAt = lastCommitTimestamp;
+    SegmentSwap swap = new SegmentSwap(contents, replaced, newFrozenBelow, added);
+    swap.copyEnds(oldestSnapshot);
+    return () -> {
+      long deltaBytes = deltaSize().bytes();
+      contents = swap.complete(contents, recentEnds.since(preparedAt), oldestSnapshot);
+      frozenBelow = Math.max(frozenBelow, newFrozenBelow);
+      hotBudget.addDelta(deltaSize().bytes() - deltaBytes);
+    };
   }
 
   /** The table is gone: its memory no longer counts. Writer only. */

@@ -274,8 +274,29 @@ public final class CommitSequencer {
     if (log.isShared()) {
       flight.told = flight.done.copy();
     }
+    if (applyAtOnce(flight)) {
+      return;
+    }
     inFlight.add(flight);
     var unused = flight.future.whenComplete((position, error) -> applyCompleted());
+  }
+
+  /** Applies a record without the queue if it is durable already and nothing is before it. */
+  private boolean applyAtOnce(InFlight flight) {
+    // The queue stays empty, because the caller holds the sequencer's lock.
+    if (!flight.future.isDone()
+        || !inFlight.isEmpty()
+        || applyLock.isHeldByCurrentThread()
+        || !applyLock.tryLock()) {
+      return false;
+    }
+    try {
+      apply(flight);
+    } finally {
+      applyLock.unlock();
+      boolean unused = flight.done.complete(null);
+    }
+    return true;
   }
 
   /**
@@ -337,19 +358,27 @@ public final class CommitSequencer {
     InFlight head = inFlight.element();
     // A log that has failed refuses a later batch at once, while this one still waits.
     log.await(head.future, head.durability);
-    head.room.release();
     try {
-      if (broken == null && !head.future.isCompletedExceptionally()) {
-        head.effect.accept(head.future.join());
-      } else if (broken == null && head.distributed) {
-        broken = inDoubt(head.logFailure());
+      apply(head);
+    } finally {
+      inFlight.remove();
+      boolean unused = head.done.complete(null);
+    }
+  }
+
+  /** Applies a record whose future is complete; the caller holds the apply lock. */
+  private void apply(InFlight flight) {
+    flight.room.release();
+    try {
+      if (broken == null && !flight.future.isCompletedExceptionally()) {
+        flight.effect.accept(flight.future.join());
+      } else if (broken == null && flight.distributed) {
+        broken = inDoubt(flight.logFailure());
       }
     } catch (RuntimeException | Error e) {
       DatabaseException unused = breakOff(e);
     } finally {
-      head.failure = broken;
-      inFlight.remove();
-      boolean unused = head.done.complete(null);
+      flight.failure = broken;
     }
   }
 

@@ -42,7 +42,7 @@ final class EffectsBuilder {
       }
     }
     CommitTimes times = new CommitTimes(writes.catalog(), timestamp);
-    List<TableEffects> tables = new ArrayList<>();
+    List<TableEffects> tables = new ArrayList<>(writes.tables().size());
     for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (table != null && !own.untouched()) {
@@ -56,14 +56,14 @@ final class EffectsBuilder {
         writes.hasCatalogChanges() ? version + 1 : version,
         writes.catalogChanges(),
         transaction.sequences().advances(),
-        tables);
+        tables.size() == 1 ? List.of(tables.getFirst()) : tables);
   }
 
   private TableEffects tableEffects(TableWriteSet own, TableDefinition table, CommitTimes times) {
     TableStore store = state.table(own.tableId());
     // A table of this very transaction: nobody else can reserve ids in it.
     TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
-    List<InsertedRows> rows = new ArrayList<>();
+    List<InsertedRows> rows = new ArrayList<>(own.chunkCount());
     if (own.standingCount() >= MIN_ALIGNED_ROWS) {
       // Full chunks of the transaction become chunks of the table as they are.
       reserving.alignRowIds();
@@ -80,7 +80,7 @@ final class EffectsBuilder {
     return new TableEffects(
         own.tableId(),
         own.endedRows(),
-        rows,
+        rows.size() == 1 ? List.of(rows.getFirst()) : rows,
         schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
   }
 

@@ -12,14 +12,18 @@ import java.util.Set;
  * transaction's thread.
  */
 final class HeldLocks {
-  private final Map<LockStrength, Set<Claim>> claims = new EnumMap<>(LockStrength.class);
+  /** Immutable while empty, since most transactions never add a lock. */
+  private Map<LockStrength, Set<Claim>> claims = Map.of();
 
   void add(Claim claim, LockStrength strength) {
+    if (claims.isEmpty()) {
+      claims = new EnumMap<>(LockStrength.class);
+    }
     claims.computeIfAbsent(strength, key -> new HashSet<>()).add(claim);
   }
 
   void clear() {
-    claims.clear();
+    claims = Map.of();
   }
 
   Set<Claim> of(LockStrength strength) {

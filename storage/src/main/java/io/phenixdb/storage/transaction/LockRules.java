@@ -28,6 +28,9 @@ final class LockRules {
    *     it has locked or written
    */
   void check(EngineTransaction transaction) {
+    if (transaction.locks().unwritten().isEmpty() && recent.isEmpty()) {
+      return;
+    }
     long snapshot = transaction.snapshotTimestamp();
     for (LockStrength strength : LockStrength.values()) {
       for (Claim claim : transaction.locks().unwritten().of(strength)) {

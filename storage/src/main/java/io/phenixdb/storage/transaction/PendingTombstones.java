@@ -15,7 +15,10 @@ final class PendingTombstones {
   private static final long ENDED = 1;
   private static final long NOT_ENDED = 2;
 
-  private LongHashTable few = new LongHashTable();
+  /** The row of a transaction that has ended no other so far, or 0. */
+  private long only;
+
+  private @Nullable LongHashTable few;
   private @Nullable RowIdSet many;
   private int count;
 
@@ -24,8 +27,12 @@ final class PendingTombstones {
   }
 
   boolean contains(long rowId) {
-    RowIdSet all = many;
-    return count > 0 && (all == null ? few.get(rowId) == ENDED : all.accepts(rowId));
+    if (count == 0) {
+      return false;
+    } else if (many != null) {
+      return many.accepts(rowId);
+    }
+    return few == null ? rowId == only : few.get(rowId) == ENDED;
   }
 
   /** Adds a row; false when it is there. */
@@ -33,7 +40,24 @@ final class PendingTombstones {
     if (contains(rowId)) {
       return false;
     }
-    if (count == MAX_FEW && many == null) {
+    makeRoom();
+    if (many != null) {
+      many.add(rowId);
+    } else if (few != null) {
+      few.put(rowId, ENDED);
+    } else {
+      only = rowId;
+    }
+    count++;
+    return true;
+  }
+
+  private void makeRoom() {
+    if (count == 1 && few == null && many == null) {
+      few = new LongHashTable();
+      few.put(only, ENDED);
+      only = 0;
+    } else if (count == MAX_FEW && few != null) {
       RowIdSet all = new RowIdSet();
       few.forEach((known, state) -> {
         if (state == ENDED) {
@@ -41,22 +65,17 @@ final class PendingTombstones {
         }
       });
       many = all;
-      few = new LongHashTable();
+      few = null;
     }
-    if (many == null) {
-      few.put(rowId, ENDED);
-    } else {
-      many.add(rowId);
-    }
-    count++;
-    return true;
   }
 
   void remove(long rowId) {
-    if (many == null) {
+    if (many != null) {
+      boolean unused = many.remove(rowId);
+    } else if (few != null) {
       few.put(rowId, NOT_ENDED);
     } else {
-      boolean unused = many.remove(rowId);
+      only = 0;
     }
     count--;
   }
@@ -65,6 +84,9 @@ final class PendingTombstones {
   EndedRows rows() {
     if (many != null) {
       return EndedRows.of(many);
+    }
+    if (few == null) {
+      return count == 0 ? EndedRows.NONE : EndedRows.of(only);
     }
     long[] rowIds = new long[count];
     int[] filled = new int[1];

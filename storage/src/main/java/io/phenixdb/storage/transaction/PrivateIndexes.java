@@ -10,6 +10,7 @@ import io.phenixdb.storage.state.SnapshotRegistry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derived indexes that a transaction needs and the engine does not keep: those that it has created
@@ -18,7 +19,9 @@ import java.util.function.Function;
  */
 final class PrivateIndexes {
   private final TransactionSystem system;
-  private final Map<Long, DerivedIndex> indexes = new HashMap<>();
+
+  /** Null until the first one is built. Changed under the lock of this object. */
+  private volatile @Nullable Map<Long, DerivedIndex> indexes;
 
   PrivateIndexes(TransactionSystem system) {
     this.system = system;
@@ -47,12 +50,22 @@ final class PrivateIndexes {
       return found;
     }
     synchronized (this) {
-      return indexes.computeIfAbsent(id, missing -> build.apply(shared));
+      Map<Long, DerivedIndex> built = indexes;
+      if (built == null) {
+        built = new HashMap<>();
+        indexes = built;
+      }
+      return built.computeIfAbsent(id, missing -> build.apply(shared));
     }
   }
 
-  synchronized void close() {
-    indexes.values().forEach(DerivedIndex::close);
-    indexes.clear();
+  void close() {
+    Map<Long, DerivedIndex> built = indexes;
+    if (built != null) {
+      synchronized (this) {
+        built.values().forEach(DerivedIndex::close);
+        built.clear();
+      }
+    }
   }
 }

@@ -21,6 +21,9 @@ final class RecentLocks {
 
   /** A transaction commits at a timestamp above all before it. */
   void add(HeldLocks locks, long timestamp) {
+    if (locks.isEmpty()) {
+      return;
+    }
     for (LockStrength strength : LockStrength.values()) {
       for (Claim claim : locks.of(strength)) {
         Lock lock = new Lock(claim, strength);

@@ -3,6 +3,8 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.DoubleColumn;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -11,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 
 /** Checks of rows on their own: columns, NULLs, lengths, vectors, size. Stateless. */
@@ -56,6 +59,9 @@ final class RowChecks {
   private static void check(
       TableDefinition table, ColumnDefinition definition, ColumnVector column) {
     DataType type = definition.type();
+    if (isPlainNumber(column, type.layout())) {
+      return;
+    }
     if (column.type().layout() != type.layout()) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH,
@@ -82,6 +88,15 @@ final class RowChecks {
     } else if (column instanceof BytesColumn bytes && type.precision() != DataType.UNBOUNDED) {
       checkLengths(definition, bytes);
     }
+  }
+
+  /** Whether a column has numbers of a layout and no NULL. It makes no virtual call. */
+  private static boolean isPlainNumber(ColumnVector column, Layout layout) {
+    return column instanceof LongColumn longs
+        ? layout == Layout.LONG && longs.nulls() == null
+        : column instanceof DoubleColumn doubles
+            && layout == Layout.DOUBLE
+            && doubles.nulls() == null;
   }
 
   private static void checkVectors(ColumnDefinition definition, VectorColumn vectors) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class RowIdRuns {
   private static final int MAX_PLAIN = 64;
 
+  private static final byte[] NO_RUNS = {};
+
   private final int count;
   private final long @Nullable [] plain;
   private final byte[] runs;
@@ -22,10 +24,11 @@ final class RowIdRuns {
     this.runs = runs;
   }
 
-  /** The first ids of an array. */
+  /** The first ids of an array, which is not to be changed afterwards. */
   static RowIdRuns of(long[] rowIds, int count) {
     if (count <= MAX_PLAIN) {
-      return new RowIdRuns(count, Arrays.copyOf(rowIds, count), new byte[0]);
+      return new RowIdRuns(
+          count, count == rowIds.length ? rowIds : Arrays.copyOf(rowIds, count), NO_RUNS);
     }
     ByteWriter out = new ByteWriter(64);
     long previous = 0;

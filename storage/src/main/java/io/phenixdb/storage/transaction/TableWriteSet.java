@@ -83,7 +83,8 @@ final class TableWriteSet {
       List<ColumnDefinition> wanted = table.columns();
       boolean same = wanted.size() == columns.length;
       for (int i = 0; same && i < columns.length; i++) {
-        same = wanted.get(i).id() == columnIds[i] && wanted.get(i).type().equals(columns[i].type());
+        ColumnDefinition column = wanted.get(i);
+        same = column.id() == columnIds[i] && column.type().equals(columns[i].type());
       }
       return same;
     }

@@ -38,11 +38,13 @@ import org.jspecify.annotations.Nullable;
  * ended itself, and its own rows. Confined to the transaction's thread.
  */
 final class TransactionReader implements TableReader, LongPredicate {
+  private static final KeyProbe[] NO_KEYS = {};
+
   private final EngineTransaction transaction;
   private final TableDefinition table;
   private final @Nullable TableStore store;
-  private @Nullable KeyProbe[] keys = {};
-  private final Map<LookupIndex, KeyProbe> probes = new IdentityHashMap<>(0);
+  private @Nullable KeyProbe[] keys = NO_KEYS;
+  private @Nullable Map<LookupIndex, KeyProbe> probes;
   private final KeyEncoder encoder = new KeyEncoder();
 
   /** A list of columns to look rows up by. */
@@ -353,6 +355,9 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   KeyProbe probe(LookupIndex index) {
+    if (probes == null) {
+      probes = new IdentityHashMap<>(0);
+    }
     return probes.computeIfAbsent(index, lookup -> new KeyProbe(table, lookup.columns()));
   }
 

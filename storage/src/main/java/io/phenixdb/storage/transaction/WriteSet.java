@@ -8,7 +8,6 @@ import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.state.SequenceState;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * operations. Confined to the transaction's thread until the commit, then read only.
  */
 final class WriteSet {
-  private final Map<Long, TableWriteSet> tables = new TreeMap<>();
-  private final List<Operation> operations = new ArrayList<>();
+  /** By ascending table id. */
+  private final ArrayList<TableWriteSet> tables = new ArrayList<>(1);
+
+  private final ArrayList<Operation> operations = new ArrayList<>(2);
   private final HotBudget hotBudget;
   private final @Nullable ScratchFiles files;
   private CatalogVersion base;
@@ -142,29 +143,54 @@ final class WriteSet {
 
   /** What was written to a table, or null when nothing was. */
   @Nullable TableWriteSet find(long tableId) {
-    return tables.isEmpty() ? null : tables.get(tableId);
+    int index = indexOf(tableId);
+    return index < 0 ? null : tables.get(index);
+  }
+
+  /** The index of a table, or the complement of the index at which it would be inserted. */
+  private int indexOf(long tableId) {
+    int low = 0;
+    int high = tables.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      long id = tables.get(middle).tableId();
+      if (id == tableId) {
+        return middle;
+      } else if (id < tableId) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return ~low;
   }
 
   TableWriteSet table(long tableId) {
-    return tables.computeIfAbsent(tableId, id -> new TableWriteSet(id, base, hotBudget, files));
+    int index = indexOf(tableId);
+    if (index >= 0) {
+      return tables.get(index);
+    }
+    TableWriteSet added = new TableWriteSet(tableId, base, hotBudget, files);
+    tables.add(~index, added);
+    return added;
   }
 
   /** The rows no longer count as memory: the transaction has ended. */
   void releaseMemory() {
-    for (TableWriteSet table : tables.values()) {
+    for (TableWriteSet table : tables) {
       table.releaseMemory();
     }
   }
 
-  Collection<TableWriteSet> tables() {
-    return tables.values();
+  List<TableWriteSet> tables() {
+    return tables;
   }
 
   boolean isEmpty() {
     if (catalogChanges > 0 || restarts > 0) {
       return false;
     }
-    for (TableWriteSet table : tables.values()) {
+    for (TableWriteSet table : tables) {
       if (!table.untouched()) {
         return false;
       }

@@ -28,7 +28,7 @@ final class WritesInFlight {
   /** Tables without a commit in flight whose empty entries are kept for the next one. */
   private static final int KEPT_TABLES = 64;
 
-  private final Queue<Flight> flights = new ArrayDeque<>();
+  private final ArrayDeque<Flight> flights = new ArrayDeque<>();
   private final Map<Long, TableWrites> tables = new HashMap<>();
   private int catalogChanges;
 
@@ -121,6 +121,9 @@ final class WritesInFlight {
 
   /** Whether a commit in flight has written to a table. */
   boolean concern(long tableId) {
+    if (flights.isEmpty()) {
+      return false;
+    }
     TableWrites table = tables.get(tableId);
     return table != null && table.commits > 0;
   }

@@ -48,6 +48,28 @@ final class DeltaChunkTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void rowsThatAreAppendedInPlaceTakeNoMemory(boolean fullExpected) {
+    DeltaChunk chunk = new DeltaChunk(fullExpected);
+    int inPlace = 0;
+    for (int position = 0; position < DeltaChunk.ROWS; position++) {
+      ColumnVector[] source = rows(position, 2);
+      long before = chunk.memoryBytes();
+      if (chunk.appendInPlace(10 + position, position, IDS, source, 1)) {
+        assertEquals(before, chunk.memoryBytes());
+        inPlace++;
+      } else {
+        chunk.append(10 + position, position, IDS, source, 1, 1);
+      }
+    }
+    assertTrue(inPlace > DeltaChunk.ROWS / 2);
+    for (int position = 0; position < DeltaChunk.ROWS; position++) {
+      assertRow(chunk, position, position + 1);
+      assertEquals(10 + position, chunk.begin(position));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void aChunkIsAsItsModel(boolean fullExpected) {
     Random random = new Random(7);
     for (int turn = 0; turn < 40; turn++) {
