@@ -27,6 +27,9 @@ final class RowIdTracker {
    */
   Batch firstOnly(Batch batch, int rowIdColumn) {
     LongColumn rowIds = (LongColumn) batch.column(rowIdColumn);
+    if (batch.size() == 1 && !rowIds.isNull(0)) {
+      return add(rowIds.get(0)) ? batch : batch.select(new int[0], 0);
+    }
     int[] positions = new int[batch.size()];
     int count = 0;
     for (int i = 0; i < positions.length; i++) {

@@ -123,7 +123,7 @@ public final class MemoryBudget implements AutoCloseable {
   /** Gives back everything that is still reserved. */
   @Override
   public void close() {
-    long rest = reserved.getAndSet(0);
+    long rest = reserved.get() == 0 ? 0 : reserved.getAndSet(0);
     if (parent != null && rest != 0) {
       parent.release(rest);
     }

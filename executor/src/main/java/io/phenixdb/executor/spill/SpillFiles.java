@@ -17,6 +17,9 @@ public final class SpillFiles implements AutoCloseable {
   private final List<SpillFile> open = new ArrayList<>();
   private long bytes;
 
+  /** Lets the many statements without files close without the lock. */
+  private volatile boolean used;
+
   /** No files yet. */
   public SpillFiles(TemporaryFolder folder, long limitBytes) {
     this.folder = folder;
@@ -33,6 +36,7 @@ public final class SpillFiles implements AutoCloseable {
   public synchronized SpillFile create(List<DataType> types, int pieceBytes, LongConsumer counter) {
     SpillFile file = new SpillFile(this, folder, types, pieceBytes, counter);
     open.add(file);
+    used = true;
     return file;
   }
 
@@ -56,6 +60,9 @@ public final class SpillFiles implements AutoCloseable {
   /** Deletes all files that are left. */
   @Override
   public void close() {
+    if (!used) {
+      return;
+    }
     List<SpillFile> left;
     synchronized (this) {
       left = List.copyOf(open);

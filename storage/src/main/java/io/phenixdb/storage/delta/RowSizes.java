@@ -1,6 +1,7 @@
 package io.phenixdb.storage.delta;
 
 import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
@@ -15,16 +16,24 @@ public final class RowSizes {
   public static long bytes(ColumnVector[] columns, int from, int to) {
     long sum = 0;
     for (ColumnVector column : columns) {
-      // Numbers are tested first, because that is cheaper than the switch.
-      sum +=
-          column instanceof LongColumn || column instanceof DoubleColumn
-              ? 8L * (to - from)
-              : bytes(column, from, to);
+      sum += bytes(column, from, to);
+    }
+    return sum;
+  }
+
+  /** Bytes of the values of all rows. */
+  public static long bytes(Batch rows) {
+    long sum = 0;
+    for (int i = 0; i < rows.width(); i++) {
+      sum += bytes(rows.column(i), 0, rows.size());
     }
     return sum;
   }
 
   private static long bytes(ColumnVector column, int from, int to) {
+    if (column instanceof LongColumn) {
+      return 8L * (to - from); // The usual case is spared the type switch.
+    }
     return switch (column) {
       case LongColumn ignored -> 8L * (to - from);
       case DoubleColumn ignored -> 8L * (to - from);

@@ -2,6 +2,7 @@ package io.phenixdb.storage.effects;
 
 import io.phenixdb.storage.read.RowIdSet;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,6 @@ public final class EndedRows implements Iterable<long[]> {
       Arrays.sort(ascending);
       return List.of(ascending).iterator();
     }
-    return few.length == 0 ? List.<long[]>of().iterator() : List.of(few).iterator();
+    return few.length == 0 ? Collections.emptyIterator() : Collections.singleton(few).iterator();
   }
 }

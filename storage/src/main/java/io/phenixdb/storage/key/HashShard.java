@@ -192,7 +192,7 @@ final class HashShard {
 
   /** Whether enough versions were added to pay for {@link #withoutOldVersions}. */
   boolean hasManyVersions() {
-    return linksUsed > 2 * linksInherited + slots.length / 8 + 64;
+    return linksUsed > 2 * linksInherited + slots.length / 4 + 64;
   }
 
   /** A copy without the dead rows below the newest one of each key. It moves no key. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.key;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -37,17 +38,27 @@ final class HeapRun extends KeyRun {
   static HeapRun merge(List<KeyRun> runs, LongPredicate keep) {
     long entries = 0;
     long restBytes = 0;
-    for (KeyRun run : runs) {
-      entries += run.entries();
-      restBytes += run.restBytes();
+    BitSet[] kept = new BitSet[runs.size()];
+    for (int i = 0; i < kept.length; i++) {
+      kept[i] = entriesOf(runs.get(i), keep);
+      entries += kept[i].cardinality();
+      restBytes += runs.get(i).restBytes();
     }
     Writer writer = new Writer(Math.toIntExact(entries), Math.toIntExact(restBytes));
-    for (RunMerge merge = RunMerge.ofAll(runs); merge.next(); ) {
-      if (keep.test(merge.rowId())) {
-        writer.add(merge.key(), merge.rowId());
-      }
+    for (RunMerge merge = RunMerge.of(runs, kept); merge.next(); ) {
+      writer.add(merge.key(), merge.rowId());
     }
     return writer.finish();
+  }
+
+  /** Tests all rows in one loop, where the cache misses overlap, and before any key is compared. */
+  private static BitSet entriesOf(KeyRun run, LongPredicate keep) {
+    int count = Math.toIntExact(run.entries());
+    long[] words = new long[(count + Long.SIZE - 1) / Long.SIZE];
+    for (int entry = 0; entry < count; entry++) {
+      words[entry / Long.SIZE] |= (keep.test(run.rowId(entry)) ? 1L : 0) << entry;
+    }
+    return BitSet.valueOf(words);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.phenixdb.storage.key;
 
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads slices of several runs in key order, ascending or descending. Equal keys come in the order
@@ -15,6 +17,9 @@ final class RunMerge {
   private int size;
   private boolean started;
   private boolean skipsMarked = true;
+
+  /** For each run the entries to read, or null for all. */
+  private BitSet @Nullable [] wanted;
 
   /** The unread entries of a run. */
   private static final class Slice {
@@ -39,7 +44,13 @@ final class RunMerge {
 
   /** Reads all entries in ascending order. A mark that is set meanwhile changes nothing. */
   static RunMerge ofAll(List<? extends KeyRun> runs) {
+    return of(runs, null);
+  }
+
+  /** The same for some entries of each run, or all if {@code wanted} is null. */
+  static RunMerge of(List<? extends KeyRun> runs, BitSet @Nullable [] wanted) {
     RunMerge merge = new RunMerge(runs.size(), false);
+    merge.wanted = wanted;
     merge.skipsMarked = false;
     for (int i = 0; i < runs.size(); i++) {
       merge.add(runs.get(i), i, 0, runs.get(i).entries());
@@ -62,6 +73,9 @@ final class RunMerge {
   private boolean settle(Slice slice) {
     if (skipsMarked) {
       slice.entry = slice.run.unmarked(slice.entry, slice.end, step);
+    } else if (wanted != null) {
+      int next = wanted[slice.number].nextSetBit((int) slice.entry);
+      slice.entry = next < 0 ? slice.end : next;
     }
     if (slice.entry == slice.end) {
       return false;

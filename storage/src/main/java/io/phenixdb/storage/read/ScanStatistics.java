@@ -1,6 +1,7 @@
 package io.phenixdb.storage.read;
 
 import io.phenixdb.storage.catalog.Tier;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -9,17 +10,26 @@ import java.util.Map;
  * its cursor.
  */
 public final class ScanStatistics {
-  private final Map<Tier, long[]> counts = new EnumMap<>(Tier.class);
+  private static final Tier[] TIERS = Tier.values();
+  private static final int SUMS = 4;
+
+  /** For each tier: rows, bytes, blocks read and blocks skipped. */
+  private final long[] counts = new long[SUMS * TIERS.length];
+
+  /** A bit for each tier that was added to. */
+  private int touched;
+
   private RemoteUse remote = RemoteUse.NONE;
   private Runnable check = () -> {};
 
   /** Adds rows, bytes, blocks read and blocks skipped for a tier. */
   public void add(Tier tier, long rows, long bytes, long blocksRead, long blocksSkipped) {
-    long[] sums = counts.computeIfAbsent(tier, key -> new long[4]);
-    sums[0] += rows;
-    sums[1] += bytes;
-    sums[2] += blocksRead;
-    sums[3] += blocksSkipped;
+    int at = SUMS * tier.ordinal();
+    touched |= 1 << tier.ordinal();
+    counts[at] += rows;
+    counts[at + 1] += bytes;
+    counts[at + 2] += blocksRead;
+    counts[at + 3] += blocksSkipped;
   }
 
   /** Adds what was asked of object stores in the network. */
@@ -45,30 +55,39 @@ public final class ScanStatistics {
 
   /** Adds the counts of another scan. */
   public void add(ScanStatistics other) {
-    other.counts.forEach((tier, sums) -> add(tier, sums[0], sums[1], sums[2], sums[3]));
+    touched |= other.touched;
+    for (int i = 0; i < counts.length; i++) {
+      counts[i] += other.counts[i];
+    }
     add(other.remote);
   }
 
   /** The rows that were read in a tier. */
   public long rows(Tier tier) {
-    long[] sums = counts.get(tier);
-    return sums == null ? 0 : sums[0];
+    return counts[SUMS * tier.ordinal()];
   }
 
   /** The blocks that were scanned in a tier. */
   public long blocks(Tier tier) {
-    long[] sums = counts.get(tier);
-    return sums == null ? 0 : sums[2];
+    return counts[SUMS * tier.ordinal() + 2];
   }
 
   /** Forgets all counts. */
   public void clear() {
-    counts.clear();
+    Arrays.fill(counts, 0);
+    touched = 0;
     remote = RemoteUse.NONE;
   }
 
   /** Tiers touched, each with {rows, bytes, blocks read, blocks skipped}. */
   public Map<Tier, long[]> perTier() {
-    return counts;
+    Map<Tier, long[]> sums = new EnumMap<>(Tier.class);
+    for (Tier tier : TIERS) {
+      if ((touched & 1 << tier.ordinal()) != 0) {
+        int at = SUMS * tier.ordinal();
+        sums.put(tier, Arrays.copyOfRange(counts, at, at + SUMS));
+      }
+    }
+    return sums;
   }
 }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,18 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class SnapshotRegistry {
+  private static final int SLOTS = 16;
+
+  /** Array elements from one slot to the next, so that each has a cache line of its own. */
+  private static final int SLOT_STRIDE = 16;
+
+  /** A pin takes the slot of its thread if that is free, which is cheaper than the set. */
+  private final AtomicReferenceArray<@Nullable Pin> slots =
+      new AtomicReferenceArray<>(SLOTS * SLOT_STRIDE);
+
+  /** The pins that found their slots taken. */
   private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
+
   private final AtomicLong sequence = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
@@ -24,6 +37,7 @@ public final class SnapshotRegistry {
   /** One live snapshot. */
   public static final class Pin {
     private final long sequence;
+    private final int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SLOT_STRIDE;
     private volatile long snapshot;
 
     private Pin(long sequence) {
@@ -37,7 +51,9 @@ public final class SnapshotRegistry {
 
     /** Moves on to a newer snapshot. */
     public void moveTo(long newer) {
-      snapshot = newer;
+      if (newer != snapshot) {
+        snapshot = newer;
+      }
     }
 
     /** The identity hash of a new object would cost a call into the JVM. */
@@ -60,28 +76,46 @@ public final class SnapshotRegistry {
    */
   public Pin pin(LongSupplier published) {
     Pin pin = new Pin(sequence.incrementAndGet());
-    pins.add(pin);
+    if (slots.get(pin.slot) != null || !slots.compareAndSet(pin.slot, null, pin)) {
+      pins.add(pin);
+    }
     pin.snapshot = published.getAsLong();
     return pin;
   }
 
   /** Ends a snapshot. */
   public void unpin(Pin pin) {
-    pins.remove(pin);
+    if (!slots.compareAndSet(pin.slot, pin, null)) {
+      pins.remove(pin);
+    }
   }
 
   /** Number of live snapshots. */
   public int size() {
-    return pins.size();
+    int size = pins.size();
+    for (int slot = 0; slot < slots.length(); slot += SLOT_STRIDE) {
+      size += slots.get(slot) == null ? 0 : 1;
+    }
+    return size;
   }
 
   /** The oldest live snapshot, or the given newest timestamp when there is none. */
   public long oldest(long newest) {
-    long oldest = newest;
-    for (Pin pin : pins) {
-      oldest = Math.min(oldest, pin.snapshot);
+    return least(pin -> pin.snapshot, newest);
+  }
+
+  /** The least value of any live pin, or a bound if that is less. */
+  private long least(ToLongFunction<Pin> value, long bound) {
+    long least = bound;
+    for (int slot = 0; slot < slots.length(); slot += SLOT_STRIDE) {
+      if (slots.get(slot) instanceof Pin pin) {
+        least = Math.min(least, value.applyAsLong(pin));
+      }
     }
-    return oldest;
+    for (Pin pin : pins) {
+      least = Math.min(least, value.applyAsLong(pin));
+    }
+    return least;
   }
 
   /** Runs an action once every snapshot that is live now has ended. */
@@ -95,10 +129,7 @@ public final class SnapshotRegistry {
   public void runDeferred() {
     List<Runnable> due = new ArrayList<>();
     synchronized (deferred) {
-      long oldest = Long.MAX_VALUE;
-      for (Pin pin : pins) {
-        oldest = Math.min(oldest, pin.sequence);
-      }
+      long oldest = least(pin -> pin.sequence, Long.MAX_VALUE);
       for (Deferred next = deferred.peek();
           next != null && next.sequence() < oldest;
           next = deferred.peek()) {

@@ -48,6 +48,12 @@ final class SingleRow {
       return new DoubleColumn(
           doubles.type(), new double[] {Double.longBitsToDouble(loaded)}, null, 1);
     }
+    if (column instanceof BytesColumn texts
+        && texts.dictionary() == null
+        && !texts.isNull(offset)) {
+      byte[] value = texts.get(offset);
+      return new BytesColumn(texts.type(), value, new int[] {0, value.length}, null, 1);
+    }
     return column.gather(new int[] {offset}, 1);
   }
 

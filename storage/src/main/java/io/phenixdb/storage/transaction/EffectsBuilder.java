@@ -63,6 +63,21 @@ final class EffectsBuilder {
     TableStore store = state.table(own.tableId());
     // A table of this very transaction: nobody else can reserve ids in it.
     TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
+    InsertedRows lone = own.commitLoneRow(table, reserving);
+    List<InsertedRows> rows =
+        lone == null ? insertedRows(own, table, reserving, times) : List.of(times.in(lone, table));
+    inserted.add(own.standingCount());
+    ended.add(own.endedCount());
+    String schema = table.name().schema();
+    return new TableEffects(
+        own.tableId(),
+        own.endedRows(),
+        rows,
+        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
+  }
+
+  private static List<InsertedRows> insertedRows(
+      TableWriteSet own, TableDefinition table, TableStore reserving, CommitTimes times) {
     List<InsertedRows> rows = new ArrayList<>(own.chunkCount());
     if (own.standingCount() >= MIN_ALIGNED_ROWS) {
       // Full chunks of the transaction become chunks of the table as they are.
@@ -74,14 +89,7 @@ final class EffectsBuilder {
         rows.add(times.in(added, table));
       }
     }
-    inserted.add(own.standingCount());
-    ended.add(own.endedCount());
-    String schema = table.name().schema();
-    return new TableEffects(
-        own.tableId(),
-        own.endedRows(),
-        rows.size() == 1 ? List.of(rows.getFirst()) : rows,
-        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
+    return rows;
   }
 
   private static @Nullable InsertedRows insertedRows(

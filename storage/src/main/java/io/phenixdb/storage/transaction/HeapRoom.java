@@ -91,7 +91,7 @@ final class HeapRoom {
       for (InsertedRows rows : table.inserted()) {
         // Full chunks are taken over as they are, other rows are copied into arrays that double.
         if (!rows.isStored() && (!rows.lasting() || rows.count() < DeltaChunk.ROWS)) {
-          bytes += 4 * RowSizes.bytes(rows.columns(), 0, rows.count());
+          bytes += 4 * RowSizes.bytes(rows.rows());
         }
       }
       TableStore store = tables.apply(table.tableId());

@@ -14,6 +14,7 @@ import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.effects.EndedRows;
+import io.phenixdb.storage.effects.InsertedRows;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.key.KeyEncoder;
@@ -21,6 +22,7 @@ import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.OrderedIndex;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -483,6 +485,16 @@ final class TableWriteSet {
         new UncommittedKeys(blocks, columns, files, hotBudget.limitBytes() / FILE_SHARE);
     indexes.add(fresh);
     return fresh;
+  }
+
+  /** Reserves a row id for the only row; null unless it has exactly the columns of a definition. */
+  @Nullable InsertedRows commitLoneRow(TableDefinition table, TableStore reserving) {
+    LoneRow row = lone;
+    if (row == null || !row.hasColumnsOf(table)) {
+      return null;
+    }
+    long[] rowIds = {reserving.reserveRowIds(1, chunkBytes)};
+    return new InsertedRows(rowIds, row.columnIds(), Batch.of(1, row.columns()), true);
   }
 
   int chunkCount() {
