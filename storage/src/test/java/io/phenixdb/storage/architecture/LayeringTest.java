@@ -49,6 +49,7 @@ class LayeringTest {
           "read",
           "indexing",
           "engine",
+          "wire",
           "lock",
           "derived",
           "json",
