@@ -44,6 +44,7 @@ import io.phenixdb.executor.setting.DatabaseSettings;
 import io.phenixdb.executor.setting.SessionDefaults;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.shard.FragmentDecoder;
 import io.phenixdb.executor.spill.TemporaryFolder;
 import io.phenixdb.executor.statistics.SampledStatistics;
 import io.phenixdb.executor.system.SystemTableProvider;
@@ -254,6 +255,7 @@ public final class EmbeddedDatabase implements Database {
     this.aggregates = new Scheduler(countFailure);
     engine.policiesAreAppliedBy(
         () -> closed.get() ? 0 : policies.run() + monitor.placement().apply());
+    engine.shards().decodeTasksBy(new FragmentDecoder(runner, memory, temporaryFolder, workers));
     engine.retentionAppliesRules(new RetentionRowRules(services));
     EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);

@@ -90,6 +90,7 @@ class ArchitectureTest {
           "vector..",
           "graph..",
           "program..",
+          "shard..",
           "explain.."
         }) {
       mayNotUse(layer, "compile..", "session..", "avatica..");

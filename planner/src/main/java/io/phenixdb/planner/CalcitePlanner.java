@@ -12,6 +12,7 @@ import io.phenixdb.planner.command.ShownResults;
 import io.phenixdb.planner.convert.GraphSupport;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.ddl.CommandPlanner;
+import io.phenixdb.planner.distribute.FragmentPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
 import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.error.PlanningErrors;
@@ -296,9 +297,11 @@ public final class CalcitePlanner implements StatementPlanner {
     if (planned == null) {
       planned = commands.plan(statement, scope.context(), scope);
     }
-    return planned == null
-        ? scope.query(statement)
-        : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
+    return FragmentPlanner.plan(
+        planned == null
+            ? scope.query(statement)
+            : StatementAuthorization.authorize(planned, context, scope::isAuthorized),
+        context);
   }
 
   private static boolean stillFits(Map<Long, Integer> magnitudes, PlanningContext context) {

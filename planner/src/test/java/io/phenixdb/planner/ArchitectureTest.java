@@ -84,6 +84,7 @@ class ArchitectureTest {
           List.of("ddl.session"),
           List.of("dump"),
           List.of("advice"),
+          List.of("distribute"),
           List.of("ddl"));
 
   private static JavaClasses classes;

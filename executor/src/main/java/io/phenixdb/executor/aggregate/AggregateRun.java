@@ -11,6 +11,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -92,9 +93,12 @@ public final class AggregateRun {
         yield switch (type.layout()) {
           case DOUBLE -> new DoubleSumAccumulator(argument, call.type(), average);
           case VECTOR -> new VectorAccumulator(argument, call.type(), average);
-          default -> new ExactSumAccumulator(argument, type, call.type(), average);
+          default -> new ExactSumAccumulator(argument, type, call.type(), function);
         };
       }
+      case PARTIAL_SUM -> new ExactSumAccumulator(argument, type, call.type(), function);
+      case MERGE_AVG ->
+          new AverageMerger(averaging(argument, type, call.type()), call.arguments().get(1));
       case MIN, MAX ->
           switch (type.layout()) {
             case LONG -> new LongAccumulator(function, argument, call.type());
@@ -142,6 +146,15 @@ public final class AggregateRun {
       case VECTOR_AVG -> new VectorAccumulator(argument, call.type(), true);
       case COUNT_ROWS, COUNT, GROUPING -> throw new IllegalStateException("handled above");
     };
+  }
+
+  private static AverageMerger.Averaging averaging(int argument, DataType type, DataType result) {
+    if (result.is(ExtendedKind.NUMERIC)) {
+      return new NumericAccumulator(AggregateFunction.AVG, argument, result);
+    }
+    return type.layout() == Layout.DOUBLE
+        ? new DoubleSumAccumulator(argument, result, true)
+        : new ExactSumAccumulator(argument, type, result, AggregateFunction.AVG);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.type.DataType;
 
 /** SUM and AVG of floating-point numbers; NULL for a group without a value. */
-final class DoubleSumAccumulator implements DecomposableAccumulator {
+final class DoubleSumAccumulator implements AverageMerger.Averaging {
   private final int argument;
   private final DataType type;
   private final boolean average;
@@ -48,6 +48,11 @@ final class DoubleSumAccumulator implements DecomposableAccumulator {
         counts[groups[i]]++;
       }
     }
+  }
+
+  @Override
+  public void addCount(int group, long more) {
+    counts[group] += more;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.phenixdb.executor.aggregate;
 import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
+import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
@@ -25,7 +26,7 @@ import java.nio.ByteBuffer;
  * <p>Most sums never need so much. Values of few bits go into a small sum of 64 bits, which is
  * taken over into the large one before it could overflow; large sums exist only once one is needed.
  */
-final class ExactSumAccumulator implements DecomposableAccumulator {
+final class ExactSumAccumulator implements AverageMerger.Averaging {
   private static final int SMALL_BITS = 62;
   private static final long MAX_SMALL_SUM = 1L << SMALL_BITS;
 
@@ -33,6 +34,7 @@ final class ExactSumAccumulator implements DecomposableAccumulator {
   private final DataType argumentType;
   private final DataType type;
   private final boolean average;
+  private final boolean partial;
 
   /** For each group its small sum and its number of values, side by side for one access. */
   private long[] cells = new long[16];
@@ -46,11 +48,13 @@ final class ExactSumAccumulator implements DecomposableAccumulator {
   private long[] low = {};
   private int groupCount;
 
-  ExactSumAccumulator(int argument, DataType argumentType, DataType type, boolean average) {
+  ExactSumAccumulator(
+      int argument, DataType argumentType, DataType type, AggregateFunction function) {
     this.argument = argument;
     this.argumentType = argumentType;
     this.type = type;
-    this.average = average;
+    this.average = function == AggregateFunction.AVG;
+    this.partial = function == AggregateFunction.PARTIAL_SUM;
   }
 
   @Override
@@ -199,6 +203,11 @@ final class ExactSumAccumulator implements DecomposableAccumulator {
   }
 
   @Override
+  public void addCount(int group, long more) {
+    cells[2 * group + 1] += more;
+  }
+
+  @Override
   public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     ExactSumAccumulator from = (ExactSumAccumulator) other;
     makeRoom(from.smallBound);
@@ -226,6 +235,11 @@ final class ExactSumAccumulator implements DecomposableAccumulator {
         out.appendNull();
       } else if (!average && wide && !isLarge(group)) {
         Decimals.writeWide(cells[2 * group], bytes); // 19 digits hold any long
+        out.appendBytes(bytes, 0, bytes.length);
+      } else if (partial) {
+        addLarge(group, cells[2 * group] >> 63, cells[2 * group]);
+        cells[2 * group] = 0;
+        Decimals.writeWide(high[group], low[group], bytes);
         out.appendBytes(bytes, 0, bytes.length);
       } else if (!average && whole && type.kind() == TypeKind.BIGINT && !isLarge(group)) {
         out.appendLong(cells[2 * group]);

@@ -29,6 +29,7 @@ final class GroupingSet {
           AggregateFunction.COUNT_ROWS,
           AggregateFunction.COUNT,
           AggregateFunction.SUM,
+          AggregateFunction.PARTIAL_SUM,
           AggregateFunction.AVG);
 
   private final List<Integer> groupBy;

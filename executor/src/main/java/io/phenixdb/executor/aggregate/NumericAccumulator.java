@@ -13,7 +13,7 @@ import java.math.RoundingMode;
 import java.util.Arrays;
 
 /** SUM, AVG, variance and standard deviation with a result of type NUMERIC, from exact sums. */
-final class NumericAccumulator implements DecomposableAccumulator {
+final class NumericAccumulator implements AverageMerger.Averaging {
   private static final int BYTES_PER_GROUP = 128;
 
   private final AggregateFunction function;
@@ -68,6 +68,11 @@ final class NumericAccumulator implements DecomposableAccumulator {
     if (needsSquares) {
       squares[group] = NumericArithmetic.add(squares[group], sumOfSquares);
     }
+  }
+
+  @Override
+  public void addCount(int group, long more) {
+    counts[group] += more;
   }
 
   @Override

@@ -42,6 +42,7 @@ import io.phenixdb.executor.function.text.TextFunctions;
 import io.phenixdb.executor.function.text.ValueFunctions;
 import io.phenixdb.executor.function.vector.VectorFunctions;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.shard.FragmentParameters;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.builtin.ArithmeticOperator;
 import io.phenixdb.planner.builtin.ArrayFunction;
@@ -64,6 +65,7 @@ import io.phenixdb.planner.builtin.RowValueFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
+import io.phenixdb.planner.builtin.ShardFunction;
 import io.phenixdb.planner.builtin.SpanFunction;
 import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.builtin.StandardFunction;
@@ -129,6 +131,7 @@ final class FunctionCompiler {
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
       case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
+      case ShardFunction shard -> FragmentParameters.evaluator(shard, arguments, type);
       case InterpretedFunction routine ->
           call(routine, interpreted(routine, type), arguments, type);
       case LockFunction lock -> call(lock, LockFunctions.of(lock), arguments, type);

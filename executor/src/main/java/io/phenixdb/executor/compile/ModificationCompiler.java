@@ -18,6 +18,7 @@ import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ReferentialUpdate;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.planner.physical.SubqueryPlans;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -134,6 +135,7 @@ final class ModificationCompiler {
           case PhysicalPlan.KeyLookup lookup -> lookup.index() == null;
           case PhysicalPlan.Filter filter -> readsOnce(filter.input());
           case PhysicalPlan.Project project -> readsOnce(project.input());
+          case ShardGather gather -> readsOnce(gather.input());
           default -> false;
         };
   }
@@ -149,6 +151,7 @@ final class ModificationCompiler {
           case PhysicalPlan.Project project -> true;
           case PhysicalPlan.Filter filter -> true;
           case PhysicalPlan.Limit limit -> true;
+          case ShardGather gather -> true;
           case PhysicalPlan.UnionAll union -> true;
           case PhysicalPlan.RecursiveUnion union -> true;
           case PhysicalPlan.WorkingTable table -> true;

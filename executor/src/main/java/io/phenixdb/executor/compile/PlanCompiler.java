@@ -42,6 +42,7 @@ import io.phenixdb.executor.scan.SegmentScanOperator;
 import io.phenixdb.executor.scan.SystemScanOperator;
 import io.phenixdb.executor.search.RecentFilters;
 import io.phenixdb.executor.search.SearchFilter;
+import io.phenixdb.executor.shard.ShardGatherOperator;
 import io.phenixdb.executor.sort.SortOperator;
 import io.phenixdb.executor.text.TextSearchOperator;
 import io.phenixdb.executor.value.Errors;
@@ -57,6 +58,7 @@ import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
 import io.phenixdb.planner.physical.ReferentialUpdate;
 import io.phenixdb.planner.physical.RepeatedParts;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
@@ -301,6 +303,11 @@ public final class PlanCompiler implements PlanRunner {
               apply.kind(),
               apply.enclosingValues(),
               types(apply.right()));
+      case ShardGather gather ->
+          new ShardGatherOperator(
+              gather,
+              new PlanCompiler(null, recentFilters, foreignServers).compile(gather.input()),
+              expressions::compile);
       case ModifyPlan modify ->
           throw Errors.notSupported("a modification cannot be the input of another operator");
     };

@@ -3,12 +3,21 @@ package io.phenixdb.executor.compile;
 import io.phenixdb.planner.expression.AggregateCall;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Which columns of its input an aggregate does nothing with but sum them up. Stateless. */
 final class SummedColumns {
+  private static final Set<AggregateFunction> SUMMING =
+      EnumSet.of(
+          AggregateFunction.SUM,
+          AggregateFunction.AVG,
+          AggregateFunction.PARTIAL_SUM,
+          AggregateFunction.COUNT);
+
   private SummedColumns() {}
 
-  /** Whether sums and averages of all values are all that a column is for. */
+  /** Whether sums, counts and averages of all values are all that a column is for. */
   static boolean only(PhysicalPlan.Aggregate aggregate, int column) {
     if (aggregate.groupBy().contains(column)) {
       return false;
@@ -16,9 +25,7 @@ final class SummedColumns {
     boolean summed = false;
     for (AggregateCall call : aggregate.calls()) {
       boolean argument = call.arguments().contains(column);
-      boolean sums =
-          (call.function() == AggregateFunction.SUM || call.function() == AggregateFunction.AVG)
-              && !call.distinct();
+      boolean sums = SUMMING.contains(call.function()) && !call.distinct();
       boolean elsewhere =
           call.filter() == column
               || call.ordering().stream().anyMatch(key -> key.column() == column);

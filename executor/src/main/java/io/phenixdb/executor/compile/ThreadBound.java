@@ -3,6 +3,8 @@ package io.phenixdb.executor.compile;
 import io.phenixdb.planner.builtin.SessionFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ShardGather;
+import io.phenixdb.planner.physical.SubqueryPlans;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +18,23 @@ final class ThreadBound {
 
   /** Whether an operator itself does, its inputs aside. */
   static boolean by(PhysicalPlan plan) {
+    // A subquery would use a shard's branch of the transaction while another thread does.
+    return computes(plan) || (readsGather(plan) && !SubqueryPlans.of(plan).isEmpty());
+  }
+
+  private static boolean readsGather(PhysicalPlan plan) {
+    for (PhysicalPlan input : plan.inputs()) {
+      if (input instanceof ShardGather || readsGather(input)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean computes(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.SegmentScan scan -> by(scan.filter());
-      case PhysicalPlan.IndexScan index -> by(index.scan());
+      case PhysicalPlan.IndexScan index -> computes(index.scan());
       case PhysicalPlan.Filter filter -> by(filter.condition());
       case PhysicalPlan.Project project -> by(project.expressions());
       case PhysicalPlan.HashJoin join -> by(join.condition());

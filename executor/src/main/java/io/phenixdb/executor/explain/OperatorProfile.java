@@ -1,6 +1,10 @@
 package io.phenixdb.executor.explain;
 
 import io.phenixdb.storage.read.ScanStatistics;
+import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /** What one operator did in a run. Confined to the statement's thread. */
 public final class OperatorProfile {
@@ -58,6 +62,23 @@ public final class OperatorProfile {
     vectorCounted |= other.vectorCounted;
     edgesCounted |= other.edgesCounted;
     narrowing = narrowing.and(other.narrowing);
+  }
+
+  /** Writes the counts that an operator of a fragment can have, apart from {@link #scan}. */
+  public void writeCounts(LongConsumer out) {
+    LongStream.of(rows, batches, nanos, opens, spilledBytes, parts).forEach(out);
+    out.accept(List.of(Narrowing.values()).indexOf(narrowing));
+  }
+
+  /** Adds what {@link #writeCounts} has written. */
+  public void addCounts(PrimitiveIterator.OfLong in) {
+    rows += in.nextLong();
+    batches += in.nextLong();
+    nanos += in.nextLong();
+    opens += in.nextLong();
+    spilledBytes += in.nextLong();
+    parts += in.nextLong();
+    narrow(Narrowing.values()[(int) in.nextLong()]);
   }
 
   /** Counts one opening of the operator. */

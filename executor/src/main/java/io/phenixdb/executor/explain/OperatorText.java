@@ -9,6 +9,7 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PathSpecification;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -171,6 +172,13 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       case PhysicalPlan.SetOperation operation ->
           of(operation.intersect() ? "Intersect" : "Except", operation.all() ? "ALL" : "DISTINCT");
       case PhysicalPlan.Apply apply -> of("Apply", apply.kind().name());
+      case ShardGather gather ->
+          of("Gather", "")
+              .with(
+                  "values",
+                  gather.values().isEmpty()
+                      ? null
+                      : ExpressionText.list(gather.values(), List.of()));
       case ModifyPlan.Insert insert -> insert(insert);
       case ModifyPlan.Update update -> modify("Update", update);
       case ModifyPlan.Lock lock -> modify("Lock", lock);

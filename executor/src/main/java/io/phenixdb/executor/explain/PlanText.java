@@ -3,6 +3,7 @@ package io.phenixdb.executor.explain;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanNotes;
 import io.phenixdb.planner.physical.RepeatedParts;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.planner.physical.SubqueryPlans;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.read.RemoteUse;
@@ -23,12 +24,9 @@ public final class PlanText {
   private final RepeatedParts repeated;
   private final @Nullable QueryProfile profile;
   private final boolean verbose;
-  private final ShardRemarks shards;
   private final List<String> lines = new ArrayList<>();
 
-  private PlanText(
-      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
-    this.shards = shards;
+  private PlanText(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
     this.repeated = RepeatedParts.of(plan);
     this.profile = profile;
     this.verbose = verbose;
@@ -48,8 +46,8 @@ public final class PlanText {
   /** The same with the shards that each operator reads. */
   public static List<String> lines(
       PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
-    PlanText text = new PlanText(plan, profile, verbose, shards);
-    text.append(plan, 0, "");
+    PlanText text = new PlanText(plan, profile, verbose);
+    text.append(plan, 0, "", shards);
     return text.lines;
   }
 
@@ -58,7 +56,7 @@ public final class PlanText {
     return PlanJson.of(plan, profile, verbose);
   }
 
-  private void append(PhysicalPlan plan, int depth, String label) {
+  private void append(PhysicalPlan plan, int depth, String label, ShardRemarks shards) {
     String indent = "  ".repeat(depth);
     lines.add(indent + label + OperatorText.of(plan).line() + " " + figures(plan));
     String deeper = indent + "    ";
@@ -80,10 +78,11 @@ public final class PlanText {
       }
     }
     for (PhysicalPlan subquery : SubqueryPlans.of(plan)) {
-      append(subquery, depth + 1, "subquery: ");
+      append(subquery, depth + 1, "subquery: ", shards);
     }
     for (PhysicalPlan input : plan.inputs()) {
-      append(input, depth + 1, "");
+      // A fragment reads the shards that its gather names.
+      append(input, depth + 1, "", plan instanceof ShardGather ? ShardRemarks.NONE : shards);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.explain;
 
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.Sharding;
@@ -32,8 +33,24 @@ public record ShardRemarks(Sharding sharding) {
       case PhysicalPlan.PathExpand expand
           when expand.graph().tableIds().stream().anyMatch(sharding::isPartitioned) ->
           Optional.of("shards: the edges are gathered from all " + sharding.map().count());
+      case ShardGather gather -> Optional.of(of(gather.routes()));
       default -> Optional.empty();
     };
+  }
+
+  private String of(List<ShardGather.Route> routes) {
+    int shards = sharding.map().count();
+    int most = shards;
+    for (ShardGather.Route route : routes) {
+      most = route instanceof ShardGather.ByKey byKey ? Math.min(most, byKey.keys().size()) : most;
+    }
+    if (routes.isEmpty()) {
+      return "shards: all " + shards;
+    } else if (most > 1 && routes.stream().anyMatch(ShardGather.ByNumber.class::isInstance)) {
+      return "shards: those of " + shards + " that SHARD_OF selects";
+    }
+    return "shards: %s of %d, by the distribution key"
+        .formatted(most == 1 ? "1" : "at most " + most, shards);
   }
 
   private Optional<String> of(TableDefinition table, List<Integer> fixed) {

@@ -28,6 +28,13 @@ public final class Cancellation {
         : new Cancellation(System.nanoTime(), Math.multiplyExact(timeoutMillis, 1_000_000L));
   }
 
+  /** The time that is left, at least 1; 0 if there is no limit. */
+  public long remainingMillis() {
+    return timeoutNanos == NO_DEADLINE
+        ? 0
+        : Math.max(1, Math.ceilDiv(timeoutNanos - (System.nanoTime() - startNanos), 1_000_000));
+  }
+
   /** Asks the statement to stop; it does at its next batch. */
   public void cancel() {
     cancelled = true;

@@ -19,11 +19,8 @@ import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.Transaction;
@@ -32,7 +29,6 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.LearnedEdges;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TextReader;
-import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.text.QueryText;
 import io.phenixdb.storage.type.DataType;
 import java.time.Instant;
@@ -270,6 +266,16 @@ public final class ExecutionContext implements EvaluationContext {
   /** The transaction that the statement reads and writes under. */
   public Transaction transaction() {
     return transaction;
+  }
+
+  /** What the statement sees of its session. */
+  public SessionView session() {
+    return session;
+  }
+
+  /** The statement's memory, temporary files and threads. */
+  public StatementResources resources() {
+    return resources;
   }
 
   /** Source of information_schema and sys. */
@@ -520,28 +526,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public VectorIndexProbe vectorIndex(String name) {
-    int dot = name.indexOf('.');
-    String schema = dot < 0 ? session.schema() : name.substring(0, dot);
-    VectorIndexDefinition index =
-        transaction.catalog().vectorIndex(new QualifiedName(schema, name.substring(dot + 1)));
-    TableDefinition table = index == null ? null : transaction.catalog().table(index.tableId());
-    if (index == null || table == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_OBJECT, "there is no vector index \"" + name + "\"");
-    }
-    VectorReader reader = transaction.read(index);
-    DataType vectorType = table.columns().get(index.column()).type();
-    return new VectorIndexProbe() {
-      @Override
-      public DataType vectorType() {
-        return vectorType;
-      }
-
-      @Override
-      public double recall(float[] query, int count) {
-        return reader.recall(query, count);
-      }
-    };
+    return NamedVectorIndex.of(name, session.schema(), transaction);
   }
 
   @Override

@@ -40,6 +40,11 @@ public final class SpillFiles implements AutoCloseable {
     return file;
   }
 
+  /** How many bytes the files may take together. */
+  public long limitBytes() {
+    return limitBytes;
+  }
+
   /** Takes bytes; 53400 over the limit. */
   synchronized void reserve(long more) {
     if (bytes + more > limitBytes) {

@@ -19,6 +19,7 @@ import io.phenixdb.planner.builtin.PatternFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.SessionFunction;
+import io.phenixdb.planner.builtin.ShardFunction;
 import io.phenixdb.planner.builtin.SpanFunction;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.builtin.TimeSeriesFunction;
@@ -35,6 +36,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +65,9 @@ final class ReferenceRows {
       }
     }
     for (AggregateFunction function : AggregateFunction.values()) {
-      sink.add(function.name().toLowerCase(Locale.ROOT), "AGGREGATE", "AGGREGATE", null);
+      if (function != AggregateFunction.PARTIAL_SUM && function != AggregateFunction.MERGE_AVG) {
+        sink.add(function.name().toLowerCase(Locale.ROOT), "AGGREGATE", "AGGREGATE", null);
+      }
     }
     for (String function : TABLE_FUNCTIONS) {
       sink.add(function, "TABLE", "TABLE", null);
@@ -76,7 +80,7 @@ final class ReferenceRows {
       case ArithmeticOperator _, MathFunction _, NumberFunction _ -> "NUMERIC";
       case TextFunction _, PatternFunction _, EncodingFunction _, SearchFunction _ -> "STRING";
       case DatetimeFunction _, SpanFunction _ -> "TIMEDATE";
-      case SessionFunction _, LockFunction _, CatalogFunction _ -> "SYSTEM";
+      case SessionFunction _, LockFunction _, CatalogFunction _, ShardFunction _ -> "SYSTEM";
       case VectorFunction _ -> "VECTOR";
       case ExtendedFunction extended ->
           extended instanceof NumericFunction

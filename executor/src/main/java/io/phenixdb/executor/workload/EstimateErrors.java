@@ -5,6 +5,7 @@ import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.planner.physical.SubqueryPlans;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.planner.statistics.TableStatistics;
@@ -15,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the estimates of a plan with the rows of a profiled execution. Used once.
@@ -38,6 +40,9 @@ final class EstimateErrors {
 
   /** The ratio by which the corrections change each operator's estimate. */
   private final IdentityHashMap<PhysicalPlan, Double> ratios = new IdentityHashMap<>();
+
+  /** The gather whose fragment is being visited. */
+  private @Nullable ShardGather enclosing;
 
   EstimateErrors(QueryProfile profile, TableStatistics statistics) {
     this.profile = profile;
@@ -85,9 +90,24 @@ final class EstimateErrors {
           visit(plan.inputs().getFirst(), complete);
       case PhysicalPlan.Sort sort when sort.limit() == null -> visit(sort.input(), true);
       case PhysicalPlan.Aggregate _, ModifyPlan.OfTable _ -> visitInputs(plan, true);
+      case ShardGather gather -> fragment(gather, complete);
       case PhysicalPlan.UnionAll _ -> visitInputs(plan, complete);
       default -> visitInputs(plan, false);
     };
+  }
+
+  private double fragment(ShardGather gather, boolean complete) {
+    enclosing = gather;
+    double ratio = visit(gather.input(), complete);
+    enclosing = null;
+    return ratio;
+  }
+
+  /** The runs on all shards together are one run of an operator whose rows they share. */
+  private long runs(PhysicalPlan plan, OperatorProfile counts) {
+    return enclosing != null && enclosing.divides(plan)
+        ? profile.of(enclosing).opens()
+        : counts.opens();
   }
 
   private double visitInputs(PhysicalPlan plan, boolean complete) {
@@ -113,7 +133,7 @@ final class EstimateErrors {
     if (counts == null || counts.opens() == 0 || signatures.isEmpty()) {
       return explained;
     }
-    double least = Math.max(1, (double) counts.rows() / counts.opens());
+    double least = Math.max(1, (double) counts.rows() / runs(plan, counts));
     double most = complete ? least * shortfall(plan, counts) : Double.POSITIVE_INFINITY;
     double expected = Math.max(1, plan.notes().estimatedRows() * explained);
     double real = Math.clamp(expected, least, most);

@@ -3,6 +3,7 @@ package io.phenixdb.executor.aggregate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.fixture.Values;
+import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
@@ -43,7 +44,7 @@ class ExactSumAccumulatorTest {
   }
 
   private static Accumulator accumulator(int groups) {
-    Accumulator sums = new ExactSumAccumulator(0, DataType.BIGINT, WIDE, false);
+    Accumulator sums = new ExactSumAccumulator(0, DataType.BIGINT, WIDE, AggregateFunction.SUM);
     sums.ensure(groups);
     return sums;
   }

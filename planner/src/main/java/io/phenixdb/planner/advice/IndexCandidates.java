@@ -5,6 +5,7 @@ import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.SortKey;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.physical.ShardGather;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -126,6 +127,7 @@ public final class IndexCandidates {
       case PhysicalPlan.SegmentScan scan ->
           new Scanned(scan, positions.stream().map(scan.tableColumns()::get).toList());
       case PhysicalPlan.IndexScan index -> scanned(index.scan(), positions);
+      case ShardGather gather -> scanned(gather.input(), positions);
       case PhysicalPlan.Project project -> {
         List<Expression> picked = positions.stream().map(project.expressions()::get).toList();
         yield scanned(project.input(), positions(picked, project.input()));

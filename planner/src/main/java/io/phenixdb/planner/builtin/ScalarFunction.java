@@ -26,6 +26,7 @@ public sealed interface ScalarFunction
         TimeSeriesFunction,
         SessionFunction,
         LockFunction,
+        ShardFunction,
         CatalogFunction,
         ExtendedFunction,
         InterpretedFunction {

@@ -10,6 +10,13 @@ public enum AggregateFunction {
   COUNT,
   SUM,
   AVG,
+  /**
+   * A shard's part of an exact SUM or AVG: a wide DECIMAL with the argument's scale, which may use
+   * all of its 128 bits.
+   */
+  PARTIAL_SUM,
+  /** Arguments: a shard's sum, and its number of values; the AVG of all values. */
+  MERGE_AVG,
   MIN,
   MAX,
   /** AND of booleans. */

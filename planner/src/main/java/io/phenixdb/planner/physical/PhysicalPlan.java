@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Column positions in expressions refer to the operator's input (left columns, then right
  * columns for joins).
  */
-public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan {
+public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan, ShardGather {
 
   /** Output columns in order. */
   List<PlanColumn> columns();

@@ -71,7 +71,11 @@ public final class RepeatedParts {
       alike.add(plan);
     }
     SubqueryPlans.of(plan).forEach(this::visit);
-    plan.inputs().forEach(this::visit);
+    if (plan instanceof ShardGather gather) {
+      firsts.putAll(of(gather.input()).firsts); // a fragment shares rows only within itself
+    } else {
+      plan.inputs().forEach(this::visit);
+    }
   }
 
   private static boolean isWorthKeeping(PhysicalPlan plan) {
@@ -88,6 +92,7 @@ public final class RepeatedParts {
       case PhysicalPlan.PathExpand expand -> isSmall(plan);
       case PhysicalPlan.GraphAlgorithm algorithm -> true;
       case PhysicalPlan.RecursiveUnion union -> true;
+      case ShardGather gather -> isWorthKeeping(gather.input());
       default -> false;
     };
   }

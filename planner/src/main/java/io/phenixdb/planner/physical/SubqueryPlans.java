@@ -84,6 +84,7 @@ public final class SubqueryPlans {
       case PhysicalPlan.WithQueries queries -> Stream.empty();
       case PhysicalPlan.SetOperation operation -> Stream.empty();
       case PhysicalPlan.Apply apply -> Stream.empty();
+      case ShardGather gather -> gather.values().stream();
       case ModifyPlan.Lock lock ->
           Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));
       case ModifyPlan.OfTable modify -> modify.returning().stream();

@@ -15,7 +15,6 @@ import io.phenixdb.planner.routine.InterpretedCall;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.text.QueryMode;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -180,7 +179,7 @@ final class SpecialCalls {
     return binder.bind(
         switch (function) {
           case "TIER_OF" -> alias.plus(HiddenColumns.TIER, position);
-          case "SHARD_OF" -> shardOf(alias.plus(HiddenColumns.ROW_ID, position));
+          case "SHARD_OF" -> Trees.call("$SHARD_OF", alias.plus(HiddenColumns.ROW_ID, position));
           case "LAST_READ" -> alias.plus(HiddenColumns.LAST_READ, position);
           case "LAST_WRITTEN" -> alias.plus(HiddenColumns.WRITTEN, position);
           default ->
@@ -191,14 +190,5 @@ final class SpecialCalls {
                   .reason();
         },
         scope);
-  }
-
-  private static SqlNode shardOf(SqlNode rowId) {
-    return Trees.cast(
-        Trees.apply(
-            SqlStdOperatorTable.DIVIDE,
-            Trees.call("abs", rowId),
-            Trees.number(1L << ShardRowIds.SHIFT)),
-        DataType.INTEGER);
   }
 }
