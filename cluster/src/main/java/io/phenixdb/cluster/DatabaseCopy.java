@@ -10,7 +10,6 @@ import io.phenixdb.storage.manifest.ManifestFile;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,6 +35,10 @@ import org.slf4j.LoggerFactory;
 final class DatabaseCopy {
   private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseCopy.class);
 
+  /** A file beside a backup with the state of commits across shards; it belongs to the copy. */
+  private static final String DISTRIBUTED_COMMITS = "distributed-commits";
+
+  private final ReplicaSite site;
   private final ClusterOptions options;
   private final @Nullable NodeServer server;
   private final Path data;
@@ -52,8 +55,9 @@ final class DatabaseCopy {
    *
    * @param server what listens for it already, or null
    */
-  DatabaseCopy(ClusterOptions options, @Nullable NodeServer server) {
-    this.options = options;
+  DatabaseCopy(ReplicaSite site, @Nullable NodeServer server) {
+    this.site = site;
+    this.options = site.options();
     this.server = server;
     this.data = options.directory();
     this.own = data.resolve(Membership.FOLDER);
@@ -62,10 +66,10 @@ final class DatabaseCopy {
   }
 
   /** Those of some nodes that answer. */
-  static List<Source> ask(List<Node> nodes, ClusterOptions options) {
+  static List<Source> ask(List<Node> nodes, ReplicaSite site) {
     List<Source> answers = new ArrayList<>();
     for (Node node : nodes) {
-      try (PeerClient client = new PeerClient(node, NodeServer.tls(options))) {
+      try (PeerClient client = site.connect(node)) {
         if (client.status() instanceof NodeStatus status) {
           answers.add(new Source(node, status));
         }
@@ -109,7 +113,8 @@ final class DatabaseCopy {
 
   private @Nullable Membership from(Source source, Runnable release) throws IOException {
     Node node = source.node();
-    LOGGER.info("copying the database of node {} ({})", node.id(), node.address());
+    String what = site.shard() == 0 ? "the database" : site.group();
+    LOGGER.info("copying {} of node {} ({})", what, node.id(), node.address());
     NodeService.delete(copy);
     Files.createDirectories(copy);
     Path restored = copy.resolve("database");
@@ -123,19 +128,19 @@ final class DatabaseCopy {
     }
     release.run();
     install(restored, joined);
-    LOGGER.info("the database of node {} has been copied", node.id());
+    LOGGER.info("{} of node {} has been copied", what, node.id());
     return new Membership(
-        options, joined.clusterId(), joined.nodes(), joined.copied(), server, reservation);
+        site, joined.clusterId(), joined.nodes(), joined.copied(), server, reservation);
   }
 
   private Membership.Joined fetch(Source source, Path restored) throws IOException {
     Path backup = copy.resolve("backup");
-    try (PeerClient client = new PeerClient(source.node(), NodeServer.tls(options))) {
+    try (PeerClient client = site.connect(source.node())) {
       PeerClient.Copied copied =
           client.copyTo(backup, index -> reserve(nodes(source.status()), index));
       // Not before: it is to be no older than the copy.
       NodeStatus status = client.status();
-      if (status == null) {
+      if (status == null || !status.clusterId().equals(source.status().clusterId())) {
         throw new IOException("it does not answer any more");
       }
       restore(backup, copied.keys().array(), restored);
@@ -146,10 +151,20 @@ final class DatabaseCopy {
 
   private void restore(Path backup, byte[] given, Path restored) throws IOException {
     try {
-      BackupRestore.restore(
-          keys.take(backup, given),
-          new BackupRestore.Request(backup, restored, List.of(), null),
-          (done, total) -> {});
+      if (site.host() instanceof ShardHost host) {
+        host.engines().restore(backup, restored);
+      } else {
+        BackupRestore.restore(
+            keys.take(backup, given),
+            new BackupRestore.Request(backup, restored, List.of(), null),
+            (done, total) -> {},
+            BackupRestore.Extent.FIRST_SHARD);
+      }
+      Path commits = backup.resolve(DISTRIBUTED_COMMITS);
+      if (Files.exists(commits)) {
+        DurableFiles.replace(
+            new LocalDisk(), restored.resolve(DISTRIBUTED_COMMITS), Files.readAllBytes(commits));
+      }
     } catch (DatabaseException e) {
       if (e.state() == SqlState.DATA_CORRUPTED) {
         throw new IOException(e.getMessage(), e); // Another node may have a whole one.
@@ -167,7 +182,7 @@ final class DatabaseCopy {
     if (reservation != null) {
       reservation.close(); // Of a copy that was not completed.
     }
-    reservation = new LogReservation(options, nodes, copied.getIndex() + 1);
+    reservation = new LogReservation(site, nodes, copied.getIndex() + 1);
   }
 
   private void install(Path restored, Membership.Joined joined) throws IOException {
@@ -175,8 +190,7 @@ final class DatabaseCopy {
     DurableFiles.replace(disk, own.resolve(Membership.STALE), new byte[0]);
     Joining.forgetLog(data);
     Joining.clearDatabase(data);
-    DurableFiles.replace(
-        disk, own.resolve(Membership.JOINED), joined.toString().getBytes(StandardCharsets.UTF_8));
+    joined.write(data);
     for (Path entry : disk.entries(restored)) {
       if (!entry.endsWith(ManifestFile.NAME)) {
         Files.move(entry, data.resolve(entry.getFileName().toString()));

@@ -1,8 +1,15 @@
 package io.phenixdb.cluster;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -11,41 +18,82 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Keeps requests about the log away until it is open: one that comes in the middle of that has
- * Ratis fail to open it. The other nodes ask again. It also tells of the notices with which a
- * leader says that it lacks entries for this node. Thread-safe.
+ * Keeps requests about a log away until it is open: one that comes in the middle of that has Ratis
+ * fail to open it. The other nodes ask again. It also tells of the notices with which a leader says
+ * that it lacks entries for this node. Thread-safe.
  */
 final class Gate implements ServerInterceptor {
   private static final String LOG = RaftServerProtocolServiceGrpc.SERVICE_NAME;
 
-  private volatile boolean open;
-  private volatile LongConsumer notices = firstIndex -> {};
+  private final Map<ByteString, LongConsumer> open = new ConcurrentHashMap<>();
 
   /**
-   * Lets everything through from now on.
+   * Lets the requests of a group through from now on.
    *
    * @param listener is told of each notice, and with which entry the leader's log begins
    */
-  void open(LongConsumer listener) {
-    notices = listener;
-    open = true;
+  void open(RaftGroupId group, LongConsumer listener) {
+    open.put(group.toByteString(), listener);
+  }
+
+  void close(RaftGroupId group) {
+    open.remove(group.toByteString());
   }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    if (open || !LOG.equals(call.getMethodDescriptor().getServiceName())) {
-      return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-        @Override
-        public void onMessage(Q message) {
-          if (message instanceof InstallSnapshotRequestProto notice) {
-            notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());
-          }
+    if (!LOG.equals(call.getMethodDescriptor().getServiceName())) {
+      return next.startCall(call, headers);
+    }
+    if (open.isEmpty()) {
+      refuse(call);
+      return new ServerCall.Listener<>() {};
+    }
+    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+      private boolean refused;
+
+      @Override
+      public void onMessage(Q message) {
+        if (refused) {
+          return;
+        }
+        refused = !admits(message);
+        if (refused) {
+          refuse(call);
+        } else {
           super.onMessage(message);
         }
-      };
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!refused) {
+          super.onHalfClose();
+        }
+      }
+    };
+  }
+
+  private boolean admits(Object message) {
+    RaftRpcRequestProto request =
+        switch (message) {
+          case AppendEntriesRequestProto entries -> entries.getServerRequest();
+          case RequestVoteRequestProto vote -> vote.getServerRequest();
+          case InstallSnapshotRequestProto notice -> notice.getServerRequest();
+          default -> null;
+        };
+    if (request == null) {
+      return true;
     }
-    call.close(Status.UNAVAILABLE.withDescription("the log is not open yet"), new Metadata());
-    return new ServerCall.Listener<>() {};
+    LongConsumer notices = open.get(request.getRaftGroupId().getId());
+    if (notices != null && message instanceof InstallSnapshotRequestProto notice) {
+      notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());
+    }
+    return notices != null;
+  }
+
+  private static void refuse(ServerCall<?, ?> call) {
+    call.close(Status.UNAVAILABLE.withDescription("the log is not open"), new Metadata());
   }
 }

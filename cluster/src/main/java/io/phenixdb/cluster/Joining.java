@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.cluster.DatabaseCopy.Source;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.manifest.ManifestFile;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -35,6 +37,11 @@ final class Joining {
   /** Where a copy is put together. */
   static final String COPY = "copy";
 
+  /**
+   * Folders that outlast a database: other shards, and the temporary files of running statements.
+   */
+  private static final Set<String> KEPT = Set.of(Membership.FOLDER, Sharding.FOLDER, "tmp");
+
   private static final long PAUSE_NANOS = 300_000_000;
   private static final int ROUNDS_A_REPORT = 30;
 
@@ -49,23 +56,24 @@ final class Joining {
   }
 
   Membership run() throws IOException {
+    ReplicaSite site = ReplicaSite.first(options);
     boolean stale = Files.exists(data.resolve(Membership.FOLDER).resolve(Membership.STALE));
     for (int round = 0; ; round++) {
-      List<Source> answers = DatabaseCopy.ask(options.others(), options);
+      List<Source> answers = DatabaseCopy.ask(options.others(), site);
       boolean hasDatabase = Files.exists(data.resolve(ManifestFile.NAME));
       List<Source> members =
           answers.stream().filter(answer -> !answer.status().clusterId().isEmpty()).toList();
       if (hasDatabase && !stale && !members.isEmpty()) {
         throw foreign(members.getFirst().node());
       }
-      Membership joined = new DatabaseCopy(options, server).fromAny(members, () -> {});
+      Membership joined = new DatabaseCopy(site, server).fromAny(members, () -> {});
       if (joined != null) {
         return joined;
       }
       if (!stale && members.isEmpty() && mayBegin(answers, hasDatabase)) {
         options.requireOdd();
         return new Membership(
-            options, UUID.randomUUID(), new NodeList(options.nodes()), null, server, null);
+            site, UUID.randomUUID(), new NodeList(options.nodes()), null, server, null);
       }
       if (round % ROUNDS_A_REPORT == 0) {
         report(answers);
@@ -136,8 +144,7 @@ final class Joining {
     Files.deleteIfExists(data.resolve(ManifestFile.NAME));
     for (Path entry : entries(data)) {
       String name = entry.getFileName().toString();
-      // Statements of sessions that go on have their temporary files in the last one.
-      if (!name.equals(Membership.FOLDER) && !name.startsWith("settings.") && !name.equals("tmp")) {
+      if (!KEPT.contains(name) && !name.startsWith("settings.")) {
         NodeService.delete(entry);
       }
     }

@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.util.List;
@@ -36,17 +37,30 @@ final class LogClient {
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
+  /** Once it is set, a group of the same id belongs to a later opening. */
+  private volatile boolean closed;
+
   LogClient(NodeServer server, Membership membership) {
     this.server = server;
     this.membership = membership;
     this.group = RaftGroupId.valueOf(membership.clusterId());
     this.self = server.raft().getId();
-    this.peers = new PeerConnections(server.tls());
-    this.quorum = new TermQuorum(self.toString(), membership.clusterId().toString(), peers);
+    this.peers = server.peers();
+    this.quorum =
+        new TermQuorum(
+            self.toString(), membership.clusterId().toString(), membership.site().shard(), peers);
   }
 
   NodeServer server() {
     return server;
+  }
+
+  ReplicaSite site() {
+    return membership.site();
+  }
+
+  RaftGroupId group() {
+    return group;
   }
 
   RaftPeerId self() {
@@ -55,7 +69,14 @@ final class LogClient {
 
   /** The log as this node has it. */
   RaftServer.Division division() throws IOException {
+    requireOpen();
     return server.raft().getDivision(group);
+  }
+
+  private void requireOpen() throws IOException {
+    if (closed) {
+      throw new IOException("the log of " + site().group() + " is closed");
+    }
   }
 
   /** Whether there is a log of that name here. */
@@ -72,6 +93,13 @@ final class LogClient {
   void begin(NodeList nodes) throws IOException {
     manage(
         GroupManagementRequest.newAdd(client, self, calls.incrementAndGet(), nodes.group(group)));
+  }
+
+  /** Opens the log of a shard from 1 on, or begins it. */
+  void openShard() throws IOException {
+    manage(
+        GroupManagementRequest.newAdd(
+            client, self, calls.incrementAndGet(), membership.begun().group(group), false));
   }
 
   /** Whether it takes no entries any more. */
@@ -102,6 +130,7 @@ final class LogClient {
             .setType(type)
             .build();
     try {
+      requireOpen();
       return server.raft().submitClientRequestAsync(request);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -131,6 +160,8 @@ final class LogClient {
             .whenComplete((confirmed, error) -> {
               if (Boolean.TRUE.equals(confirmed)) {
                 reached.complete(null);
+              } else if (closed) {
+                reached.completeExceptionally(new IOException("the log is closed"));
               } else if (!reached.isDone()) {
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
                     .execute(() -> catchUp(reached));
@@ -183,9 +214,23 @@ final class LogClient {
     }
   }
 
-  /** Closes the connections to other nodes; the server stays open. */
-  void close() {
-    peers.close();
+  /** Closes the log of a shard from 1 on. Its files stay, and the server stays open. */
+  synchronized void closeShard() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    server.gate().close(group);
+    server.service().withdraw(site().shard());
+    try {
+      if (exists()) {
+        manage(
+            GroupManagementRequest.newRemove(
+                client, self, calls.incrementAndGet(), group, false, false));
+      }
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot close the log of " + site().group(), e);
+    }
   }
 
   /** Lets another node lead, or whoever is elected. */

@@ -1,13 +1,10 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Has the other nodes keep their log for this one, from when it begins to copy the database until
@@ -17,7 +14,7 @@ final class LogReservation implements AutoCloseable {
   private static final int PAUSE_SECONDS = 5;
 
   private final String self;
-  private final @Nullable GrpcTlsConfig tls;
+  private final ReplicaSite site;
   private final long firstIndex;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean needless;
@@ -26,10 +23,10 @@ final class LogReservation implements AutoCloseable {
   private Set<Node> others;
 
   /** Begins to ask for the entries from one on. */
-  LogReservation(ClusterOptions options, NodeList nodes, long firstIndex) {
-    this.self = options.nodeId();
+  LogReservation(ReplicaSite site, NodeList nodes, long firstIndex) {
+    this.self = site.options().nodeId();
     this.others = Set.copyOf(nodes.nodes());
-    this.tls = NodeServer.tls(options);
+    this.site = site;
     this.firstIndex = firstIndex;
     Thread.ofPlatform().daemon().name("phenix-reserve-log").start(this::run);
   }
@@ -51,7 +48,7 @@ final class LogReservation implements AutoCloseable {
   private void ask(long from) {
     Set<Node> known = new HashSet<>(others);
     for (Node node : others) {
-      try (PeerClient client = new PeerClient(node, tls)) {
+      try (PeerClient client = site.connect(node)) {
         NodeStatus status = client.status(NodeService.keep(self, from));
         if (status != null) {
           known.addAll(status.nodes().nodes());

@@ -2,10 +2,13 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.file.LocalDisk;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.manifest.DurableFiles;
 import io.phenixdb.storage.manifest.ManifestFile;
 import io.phenixdb.storage.replication.ClusterOptions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #STALE}: the database is so old that a copy has to take its place.
  * </ul>
  *
- * @param clusterId the cluster
+ * @param clusterId the Raft group: the cluster for shard 0, else see {@link ShardHost#groupId}
  * @param nodes it had when this node came to it; once there is a log, that tells
  * @param copied the entry up to which a copied database has everything, null for none
  * @param server what listens already, or null when the log is to be opened with the database
  * @param reservation of the entries behind a copy that was just made, or null
  */
 record Membership(
-    ClusterOptions options,
+    ReplicaSite site,
     UUID clusterId,
     NodeList nodes,
     @Nullable TermIndex copied,
@@ -41,6 +44,10 @@ record Membership(
   static final String FOLDER = DatabaseDirectory.CLUSTER;
   static final String JOINED = "JOINED";
   static final String STALE = "STALE";
+
+  ClusterOptions options() {
+    return site.options();
+  }
 
   /**
    * The nodes as the log says, or as others said when the database was copied from them: the entry
@@ -53,21 +60,23 @@ record Membership(
 
   /** Where Ratis has the log. */
   Path logFolder() {
-    return options.directory().resolve(FOLDER).resolve(clusterId.toString());
+    return options().directory().resolve(FOLDER).resolve(clusterId.toString());
   }
 
   /** What the log begins with here. A replica is one from the start, also before it is added. */
   NodeList begun() {
-    return options.replica() && !nodes.contains(options.nodeId())
-        ? nodes.with(options.self())
+    return options().replica() && !nodes.contains(options().nodeId())
+        ? nodes.with(options().self())
         : nodes;
   }
 
   /** What a node was part of before it was opened, or null. */
-  static @Nullable Membership found(ClusterOptions options) throws IOException {
+  static @Nullable Membership found(ReplicaSite site) throws IOException {
+    ClusterOptions options = site.options();
     Path folder = options.directory().resolve(FOLDER);
     boolean whole =
         Files.exists(options.directory().resolve(ManifestFile.NAME))
+            && Files.isDirectory(folder)
             && !Files.exists(folder.resolve(STALE));
     if (!whole) {
       return null;
@@ -83,12 +92,12 @@ record Membership(
     for (Path entry : entries) {
       UUID id = id(entry.getFileName().toString());
       if (id != null) {
-        return new Membership(options, id, nodes, copied, null, null);
+        return new Membership(site, id, nodes, copied, null, null);
       }
     }
     return joined == null
         ? null
-        : new Membership(options, joined.clusterId(), nodes, copied, null, null);
+        : new Membership(site, joined.clusterId(), nodes, copied, null, null);
   }
 
   /** What {@link #JOINED} holds, in words between spaces. */
@@ -100,6 +109,15 @@ record Membership(
           UUID.fromString(words[0]),
           TermIndex.valueOf(Long.parseLong(words[1]), Long.parseLong(words[2])),
           words.length > 3 ? NodeList.parse(words[3]) : new NodeList(options.nodes()));
+    }
+
+    /** Writes the file into the directory of a database. */
+    void write(Path directory) throws IOException {
+      LocalDisk disk = new LocalDisk();
+      Path folder = Files.createDirectories(directory.resolve(FOLDER));
+      DurableFiles.replace(
+          disk, folder.resolve(JOINED), toString().getBytes(StandardCharsets.UTF_8));
+      disk.syncFolder(directory);
     }
 
     @Override
@@ -125,7 +143,7 @@ record Membership(
   /** When this node is started again, a copy takes the place of its database. */
   void copyAgain() {
     try {
-      Files.writeString(options.directory().resolve(FOLDER).resolve(STALE), "");
+      Files.writeString(options().directory().resolve(FOLDER).resolve(STALE), "");
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.IO_ERROR, "cannot note that the database is to be copied: " + e.getMessage(), e);

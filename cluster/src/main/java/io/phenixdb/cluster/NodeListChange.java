@@ -80,7 +80,7 @@ final class NodeListChange {
     Node dropped = change.dropped() == null ? null : before.find(change.dropped());
     if (dropped != null) {
       // Who does not vote would never notice.
-      try (PeerClient client = new PeerClient(dropped, log.server().tls())) {
+      try (PeerClient client = log.site().connect(dropped)) {
         client.status(NodeService.LEFT);
       }
     }
@@ -113,7 +113,7 @@ final class NodeListChange {
   }
 
   private @Nullable NodeStatus status(Node node) {
-    try (PeerClient client = new PeerClient(node, log.server().tls())) {
+    try (PeerClient client = log.site().connect(node)) {
       return client.status();
     }
   }

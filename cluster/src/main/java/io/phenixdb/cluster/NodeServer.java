@@ -45,6 +45,7 @@ final class NodeServer implements AutoCloseable {
 
   private final @Nullable GrpcTlsConfig tls;
   private final NodeService service;
+  private final PeerConnections peers;
   private final Gate gate = new Gate();
   private final RaftServer server;
   private volatile @Nullable RaftStateMachine machine;
@@ -54,6 +55,7 @@ final class NodeServer implements AutoCloseable {
       throws IOException {
     this.machine = machine;
     this.tls = tls;
+    this.peers = new PeerConnections(tls);
     this.service = new NodeService(options.directory(), options.nodeId());
     Parameters parameters = new Parameters();
     GrpcTlsConfig security = tls;
@@ -200,6 +202,10 @@ final class NodeServer implements AutoCloseable {
     return tls;
   }
 
+  PeerConnections peers() {
+    return peers;
+  }
+
   Gate gate() {
     return gate;
   }
@@ -217,8 +223,35 @@ final class NodeServer implements AutoCloseable {
     machine = to;
   }
 
+  /**
+   * Opens the log of a shard from 1 on in that shard's folder. Ratis has one set of properties for
+   * a server, and reads the folder and the buffer sizes when it adds a group. So groups are added
+   * one at a time, and after shard 0.
+   */
+  synchronized void openShard(LogClient log, RaftStateMachine shardMachine) {
+    ClusterOptions options = log.site().options();
+    RaftProperties properties = server.getProperties();
+    RaftServerConfigKeys.setStorageDir(
+        properties, List.of(options.directory().resolve(Membership.FOLDER).toFile()));
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf("1280KB"));
+    RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("1288KB"));
+    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("2MB"));
+    RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("512KB"));
+    RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
+    // Else each commit is followed by a second synced entry that holds only the commit index.
+    RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+    machine = shardMachine;
+    try {
+      log.openShard();
+    } catch (IOException | RuntimeException e) {
+      shardMachine.abandon();
+      throw unreadable(options, rootOf(e));
+    }
+  }
+
   @Override
   public void close() {
+    peers.close();
     try {
       server.close();
     } catch (IOException e) {

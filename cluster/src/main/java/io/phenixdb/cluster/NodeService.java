@@ -12,7 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -48,6 +52,14 @@ final class NodeService {
   static final MethodDescriptor<byte[], byte[]> CHANNEL =
       method("Channel", MethodDescriptor.MethodType.BIDI_STREAMING);
 
+  /** Answers a {@link ShardRequest}. */
+  static final MethodDescriptor<byte[], byte[]> SHARDS =
+      method("Shards", MethodDescriptor.MethodType.UNARY);
+
+  /** A channel of {@link ServiceChannels}. */
+  static final MethodDescriptor<byte[], byte[]> SERVICE =
+      method("Service", MethodDescriptor.MethodType.BIDI_STREAMING);
+
   static final byte INDEX = 0;
   static final byte FILE = 1;
   static final byte BYTES = 2;
@@ -58,7 +70,8 @@ final class NodeService {
 
   private final Path directory;
   private final String nodeId;
-  private volatile @Nullable NodeSource source;
+  private final Map<Integer, NodeSource> sources = new ConcurrentHashMap<>();
+  private volatile @Nullable ShardService shards;
   private volatile @Nullable Function<NodeChannel, NodeChannel.Receiver> answerer;
 
   /** The service of a node whose database is, or will be, in a directory. */
@@ -75,6 +88,26 @@ final class NodeService {
         .setRequestMarshaller(new Bytes())
         .setResponseMarshaller(new Bytes())
         .build();
+  }
+
+  /**
+   * A request to one replica. From shard 1 on, its text follows the word "shard" and the number.
+   */
+  record Request(int shard, String text) {
+    private static final Pattern ADDRESSED =
+        Pattern.compile("shard (\\d{1,9}) (.*)", Pattern.DOTALL);
+
+    static Request of(byte[] bytes) {
+      String all = new String(bytes, StandardCharsets.UTF_8);
+      Matcher addressed = ADDRESSED.matcher(all);
+      return addressed.matches()
+          ? new Request(Integer.parseInt(addressed.group(1)), addressed.group(2))
+          : new Request(0, all);
+    }
+
+    byte[] toBytes() {
+      return (shard == 0 ? text : "shard " + shard + " " + text).getBytes(StandardCharsets.UTF_8);
+    }
   }
 
   /** Messages are bytes as they are. */
@@ -98,18 +131,51 @@ final class NodeService {
     return ServerServiceDefinition.builder("io.phenixdb.Node")
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(this::answerStatus))
         .addMethod(CHANNEL, ServerCalls.asyncBidiStreamingCall(this::answerCall))
+        .addMethod(SHARDS, ServerCalls.asyncUnaryCall(this::answerShards))
+        .addMethod(SERVICE, ServerCalls.asyncBidiStreamingCall(this::answerService))
         .addMethod(
-            COPY, ServerCalls.asyncServerStreamingCall((request, to) -> answer(to, this::copy)))
+            COPY,
+            ServerCalls.asyncServerStreamingCall(
+                (request, to) -> answer(request, to, NodeService::copy)))
         .addMethod(
             FETCH,
             ServerCalls.asyncServerStreamingCall(
-                (request, to) -> answer(to, (opened, out) -> fetch(request, opened, out))))
+                (request, to) -> answer(request, to, (opened, out) -> fetch(request, opened, out))))
         .build();
   }
 
   /** The database is open, and part of a cluster. */
   void serve(NodeSource opened) {
-    source = opened;
+    sources.put(opened.membership().site().shard(), opened);
+  }
+
+  /** Answers requests about the placement of shards from now on. */
+  void serve(ShardService service) {
+    shards = service;
+  }
+
+  /** The replica of a shard is closed. */
+  void withdraw(int shard) {
+    sources.remove(shard);
+  }
+
+  private void answerShards(byte[] request, StreamObserver<byte[]> to) {
+    ShardService service = shards;
+    if (service == null) {
+      to.onError(Status.UNAVAILABLE.withDescription("no database is open here").asException());
+      return;
+    }
+    ((ServerCallStreamObserver<byte[]>) to).setOnCancelHandler(() -> {});
+    service.answer(
+        request,
+        reply -> {
+          to.onNext(reply);
+          to.onCompleted();
+        });
+  }
+
+  private StreamObserver<byte[]> answerService(StreamObserver<byte[]> to) {
+    return accept(to, shards instanceof ShardService service ? service.channels()::accept : null);
   }
 
   /** Names who answers the channels that other nodes open. */
@@ -118,7 +184,12 @@ final class NodeService {
   }
 
   private StreamObserver<byte[]> answerCall(StreamObserver<byte[]> to) {
-    Function<NodeChannel, NodeChannel.Receiver> known = answerer;
+    return accept(to, answerer);
+  }
+
+  private static StreamObserver<byte[]> accept(
+      StreamObserver<byte[]> to,
+      @Nullable Function<? super StreamChannel, NodeChannel.Receiver> known) {
     if (known == null) {
       throw Status.UNAVAILABLE.withDescription("no database is open here").asRuntimeException();
     }
@@ -140,8 +211,9 @@ final class NodeService {
 
   private void answerStatus(byte[] request, StreamObserver<byte[]> to) {
     boolean hasDatabase = Files.exists(directory.resolve(ManifestFile.NAME));
-    NodeSource opened = source;
-    String[] words = new String(request, StandardCharsets.UTF_8).split(" ", -1);
+    Request asked = Request.of(request);
+    NodeSource opened = sources.get(asked.shard());
+    String[] words = asked.text().split(" ", -1);
     if (opened != null && words.length == 3 && words[0].equals(KEEP)) {
       opened.inUse().need(words[1], Long.parseLong(words[2]));
     } else if (opened != null && words[0].equals(LEFT)) {
@@ -158,8 +230,8 @@ final class NodeService {
     void send(NodeSource opened, PacedStream to) throws IOException;
   }
 
-  private void answer(StreamObserver<byte[]> to, Sender sender) {
-    NodeSource opened = source;
+  private void answer(byte[] request, StreamObserver<byte[]> to, Sender sender) {
+    NodeSource opened = sources.get(Request.of(request).shard());
     if (opened == null) {
       to.onError(Status.UNAVAILABLE.withDescription("no database is open here").asException());
       return;
@@ -182,7 +254,8 @@ final class NodeService {
     return directory.resolve(DatabaseDirectory.OUTGOING);
   }
 
-  private void copy(NodeSource opened, PacedStream to) throws IOException {
+  private static void copy(NodeSource opened, PacedStream to) throws IOException {
+    Path directory = opened.membership().options().directory();
     // On the disk of the database, so that files are linked instead of copied.
     Path folder = Files.createTempDirectory(Files.createDirectories(outgoing(directory)), "copy");
     try {
@@ -212,7 +285,7 @@ final class NodeService {
   }
 
   private static void fetch(byte[] request, NodeSource opened, PacedStream to) throws IOException {
-    try (InputStream in = opened.database().file(new String(request, StandardCharsets.UTF_8))) {
+    try (InputStream in = opened.database().file(Request.of(request).text())) {
       if (in != null) {
         send(in, to);
       }

@@ -11,9 +11,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,6 +25,7 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NegotiationType;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -40,6 +44,7 @@ final class PeerClient implements AutoCloseable {
   private static final int SILENCE_SECONDS = 10;
 
   private final ManagedChannel channel;
+  private final int shard;
 
   PeerClient(Node node, @Nullable GrpcTlsConfig tls) {
     NettyChannelBuilder builder =
@@ -53,6 +58,43 @@ final class PeerClient implements AutoCloseable {
       builder.useTransportSecurity().sslContext(GrpcUtil.buildSslContextForClient(tls));
     }
     this.channel = builder.build();
+    this.shard = 0;
+  }
+
+  private PeerClient(ManagedChannel channel, int shard) {
+    this.channel = channel;
+    this.shard = shard;
+  }
+
+  /** A client on the same connection that asks the node's replica of a shard. */
+  PeerClient about(int other) {
+    return new PeerClient(channel, other);
+  }
+
+  private byte[] request(String text) {
+    return new NodeService.Request(shard, text).toBytes();
+  }
+
+  /** Sends an encoded {@link ShardRequest}. Cancelling the future gives up the call. */
+  CompletableFuture<byte[]> send(byte[] request, Duration timeout) {
+    var call =
+        ClientCalls.futureUnaryCall(
+            channel.newCall(
+                NodeService.SHARDS,
+                CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)),
+            request);
+    CompletableFuture<byte[]> reply = new CompletableFuture<>();
+    call.addListener(
+        () -> {
+          if (call.state() == Future.State.SUCCESS) {
+            reply.complete(call.resultNow());
+          } else if (!call.isCancelled()) {
+            reply.completeExceptionally(call.exceptionNow());
+          }
+        },
+        Runnable::run);
+    var unused = reply.whenComplete((_, _) -> call.cancel(true));
+    return reply;
   }
 
   /** Its status, or null when it does not answer. */
@@ -71,7 +113,7 @@ final class PeerClient implements AutoCloseable {
         channel.newCall(
             NodeService.STATUS,
             CallOptions.DEFAULT.withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)),
-        new byte[0],
+        request(""),
         new StreamObserver<>() {
           private @Nullable NodeStatus status;
 
@@ -94,13 +136,17 @@ final class PeerClient implements AutoCloseable {
 
   /** Opens a channel to it, which is current while a condition holds. */
   NodeChannel call(NodeChannel.Receiver receiver, BooleanSupplier isWanted) {
-    reconnect();
     StreamChannel opened = new StreamChannel(isWanted);
     opened.receiveWith(receiver);
-    opened.sendTo(
-        ClientCalls.asyncBidiStreamingCall(
-            channel.newCall(NodeService.CHANNEL, CallOptions.DEFAULT), opened));
+    connect(opened, NodeService.CHANNEL);
     return opened;
+  }
+
+  /** Connects a channel that has a receiver. */
+  void connect(StreamChannel opened, MethodDescriptor<byte[], byte[]> method) {
+    reconnect();
+    opened.sendTo(
+        ClientCalls.asyncBidiStreamingCall(channel.newCall(method, CallOptions.DEFAULT), opened));
   }
 
   /** Connects again at once if the last attempt has failed. */
@@ -120,7 +166,7 @@ final class PeerClient implements AutoCloseable {
               channel,
               NodeService.STATUS,
               CallOptions.DEFAULT.withDeadlineAfter(seconds, TimeUnit.SECONDS),
-              request.getBytes(StandardCharsets.UTF_8));
+              request(request));
       return NodeStatus.of(new String(answer, StandardCharsets.UTF_8));
     } catch (StatusRuntimeException e) {
       return null;
@@ -144,7 +190,7 @@ final class PeerClient implements AutoCloseable {
     TermIndex index = TermIndex.valueOf(0, -1);
     Iterator<byte[]> messages =
         ClientCalls.blockingServerStreamingCall(
-            channel, NodeService.COPY, CallOptions.DEFAULT, new byte[0]);
+            channel, NodeService.COPY, CallOptions.DEFAULT, request(""));
     byte[] keys = new byte[0];
     OutputStream out = null;
     try {
@@ -181,10 +227,7 @@ final class PeerClient implements AutoCloseable {
   @Nullable InputStream fetch(String content) {
     Iterator<byte[]> messages =
         ClientCalls.blockingServerStreamingCall(
-            channel,
-            NodeService.FETCH,
-            CallOptions.DEFAULT,
-            content.getBytes(StandardCharsets.UTF_8));
+            channel, NodeService.FETCH, CallOptions.DEFAULT, request(content));
     Enumeration<InputStream> pieces =
         new Enumeration<>() {
           @Override

@@ -2,7 +2,6 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
-import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of a cluster, kept by Apache Ratis. Thread-safe. */
+/** The log of one shard of a cluster, kept by Apache Ratis. Thread-safe. */
 final class RaftLog implements SharedLog, Recovery.Subject {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftLog.class);
 
@@ -44,6 +43,10 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   private final Membership membership;
   private final Recovery recovery;
+
+  /** Null from shard 1 on. */
+  private final @Nullable RaftShards shards;
+
   private final RaftMetadataBackup spare;
   private final CommitWatchdog watchdog;
   private volatile @Nullable LogClient log;
@@ -66,12 +69,22 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   /** The log of a cluster that this node is, or is to be, a member of. */
   RaftLog(Membership membership, Recovery.Past past) {
-    this.recovery = new Recovery(membership.options(), past, this);
+    this.recovery = new Recovery(membership.site(), past, this);
     this.spare = new RaftMetadataBackup(membership.logFolder());
     this.watchdog = new CommitWatchdog(membership.options().electionMillis(), System::nanoTime);
     this.knownNodes = membership.nodes();
     this.membership = membership;
     this.reservation = membership.reservation();
+    this.shards = membership.site().shard() == 0 ? new RaftShards(this) : null;
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  @Override
+  public @Nullable RaftShards hosting() {
+    return shards;
   }
 
   private ClusterOptions options() {
@@ -116,9 +129,12 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       fate.admitted();
     }
     recovery.opened();
-    tellNodes();
+    if (shards != null) {
+      tellNodes();
+      shards.start();
+    }
     if (reservation == null && !isMember()) {
-      reservation = new LogReservation(options(), nodes(), lastApplied(opened) + 1);
+      reservation = new LogReservation(membership.site(), nodes(), lastApplied() + 1);
     }
   }
 
@@ -127,17 +143,22 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     if (server == null) {
       spare.restore();
       TornTail.remove(membership.logFolder(), appliedIndex);
-      server = NodeServer.start(options(), machine);
+      server =
+          membership.site().host() instanceof ShardHost host
+              ? host.server()
+              : NodeServer.start(options(), machine);
     } else {
       server.give(machine);
     }
     LogClient opened = new LogClient(server, membership);
     log = opened;
-    if (!opened.exists()) {
+    if (shards == null) {
+      server.openShard(opened, machine);
+    } else if (!opened.exists()) {
       opened.begin(membership.begun());
     }
     spare.keep();
-    server.gate().open(machine::noticed);
+    server.gate().open(opened.group(), machine::noticed);
     return opened;
   }
 
@@ -178,6 +199,10 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
     /** The others have removed this node. */
     synchronized void left() {
+      if (membership.site().host() instanceof ShardHost host) {
+        host.directory().refresh(); // Its keeper deletes the replica once the leader confirms it.
+        return;
+      }
       if (left) {
         return;
       }
@@ -252,7 +277,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   // ---- Getting well ----
 
   @Override
-  public NodeRecovery recovery() {
+  public Recovery recovery() {
     return recovery;
   }
 
@@ -373,7 +398,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     log().server().service().answerCalls(answerer);
   }
 
-  private @Nullable RaftPeerId leaderId() {
+  @Nullable RaftPeerId leaderId() {
     LogClient opened = log;
     try {
       return opened == null ? null : opened.division().getInfo().getLeaderId();
@@ -416,8 +441,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     if (!isMember()) {
       members.removeIf(Member::self);
       members.add(
-          new Member(
-              self(), options().self().address(), true, MemberRole.OUTSIDE, lastApplied(log())));
+          new Member(self(), options().self().address(), true, MemberRole.OUTSIDE, lastApplied()));
     }
     return members;
   }
@@ -450,9 +474,10 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     }
   }
 
-  private static long lastApplied(LogClient opened) {
+  /** The index of the last applied entry; -1 once the log is closed. */
+  long lastApplied() {
     try {
-      return opened.division().getInfo().getLastAppliedIndex();
+      return log().division().getInfo().getLastAppliedIndex();
     } catch (IOException e) {
       return -1; // It is being closed.
     }
@@ -467,9 +492,13 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       open.close();
     }
     LogClient opened = log;
-    if (opened != null) {
-      opened.close();
+    if (shards == null) {
+      if (opened != null) {
+        opened.closeShard();
+      }
+      return;
     }
+    shards.close();
     NodeServer server = opened == null ? membership.server() : opened.server();
     if (server != null) {
       server.close();

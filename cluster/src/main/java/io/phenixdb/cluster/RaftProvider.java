@@ -14,7 +14,7 @@ public final class RaftProvider implements ClusterProvider {
   public SharedLog join(ClusterOptions options) {
     try {
       NodeService.delete(NodeService.outgoing(options.directory())); // Left by a crash.
-      return new RaftLog(membership(options), new Recovery.Past());
+      return new RaftLog(membership(ReplicaSite.first(options)), new Recovery.Past());
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.IO_ERROR, "node " + options.nodeId() + " cannot join: " + e.getMessage(), e);
@@ -22,10 +22,14 @@ public final class RaftProvider implements ClusterProvider {
   }
 
   /** Returns when the node has a database of a cluster, or is to begin one. */
-  static Membership membership(ClusterOptions options) throws IOException {
+  static Membership membership(ReplicaSite site) throws IOException {
+    ClusterOptions options = site.options();
     Files.createDirectories(options.directory().resolve(Membership.FOLDER));
     Joining.clearInterrupted(options.directory());
-    Membership known = Membership.found(options);
+    Membership known = Membership.found(site);
+    if (known == null && site.shard() > 0) {
+      throw new IOException("the replica of " + site.group() + " is incomplete");
+    }
     return known == null ? joined(options) : known;
   }
 

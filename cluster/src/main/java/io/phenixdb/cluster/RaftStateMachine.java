@@ -68,6 +68,7 @@ final class RaftStateMachine extends BaseStateMachine {
   /** Since an entry was last applied. */
   private final AtomicInteger notices = new AtomicInteger();
 
+  private volatile RaftServer.@Nullable Division division;
   private volatile boolean failed;
   private long bytesSinceNote;
   private volatile String nodes = "";
@@ -105,6 +106,7 @@ final class RaftStateMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    division = server.getDivision(group);
     notes.init(storage);
     TermIndex copied = membership.copied();
     if (notes.getLatestSnapshot() == null && copied != null && copied.getIndex() >= 0) {
@@ -137,6 +139,14 @@ final class RaftStateMachine extends BaseStateMachine {
   @Override
   public SnapshotInfo getLatestSnapshot() {
     return notes.getLatestSnapshot();
+  }
+
+  /** Releases the files of a group that failed to start, which Ratis would keep locked. */
+  void abandon() {
+    failed = true;
+    if (division != null) {
+      division.close();
+    }
   }
 
   /** What other nodes need of the log. */
@@ -280,7 +290,7 @@ final class RaftStateMachine extends BaseStateMachine {
     String now = String.join(", ", ids);
     if (!now.equals(nodes)) {
       nodes = now;
-      LOGGER.info("the cluster has the nodes {}", now);
+      LOGGER.info("{} has the nodes {}", membership.site().group(), now);
     }
   }
 
@@ -296,7 +306,7 @@ final class RaftStateMachine extends BaseStateMachine {
   public void notifyFollowerSlowness(RoleInfoProto role, RaftPeer silent) {
     long now = System.nanoTime();
     Long told = lastTold.get(silent.getId());
-    if (told == null || now - told > SILENCE_NANOS) {
+    if (membership.site().shard() == 0 && (told == null || now - told > SILENCE_NANOS)) {
       lastTold.put(silent.getId(), now);
       LOGGER.warn(
           "node {} ({}) does not answer; the cluster goes on while most of its nodes do",
@@ -317,12 +327,12 @@ final class RaftStateMachine extends BaseStateMachine {
       throw new IllegalStateException("the log of the cluster has gone", e);
     }
     reader.lead(term);
-    LOGGER.info("this node leads the cluster (term {})", term);
+    LOGGER.info("this node leads {} (term {})", membership.site().group(), term);
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
     reader.follow();
-    LOGGER.info("this node does not lead the cluster any more");
+    LOGGER.info("this node does not lead {} any more", membership.site().group());
   }
 }

@@ -1,7 +1,6 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeRecovery;
-import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.DiskFailure;
@@ -39,6 +38,7 @@ final class Recovery implements NodeRecovery {
   /** Damage for which nobody had a copy does not take the node out of its cluster again at once. */
   private static final long COPY_PAUSE_NANOS = 60_000_000_000L;
 
+  private final ReplicaSite site;
   private final ClusterOptions options;
   private final Past past;
   private final Subject log;
@@ -65,8 +65,9 @@ final class Recovery implements NodeRecovery {
     private volatile long mayCopyNanos = System.nanoTime();
   }
 
-  Recovery(ClusterOptions options, Past past, Subject log) {
-    this.options = options;
+  Recovery(ReplicaSite site, Past past, Subject log) {
+    this.site = site;
+    this.options = site.options();
     this.past = past;
     this.log = log;
   }
@@ -115,13 +116,12 @@ final class Recovery implements NodeRecovery {
   }
 
   private List<Node> others() {
+    if (site.host() instanceof ShardHost host) {
+      return host.directory().otherHolders(site.shard());
+    }
     return log.knownNodes().all().stream()
         .filter(node -> !node.id().equals(options.nodeId()))
         .toList();
-  }
-
-  private PeerClient client(Node node) {
-    return new PeerClient(node, NodeServer.tls(options));
   }
 
   @Override
@@ -129,7 +129,7 @@ final class Recovery implements NodeRecovery {
     List<Node> unasked = new ArrayList<>(others());
     for (boolean patiently : new boolean[] {false, true}) {
       for (Node node : List.copyOf(unasked)) {
-        try (PeerClient client = client(node)) {
+        try (PeerClient client = site.connect(node)) {
           if (client.answers(patiently)) {
             unasked.remove(node);
             InputStream file = client.fetch(content);
@@ -151,23 +151,23 @@ final class Recovery implements NodeRecovery {
     }
     NodeList nodes = log.knownNodes();
     long following =
-        DatabaseCopy.ask(others(), options).stream()
+        DatabaseCopy.ask(others(), site).stream()
             .filter(other -> other.status().follows() && nodes.nodes().contains(other.node()))
             .count();
     return following >= nodes.majority();
   }
 
   @Override
-  public SharedLog renew(DatabaseException why, Runnable release) {
+  public RaftLog renew(DatabaseException why, Runnable release) {
     try {
       awaitRoom();
       Joining.clearInterrupted(options.directory());
-      Membership own = Membership.found(options);
+      Membership own = Membership.found(site);
       boolean wantsCopy = behind || why.state() == SqlState.DATA_CORRUPTED;
       Membership next = own != null && wantsCopy ? copy(own, release) : null;
       release.run();
       past.openings.incrementAndGet();
-      next = next == null ? RaftProvider.membership(options) : next;
+      next = next == null ? RaftProvider.membership(site) : next;
       past.renewals.incrementAndGet();
       return new RaftLog(next, past);
     } catch (IOException e) {
@@ -180,10 +180,10 @@ final class Recovery implements NodeRecovery {
 
   private @Nullable Membership copy(Membership own, Runnable release) throws IOException {
     List<DatabaseCopy.Source> sources =
-        DatabaseCopy.ask(others(), options).stream()
+        DatabaseCopy.ask(others(), site).stream()
             .filter(source -> source.status().clusterId().equals(own.clusterId().toString()))
             .toList();
-    Membership copied = new DatabaseCopy(options, null).fromAny(sources, release);
+    Membership copied = new DatabaseCopy(site, null).fromAny(sources, release);
     if (copied == null) {
       LOGGER.warn("no other node has given a copy; this one goes on with the database that it has");
       past.mayCopyNanos = System.nanoTime() + COPY_PAUSE_NANOS;

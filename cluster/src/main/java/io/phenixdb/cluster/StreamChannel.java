@@ -2,6 +2,7 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
 import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -45,7 +46,11 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
 
   /** Names the stream to the other side. */
   synchronized void sendTo(StreamObserver<byte[]> stream) {
-    out = stream;
+    if (ended.get()) {
+      stream.onCompleted();
+    } else {
+      out = stream;
+    }
   }
 
   @Override
@@ -74,6 +79,13 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
 
   @Override
   public void onNext(byte[] piece) {
+    if (ended.get()) {
+      return;
+    }
+    if (piece[0] == LAST && arriving.size() == 0) {
+      Objects.requireNonNull(receiver).receive(Arrays.copyOfRange(piece, 1, piece.length));
+      return;
+    }
     arriving.write(piece, 1, piece.length - 1);
     if (piece[0] == LAST) {
       byte[] message = arriving.toByteArray();
@@ -96,7 +108,8 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
     end("the other node has closed the channel");
   }
 
-  private void end(String reason) {
+  /** Ends the channel, and tells the receiver why. */
+  void end(String reason) {
     if (ended.getAndSet(true)) {
       return;
     }

@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class TermQuorum {
   private final String self;
   private final String clusterId;
+  private final int shard;
   private final PeerConnections peers;
 
-  TermQuorum(String self, String clusterId, PeerConnections peers) {
+  TermQuorum(String self, String clusterId, int shard, PeerConnections peers) {
+    this.shard = shard;
     this.self = self;
     this.clusterId = clusterId;
     this.peers = peers;
@@ -78,7 +80,7 @@ final class TermQuorum {
     if (client == null) {
       answer.accept(null);
     } else {
-      client.askStatus(answer);
+      client.about(shard).askStatus(answer);
     }
   }
 }

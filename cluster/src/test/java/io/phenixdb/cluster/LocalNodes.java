@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
@@ -17,6 +18,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.replication.ClusterOptions;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
 import io.phenixdb.storage.replication.ClusterProvider;
+import io.phenixdb.storage.report.ShardReplica;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +49,7 @@ final class LocalNodes implements AutoCloseable {
   private final List<@Nullable Database> databases = new ArrayList<>();
   private final Map<Integer, RaftLog> logs = new ConcurrentHashMap<>();
   private final Map<Integer, String> keys = new ConcurrentHashMap<>();
+  private final Map<Integer, String> zones = new ConcurrentHashMap<>();
 
   /**
    * Nodes n1, n2 and so on, none of which runs.
@@ -104,7 +107,8 @@ final class LocalNodes implements AutoCloseable {
         electionMillis,
         false,
         kept,
-        keys.getOrDefault(node, ""));
+        keys.getOrDefault(node, ""),
+        zones.getOrDefault(node, ""));
   }
 
   private void open(int node, ClusterOptions options) {
@@ -157,6 +161,46 @@ final class LocalNodes implements AutoCloseable {
   /** Has a node opened with a file of master keys from now on. */
   void useKey(int node, Path file) {
     keys.put(node, file.toString());
+  }
+
+  /** Has a node opened in a zone from now on. */
+  void useZone(int node, String zone) {
+    zones.put(node, zone);
+  }
+
+  ShardControl shards(int node) {
+    return database(node).engine().shards();
+  }
+
+  /** What hosts the shards of a node, by the log that it was opened with. */
+  RaftShards hosting(int node) {
+    return Objects.requireNonNull(log(node).hosting());
+  }
+
+  /** The node that leads a shard, as soon as one does. */
+  int shardLeader(int shard) {
+    int[] found = {-1};
+    waitUntil(() -> {
+      for (int i = 0; i < databases.size(); i++) {
+        if (databases.get(i) != null && address(i).id().equals(shards(i).leader(shard))) {
+          found[0] = i;
+        }
+      }
+      return found[0] >= 0;
+    });
+    return found[0];
+  }
+
+  /**
+   * Waits until a node sees that shards 0 to {@code count} have leaders and all replicas are open.
+   */
+  void waitForShards(int node, int count) {
+    waitUntil(() -> {
+      LockSupport.parkNanos(100_000_000); // Each survey asks all nodes.
+      List<ShardReplica> replicas = shards(node).survey();
+      return replicas.stream().filter(ShardReplica::leads).count() == count + 1
+          && replicas.stream().allMatch(replica -> replica.problem() == null);
+    });
   }
 
   /** The files of a node whose names end so; others may come and go meanwhile. */

@@ -210,7 +210,7 @@ class NodeListTest {
         assertThrows(DatabaseException.class, () -> nodes.run(follower, drop(leader)));
     assertEquals(SqlState.READ_ONLY_TRANSACTION, elsewhere.state());
     refused(SqlState.UNDEFINED_OBJECT, drop(3));
-    refused(SqlState.FEATURE_NOT_SUPPORTED, "ALTER DATABASE ADD SHARDS 2");
+    refused(SqlState.INVALID_ARGUMENT, "ALTER DATABASE SPLIT SHARD 2");
     refused(SqlState.DUPLICATE_OBJECT, add(follower));
     refused(SqlState.INVALID_ARGUMENT, "ALTER DATABASE ADD NODE 'n4' AT 'nowhere'");
     refused(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, add(3));

@@ -84,13 +84,32 @@ public final class BackupRestore {
    *     XX001 naming file and offset of what is damaged; 53100 and 58030
    */
   public static BackupReport restore(Encryption source, Request request, BackupProgress progress) {
+    return restore(source, request, progress, Extent.DATABASE);
+  }
+
+  /** How much of a database is restored. */
+  public enum Extent {
+    /** All shards and the encryption keys. */
+    DATABASE,
+    /** Shard 0 and the encryption keys, for a node that joins a cluster. */
+    FIRST_SHARD,
+    /** One shard of a database whose encryption is in use already. */
+    OTHER_SHARD
+  }
+
+  /**
+   * Restores a database or a part of it. Fails as {@link #restore(Encryption, Request,
+   * BackupProgress)} does.
+   */
+  public static BackupReport restore(
+      Encryption source, Request request, BackupProgress progress, Extent extent) {
     Disk disk = source.disk();
     BackupContents contents = BackupFile.read(disk, request.backup());
     try {
       requireEmpty(disk, request.directory());
       boolean existed = disk.exists(request.directory());
       try {
-        return new BackupRestore(source, request, contents, progress).restore(true);
+        return new BackupRestore(source, request, contents, progress).restore(extent);
       } catch (IOException | RuntimeException e) {
         clear(disk, request.directory(), existed);
         throw e;
@@ -129,7 +148,7 @@ public final class BackupRestore {
   }
 
   /** Restores one engine; shard 0 also restores the others and the encryption keys. */
-  private BackupReport restore(boolean firstShard) throws IOException {
+  private BackupReport restore(Extent extent) throws IOException {
     Base base = base();
     List<LogPiece> pieces = new ArrayList<>();
     for (LogPiece piece : contents.log()) {
@@ -146,10 +165,12 @@ public final class BackupRestore {
     }
     disk.createFolders(request.directory());
     CatalogVersion catalog = CatalogVersion.of(manifest.catalog());
-    encryption.owners(id -> {
-      TableDefinition table = catalog.table(id);
-      return table == null ? null : table.name().schema();
-    });
+    if (extent != Extent.OTHER_SHARD) {
+      encryption.owners(id -> {
+        TableDefinition table = catalog.table(id);
+        return table == null ? null : table.name().schema();
+      });
+    }
     long reached = copyLog(base);
     Set<String> lost = new HashSet<>();
     for (BackupFiles.Item item : items.values()) {
@@ -159,10 +180,12 @@ public final class BackupRestore {
     }
     copy.syncFolders();
     List<BackupReport> shards = new ArrayList<>();
-    if (firstShard) {
+    if (extent == Extent.DATABASE) {
       for (int shard = 1; shard <= Math.max(lastShard, manifest.shards()); shard++) {
         shards.add(restoreShard(shard));
       }
+    }
+    if (extent != Extent.OTHER_SHARD) {
       encryption.restoreTo(request.directory());
     }
     DatabaseDirectory.explain(disk, request.directory());
@@ -202,7 +225,7 @@ public final class BackupRestore {
             request.logFolders().stream().map(folder -> logOfShard(folder, shard)).toList(),
             until);
     return new BackupRestore(encryption, own, BackupFile.read(disk, own.backup()), progress)
-        .restore(false);
+        .restore(Extent.OTHER_SHARD);
   }
 
   /** The folder that corresponds to an archive of shard 0, or to its own log. */

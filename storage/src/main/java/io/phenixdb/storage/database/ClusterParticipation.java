@@ -129,7 +129,8 @@ final class ClusterParticipation {
     shared.change(change, alive);
   }
 
-  private void requireLeader() {
+  /** Raises 25006 unless this node leads. */
+  void requireLeader() {
     DatabaseException refused = log.notLeading();
     if (refused != null) {
       throw refused;

@@ -188,7 +188,11 @@ public final class DatabaseFiles {
               ? SettingsFile.forReading(disk, directory.path(), options.operations())
               : SettingsFile.read(disk, directory.path(), options.operations());
       StorageOptions wanted = options.with(read.current());
-      ShardLogs logs = ShardLogs.recover(directory, encryption, options.readOnly());
+      // A node has only some shards, unless it founds a cluster with its database.
+      ShardLogs logs =
+          options.shared() instanceof SharedLog shared && !shared.isNew()
+              ? ShardLogs.WHOLE
+              : ShardLogs.recover(directory, encryption, options.readOnly());
       LiveSettings settings = new LiveSettings(wanted, directory, read);
       Manifest manifest = firstManifest(wanted, directory, encryption);
       return EngineRecovery.recover(
@@ -221,7 +225,7 @@ public final class DatabaseFiles {
         List.of());
   }
 
-  private static String newDatabaseId() {
+  static String newDatabaseId() {
     return UUID.randomUUID().toString().replace("-", "");
   }
 

@@ -135,10 +135,7 @@ final class EngineAssembly {
                 opened.replayedBytes(),
                 opened.shard(),
                 factory));
-    if (options.shared() != null) {
-      NoShards.require(database);
-      database.start(database::releaseLog); // Otherwise it starts once its shards are open.
-    }
+
     if (opened.log() instanceof ReplicatedLog log && options.shared() instanceof SharedLog shared) {
       Runnable continueAfterOthers =
           () -> {
@@ -146,6 +143,7 @@ final class EngineAssembly {
             transactions.objectIdsFrom(state.nextObjectId());
           };
       try {
+        database.startInCluster(shared); // Otherwise it starts once its shards are open.
         shared.start(
             new Replica(
                 log,

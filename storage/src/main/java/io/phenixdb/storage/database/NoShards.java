@@ -7,7 +7,7 @@ import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
 import java.util.List;
 
-/** The shards of a database in a cluster, which has none. */
+/** The shards of an engine whose shared log cannot host any. */
 final class NoShards implements ShardControl {
   /** Closes a database with shards that was opened as a node, and raises 0A000. */
   static void require(StorageDatabase node) {
@@ -19,8 +19,7 @@ final class NoShards implements ShardControl {
 
   private static DatabaseException refusal() {
     return new DatabaseException(
-        SqlState.FEATURE_NOT_SUPPORTED,
-        "shards are not supported in a cluster; a database with shards runs embedded or on one server");
+        SqlState.FEATURE_NOT_SUPPORTED, "the shared log of this database does not support shards");
   }
 
   @Override

@@ -3,9 +3,11 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -15,6 +17,7 @@ import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.Manifest;
 import io.phenixdb.storage.manifest.ManifestFile;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.SnapshotRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +42,7 @@ record ShardFiles(StorageDatabase.Parts first) {
 
   /** Opens a shard that the catalog names. The caller starts and closes it. */
   StorageDatabase open(int number) {
-    DatabaseDirectory root = requireNonNull(first.directory());
-    return open(number, requireExists(root.disk(), root.path(), number), null);
+    return open(options(number), shard(number, first.shard().logs()));
   }
 
   /** Creates a shard without rows, in place of what an unfinished attempt may have left. */
@@ -51,35 +53,62 @@ record ShardFiles(StorageDatabase.Parts first) {
       return DatabaseFiles.inMemory(
           options(number), first.factory(), shard(number, ShardLogs.WHOLE), manifest);
     }
+    write(number, manifest);
+    return open(options(number), shard(number, ShardLogs.WHOLE));
+  }
+
+  /** Replaces the folder of a shard by one that has only a manifest. */
+  void write(int number, Manifest manifest) {
+    DatabaseDirectory root = requireNonNull(first.directory());
     Path folder = Sharding.folder(root.path(), number);
     try {
       delete(root.disk(), folder);
       root.disk().createFolders(folder);
       root.disk().syncFolder(root.path().resolve(Sharding.FOLDER));
       root.disk().syncFolder(root.path());
+      DatabaseDirectory.explain(root.disk(), folder);
+      ManifestFile.write(root.disk(), folder, manifest);
     } catch (IOException e) {
       throw DiskFailure.of("cannot create " + folder, e);
     }
-    return open(number, folder, manifest);
   }
 
-  private StorageDatabase open(int number, Path folder, @Nullable Manifest created) {
-    DatabaseDirectory directory =
-        DatabaseDirectory.open(first.encryption().disk(), folder, created != null);
+  /**
+   * Opens and starts a replica in a cluster, which has snapshots of its own. The caller closes it.
+   */
+  StorageDatabase openReplica(int number, SharedLog log) {
+    return open(
+        options(number).sharedBy(log),
+        new DatabaseFiles.Shard(
+            number, first.settings(), first.encryption(), new SnapshotRegistry(), ShardLogs.WHOLE));
+  }
+
+  private StorageDatabase open(StorageOptions options, DatabaseFiles.Shard shard) {
+    DatabaseDirectory root = requireNonNull(first.directory());
+    Path folder = requireExists(root.disk(), root.path(), shard.number());
+    DatabaseDirectory directory = DatabaseDirectory.open(root.disk(), folder, false);
     try {
-      if (created != null) {
-        ManifestFile.write(directory.disk(), folder, created);
-      }
-      Manifest manifest = created == null ? requireNonNull(directory.manifest()) : created;
-      ShardLogs logs = created == null ? first.shard().logs() : ShardLogs.WHOLE;
       return EngineRecovery.recover(
-          options(number), first.factory(), directory, shard(number, logs), manifest);
-    } catch (IOException e) {
-      directory.close();
-      throw DiskFailure.of("cannot write the manifest of " + folder, e);
+          options, first.factory(), directory, shard, requireNonNull(directory.manifest()));
     } catch (RuntimeException | Error e) {
+      releaseMemory(options);
       directory.close();
       throw e;
+    }
+  }
+
+  /** Closes the engine of a shard, and gives its part of the memory budget back. */
+  static void close(StorageDatabase shard) {
+    try {
+      shard.close();
+    } finally {
+      releaseMemory(shard.parts().options());
+    }
+  }
+
+  private static void releaseMemory(StorageOptions options) {
+    if (options.hotMemory().share() instanceof HotShare share) {
+      share.leave();
     }
   }
 

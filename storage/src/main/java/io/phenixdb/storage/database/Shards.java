@@ -2,7 +2,6 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardMap;
-import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -11,11 +10,10 @@ import io.phenixdb.storage.report.BackupProgress;
 import io.phenixdb.storage.report.BackupReport;
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
-import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.report.ShardUsage;
 import io.phenixdb.storage.shard.Rebalancer;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.ShardGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,14 +169,7 @@ final class Shards implements ShardControl {
     engines = List.copyOf(all.subList(0, shard + 1));
     group.removeAbove(shard);
     first.parts().settings().sharedBy(engines.size());
-    all.subList(shard + 1, all.size()).forEach(Shards::close);
-  }
-
-  private static void close(StorageDatabase shard) {
-    shard.close();
-    if (shard.parts().options().hotMemory().share() instanceof HotShare share) {
-      share.leave();
-    }
+    all.subList(shard + 1, all.size()).forEach(ShardFiles::close);
   }
 
   @Override
@@ -201,16 +192,10 @@ final class Shards implements ShardControl {
     ShardMap map = map();
     List<ShardInfo> shards = new ArrayList<>();
     for (int shard = 0; map.count() > 0 && shard <= map.count(); shard++) {
-      List<TableStore> tables = engines.get(shard).state().tables();
+      ShardUsage usage = LocalReplicas.usage(engines.get(shard));
       shards.add(
           new ShardInfo(
-              shard,
-              (double) map.positions(shard) / ShardMap.RING,
-              tables.stream().mapToLong(TableStore::liveRows).sum(),
-              tables.stream()
-                  .flatMap(table -> table.tierUsage().stream())
-                  .mapToLong(TierUsage::bytes)
-                  .sum()));
+              shard, (double) map.positions(shard) / ShardMap.RING, usage.rows(), usage.bytes()));
     }
     return shards;
   }
@@ -237,7 +222,7 @@ final class Shards implements ShardControl {
     try {
       if (engines.size() > 1) {
         first.background().close();
-        engines.stream().skip(1).forEach(Shards::close);
+        engines.stream().skip(1).forEach(ShardFiles::close);
       }
     } finally {
       first.close();

@@ -17,6 +17,7 @@ import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -101,6 +102,7 @@ final class StorageDatabase implements StorageEngine {
 
   private WarmStart warmStart = new WarmStart(List.of());
   private volatile @Nullable Catalog foundCatalog;
+  private volatile @Nullable ClusterShards clusterShards;
   private boolean closed;
 
   /** What the composition root has made. */
@@ -201,7 +203,21 @@ final class StorageDatabase implements StorageEngine {
 
   @Override
   public ShardControl shards() {
-    return new NoShards();
+    return clusterShards == null ? new NoShards() : clusterShards;
+  }
+
+  /** Starts an engine in a cluster, before its shared log is started. */
+  void startInCluster(SharedLog shared) {
+    if (shared.hosting() instanceof ShardHosting hosting) {
+      ClusterShards shards = new ClusterShards(this, hosting);
+      clusterShards = shards;
+      shards.start();
+      return;
+    }
+    if (parts.shard().number() == 0) {
+      NoShards.require(this);
+    }
+    start(this::releaseLog);
   }
 
   ClusterParticipation cluster() {
@@ -631,6 +647,9 @@ final class StorageDatabase implements StorageEngine {
     }
     background.close();
     Closing.learnFromLastReads(parts);
+    if (clusterShards != null) {
+      clusterShards.close();
+    }
     transactions.close();
     parts.log().stopSharing();
     Closing.close(parts, heatWatch);

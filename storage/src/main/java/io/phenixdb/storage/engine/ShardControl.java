@@ -2,7 +2,9 @@ package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.report.ShardReplica;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Adds shards to a database and moves rows between them. Thread-safe. */
 public interface ShardControl {
@@ -15,8 +17,8 @@ public interface ShardControl {
   /**
    * Adds shards, and gives them an equal share of the hash ring. Rows move afterwards.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException 0A000 in a cluster, 22023 and 54000 for the
-   *     number, 25006 in a read-only database
+   * @throws io.phenixdb.storage.error.DatabaseException 0A000 if a node runs an older release,
+   *     22023 and 54000 for the number, 25006 in a read-only database
    */
   void add(int count);
 
@@ -34,4 +36,29 @@ public interface ShardControl {
 
   /** The latest moves since opening, the oldest first. */
   List<ShardMove> moves();
+
+  /** The id of this node; null outside a cluster. */
+  default @Nullable String self() {
+    return null;
+  }
+
+  /**
+   * The last known leader of a shard; null if none is known, or outside a cluster. It does not
+   * block.
+   */
+  default @Nullable String leader(int shard) {
+    return null;
+  }
+
+  /**
+   * The nodes last known to have a replica of a shard; none outside a cluster. It does not block.
+   */
+  default List<String> replicas(int shard) {
+    return List.of();
+  }
+
+  /** Asks the nodes for the state of all replicas; none outside a cluster or without shards. */
+  default List<ShardReplica> survey() {
+    return List.of();
+  }
 }

@@ -48,6 +48,11 @@ public interface SharedLog extends AutoCloseable {
   /** How this machine gets well again; null where it has to be opened anew by hand. */
   @Nullable NodeRecovery recovery();
 
+  /** What keeps the other shards of this log's database; null if it cannot have any. */
+  default @Nullable ShardHosting hosting() {
+    return null;
+  }
+
   /** Who leads, as users know it, or an empty text while that is open. */
   String leader();
 

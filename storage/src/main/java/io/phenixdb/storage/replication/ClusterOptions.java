@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     who lacks older ones copies the database
  * @param masterKeys where this machine has those of an encrypted database, for copying it; empty
  *     for where its database says, or else that of the other node
+ * @param zone the failure domain of this machine, such as a rack; empty for none
  */
 public record ClusterOptions(
     Path directory,
@@ -34,12 +35,26 @@ public record ClusterOptions(
     int electionMillis,
     boolean replica,
     int keptEntries,
-    String masterKeys) {
+    String masterKeys,
+    String zone) {
   /** What suits machines that are busy at times. */
   public static final int DEFAULT_ELECTION_MILLIS = 1_000;
 
   /** What a node misses that is away for some seconds of steady writing. */
   public static final int DEFAULT_KEPT_ENTRIES = 4_096;
+
+  /** Without a zone. */
+  public ClusterOptions(
+      Path directory,
+      String nodeId,
+      List<Node> nodes,
+      @Nullable Tls tls,
+      int electionMillis,
+      boolean replica,
+      int keptEntries,
+      String masterKeys) {
+    this(directory, nodeId, nodes, tls, electionMillis, replica, keptEntries, masterKeys, "");
+  }
 
   /** With as many kept entries as suit most. */
   public ClusterOptions(
@@ -77,6 +92,9 @@ public record ClusterOptions(
     if (electionMillis < 100 || electionMillis > 60_000) {
       throw invalid("the election time is " + electionMillis + " ms; it must be 100 to 60000");
     }
+    if (!zone.matches("[\\w.-]{0,63}")) {
+      throw invalid("'" + zone + "' is no zone; use up to 63 letters, digits, '.', '-' and '_'");
+    }
     if (keptEntries < 1) {
       throw invalid("at least one entry of the log must be kept, not " + keptEntries);
     }
@@ -85,7 +103,13 @@ public record ClusterOptions(
   /** The same for a machine that reads along without ever voting or leading. */
   public ClusterOptions asReplica() {
     return new ClusterOptions(
-        directory, nodeId, nodes, tls, electionMillis, true, keptEntries, masterKeys);
+        directory, nodeId, nodes, tls, electionMillis, true, keptEntries, masterKeys, zone);
+  }
+
+  /** The same for a machine in a zone. */
+  public ClusterOptions inZone(String name) {
+    return new ClusterOptions(
+        directory, nodeId, nodes, tls, electionMillis, replica, keptEntries, masterKeys, name);
   }
 
   /**

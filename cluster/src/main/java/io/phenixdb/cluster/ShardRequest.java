@@ -1,0 +1,37 @@
+package io.phenixdb.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/** What nodes ask each other about the placement of shards; see docs/formats/shard-groups.md. */
+sealed interface ShardRequest {
+  /** Asks only for the report. With {@code measure}, its sizes and counters are current. */
+  record Poll(boolean measure) implements ShardRequest {}
+
+  /** Says that the report of a node has changed. */
+  record Announce(String node) implements ShardRequest {}
+
+  /** Creates a founding replica of a new group. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Create(int shard, long generation, NodeList voters, byte[] seed) implements ShardRequest {}
+
+  /** Has the leader of a shard confirm with a quorum that its report is current. */
+  record Confirm(int shard) implements ShardRequest {}
+
+  /** Has the leader of a shard remove a member, add one, or both at once. */
+  record Change(int shard, @Nullable String dropped, @Nullable String added, boolean listener)
+      implements ShardRequest {}
+
+  /** Has the leader of a shard transfer its leadership. */
+  record Transfer(int shard, String to) implements ShardRequest {}
+
+  /** Marks the node as drained. */
+  record Drain() implements ShardRequest {}
+
+  /**
+   * The reply to any request.
+   *
+   * @param report made after the request was carried out
+   * @param state the name of the {@code SqlState} if it has failed, else null
+   */
+  record Reply(NodeReport report, @Nullable String state, String message) {}
+}

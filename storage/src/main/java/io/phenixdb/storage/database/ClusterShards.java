@@ -1,0 +1,179 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.ShardHosting;
+import io.phenixdb.storage.engine.ShardNodes;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.report.ShardInfo;
+import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.report.ShardReplica;
+import io.phenixdb.storage.report.ShardUsage;
+import io.phenixdb.storage.state.DatabaseState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The shards of a database in a cluster, for one opening of a node's shard 0. Thread-safe. */
+final class ClusterShards implements ShardControl {
+  private static final Duration MANIFEST_PAUSE = Duration.ofMillis(500);
+
+  /** How often a change of the shard map is tried while others change the catalog. */
+  private static final int ATTEMPTS = 10;
+
+  private final StorageDatabase first;
+  private final ShardHosting hosting;
+  private final LocalReplicas local;
+
+  /** Held while the number of shards changes. */
+  private final Object growing = new Object();
+
+  ClusterShards(StorageDatabase first, ShardHosting hosting) {
+    this.first = first;
+    this.hosting = hosting;
+    this.local = new LocalReplicas(first);
+  }
+
+  /**
+   * Starts shard 0, before its shared log. The other replicas open in the background after that.
+   */
+  void start() {
+    hosting.attach(local);
+    first.start(() -> replicas().forEach(StorageDatabase::releaseLog));
+    first.background().schedule("shard-manifest", MANIFEST_PAUSE, _ -> checkpointOnceSharded());
+  }
+
+  /** An older release refuses the directory once its manifest names shards. */
+  private @Nullable Duration checkpointOnceSharded() {
+    if (map().count() == 0) {
+      return MANIFEST_PAUSE;
+    }
+    first.parts().checkpointer().checkpoint();
+    return null;
+  }
+
+  ShardNodes nodes() {
+    return hosting;
+  }
+
+  /** This node's open replica of a shard, from shard 0 on, or null. */
+  @Nullable StorageDatabase replica(int shard) {
+    return local.get(shard);
+  }
+
+  /** This node's open replicas, shard 0 first. */
+  List<StorageDatabase> replicas() {
+    return local.all();
+  }
+
+  @Override
+  public List<String> replicas(int shard) {
+    return hosting.replicas(shard);
+  }
+
+  @Override
+  public String self() {
+    return hosting.self();
+  }
+
+  @Override
+  public @Nullable String leader(int shard) {
+    return hosting.leader(shard);
+  }
+
+  private ShardMap map() {
+    return first.catalog().sharding().map();
+  }
+
+  @Override
+  public void add(int count) {
+    grow(map -> map.adding(count), "ADD SHARDS " + count);
+  }
+
+  @Override
+  public void split(int shard) {
+    grow(map -> map.splitting(shard), "SPLIT SHARD " + shard);
+  }
+
+  private void grow(UnaryOperator<ShardMap> change, String reason) {
+    synchronized (growing) {
+      for (int attempt = 1; ; attempt++) {
+        try {
+          tryGrow(change, reason);
+          return;
+        } catch (DatabaseException e) {
+          if (e.state() != SqlState.SERIALIZATION_FAILURE || attempt == ATTEMPTS) {
+            throw e;
+          }
+        }
+      }
+    }
+  }
+
+  /** Creates groups with the current catalog, and commits the map on the old and the new ones. */
+  private void tryGrow(UnaryOperator<ShardMap> change, String reason) {
+    first.checkWritable();
+    first.cluster().requireLeader();
+    DatabaseState.Published start = first.state().published();
+    ShardMap before = start.catalog().sharding().map();
+    ShardMap after = change.apply(before);
+    hosting.create(before.count() + 1, after.count(), local.seed(start));
+    coordinate();
+    try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
+      if (transaction.catalog().version() != start.catalog().version()) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "the catalog was changed while the shards were created; run the statement again");
+      }
+      transaction.change(new CatalogChange.SetShardMap(after, reason));
+      transaction.commit();
+    }
+  }
+
+  private void coordinate() {}
+
+  @Override
+  public void rebalance(Progress progress) {}
+
+  @Override
+  public List<ShardInfo> list() {
+    ShardMap map = map();
+    Map<Integer, ShardUsage> usages = new HashMap<>();
+    // The leader's figures count, or else those of the most recent replica.
+    survey().stream()
+        .sorted(
+            Comparator.comparing(ShardReplica::leads).thenComparingLong(ShardReplica::appliedIndex))
+        .forEachOrdered(replica -> usages.put(replica.shard(), replica.usage()));
+    List<ShardInfo> shards = new ArrayList<>();
+    for (int shard = 0; map.count() > 0 && shard <= map.count(); shard++) {
+      ShardUsage usage = usages.getOrDefault(shard, ShardUsage.NONE);
+      shards.add(
+          new ShardInfo(
+              shard, (double) map.positions(shard) / ShardMap.RING, usage.rows(), usage.bytes()));
+    }
+    return shards;
+  }
+
+  @Override
+  public List<ShardReplica> survey() {
+    return map().count() == 0 ? List.of() : hosting.survey();
+  }
+
+  @Override
+  public List<ShardMove> moves() {
+    return List.of();
+  }
+
+  /** Closes the replicas from shard 1 on; shard 0 closes afterwards. */
+  void close() {
+    hosting.close();
+  }
+}

@@ -1,0 +1,147 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.engine.ReplicaEngines;
+import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.json.JsonText;
+import io.phenixdb.storage.json.RecordJson;
+import io.phenixdb.storage.manifest.Manifest;
+import io.phenixdb.storage.report.ShardUsage;
+import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.TableStore;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/** The open replicas of shards on one node of a cluster. Thread-safe. */
+final class LocalReplicas implements ReplicaEngines {
+  private static final String SEED = "the manifest of a new shard";
+
+  private final StorageDatabase first;
+  private final ShardFiles files;
+  private final Encryption encryption;
+  private final Map<Integer, StorageDatabase> open = new ConcurrentSkipListMap<>();
+
+  LocalReplicas(StorageDatabase first) {
+    this.first = first;
+    this.files = new ShardFiles(first.parts());
+    this.encryption = first.parts().encryption();
+    open.put(0, first);
+  }
+
+  @Nullable StorageDatabase get(int shard) {
+    return open.get(shard);
+  }
+
+  /** In the order of their shards, from shard 0 on. */
+  List<StorageDatabase> all() {
+    return List.copyOf(open.values());
+  }
+
+  @Override
+  public int shardCount() {
+    return shardCount(first);
+  }
+
+  private static int shardCount(StorageDatabase engine) {
+    return engine.catalog().sharding().map().count();
+  }
+
+  @Override
+  public boolean isCommitted(int shard) {
+    return open.values().stream().anyMatch(engine -> shard <= shardCount(engine));
+  }
+
+  /** What {@link #create} needs on any node: a manifest, encrypted if the database is. */
+  byte[] seed(DatabaseState.Published start) {
+    String json = JsonText.write(RecordJson.toJson(DatabaseFiles.withoutRows(start)));
+    return encryption.sealEntry(json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public void create(int shard, byte[] seed) {
+    byte[] plain = encryption.isOn() ? encryption.openEntry(seed) : seed;
+    Object json =
+        plain == null ? null : JsonText.read(new String(plain, StandardCharsets.UTF_8), SEED);
+    if (json == null) {
+      throw new DatabaseException(SqlState.DATA_CORRUPTED, SEED + " cannot be read");
+    }
+    awaitSchemaKeys();
+    files.write(
+        shard,
+        RecordJson.fromJson(json, Manifest.class, SEED)
+            .withDatabaseId(DatabaseFiles.newDatabaseId()));
+  }
+
+  @Override
+  public void restore(Path backup, Path folder) {
+    awaitSchemaKeys();
+    BackupRestore.restore(
+        encryption,
+        new BackupRestore.Request(backup, folder, List.of(), null),
+        (_, _) -> {},
+        BackupRestore.Extent.OTHER_SHARD);
+  }
+
+  /** The keys of the schemas that a new replica starts with come through the log of shard 0. */
+  private void awaitSchemaKeys() {
+    if (encryption.isOn()) {
+      first.catchUp(0);
+    }
+  }
+
+  @Override
+  public void open(int shard, SharedLog log) {
+    open.put(shard, files.openReplica(shard, log));
+    first.parts().settings().sharedBy(open.size());
+  }
+
+  @Override
+  public boolean mayWrite(int shard) {
+    return get(shard) instanceof StorageDatabase engine && engine.mayWrite();
+  }
+
+  @Override
+  public @Nullable DatabaseException broken(int shard) {
+    return get(shard) instanceof StorageDatabase engine ? engine.cluster().broken() : null;
+  }
+
+  @Override
+  public ShardUsage usage(int shard) {
+    return get(shard) instanceof StorageDatabase engine ? usage(engine) : ShardUsage.NONE;
+  }
+
+  static ShardUsage usage(StorageDatabase engine) {
+    List<TableStore> tables = engine.state().tables();
+    return new ShardUsage(
+        tables.stream().mapToLong(TableStore::liveRows).sum(),
+        tables.stream()
+            .flatMap(table -> table.tierUsage().stream())
+            .mapToLong(TierUsage::bytes)
+            .sum(),
+        0,
+        engine.parts().log().last().index());
+  }
+
+  @Override
+  public void close(int shard) {
+    StorageDatabase engine = open.remove(shard);
+    if (engine == null) {
+      return;
+    }
+    first.parts().settings().sharedBy(open.size());
+    try {
+      engine.cluster().leave();
+      engine.retire();
+    } finally {
+      ShardFiles.close(engine);
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.phenixdb.storage.engine;
+
+import io.phenixdb.storage.report.ShardReplica;
+import java.util.List;
+
+/** Keeps each shard from 1 on in a replication group of its own on some nodes. Thread-safe. */
+public interface ShardHosting extends ShardNodes, AutoCloseable {
+  /** Names the engines of this node. Called once, before the log of shard 0 is started. */
+  void attach(ReplicaEngines engines);
+
+  /**
+   * Creates the groups of new shards in place of earlier attempts, and waits for their leaders.
+   * Called on the leader of shard 0.
+   *
+   * @param seed for {@link ReplicaEngines#create}
+   * @throws io.phenixdb.storage.error.DatabaseException 0A000 if a node runs an older release,
+   *     55000 if a group gets no leader
+   */
+  void create(int firstShard, int lastShard, byte[] seed);
+
+  /** The nodes that were last known to have a replica of a shard. It does not block. */
+  List<String> replicas(int shard);
+
+  /** Asks the nodes for the state of all replicas, from shard 0 on. */
+  List<ShardReplica> survey();
+
+  /** Closes this node's replicas of the shards from 1 on. */
+  @Override
+  void close();
+}
