@@ -62,10 +62,18 @@ Statement SetSchemaTail(Span s) :
 Statement SetTransactionTail(Span s) :
 {
     final TransactionMode mode;
+    final SqlNode id;
 }
 {
-    <TRANSACTION> mode = TransactionModes()
-    { return new SetTransaction(s.end(this), mode, false); }
+    <TRANSACTION>
+    (
+        LOOKAHEAD({ wordAhead("SNAPSHOT") })
+        SimpleIdentifier() id = StringLiteral()
+        { return new SetSnapshot(s.end(this), SqlLiteral.unchain(id).getValueAs(String.class)); }
+    |
+        mode = TransactionModes()
+        { return new SetTransaction(s.end(this), mode, false); }
+    )
 }
 
 Statement SetParameterTail(Span s) :

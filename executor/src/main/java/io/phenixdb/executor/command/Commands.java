@@ -103,7 +103,7 @@ public final class Commands implements CommandRunner {
       case Command.Listen ignored -> Placement.READING;
       case Command.Unlisten ignored -> Placement.READING;
       case Command.Notify ignored -> Placement.READING;
-      case Command.SetTransaction ignored -> Placement.OUTSIDE;
+      case Command.SetTransaction _, Command.SetSnapshot _ -> Placement.OUTSIDE;
       case Command.Checkpoint ignored -> Placement.OUTSIDE;
       case Command.CheckDatabase ignored -> Placement.OUTSIDE;
       case Command.RotateEncryptionKey ignored -> Placement.OUTSIDE;
@@ -195,6 +195,10 @@ public final class Commands implements CommandRunner {
       }
       case Command.SetTransaction set -> {
         context.setTransaction(set.isolation(), set.readOnly(), set.session());
+        yield Outcome.DONE;
+      }
+      case Command.SetSnapshot set -> {
+        context.importSnapshot(set.id());
         yield Outcome.DONE;
       }
       case Command.Cluster cluster -> maintenance.cluster(cluster, context);

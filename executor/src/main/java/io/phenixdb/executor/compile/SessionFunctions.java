@@ -89,6 +89,8 @@ final class SessionFunctions {
           args ->
               (row, out) ->
                   out.appendLong(args.context().sessions().end(args.longAt(0, row)) ? 1 : 0);
+      case PG_EXPORT_SNAPSHOT ->
+          args -> (row, out) -> out.appendString(args.context().exportSnapshot());
       case PG_NOTIFY ->
           args ->
               (row, out) -> {

@@ -3,8 +3,10 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.lock.SessionLocks;
+import io.phenixdb.executor.session.ExportedSnapshots;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
@@ -117,5 +119,13 @@ final class OtherSessions implements SessionControl {
   @Override
   public boolean mayRollBackBetween(int after, int upTo) {
     return transactions.mayRollBackBetween(after, upTo);
+  }
+
+  @Override
+  public String exportSnapshot(Transaction transaction) {
+    ExportedSnapshots snapshots = services.registry().snapshots();
+    String id = snapshots.export(services.engine(), transaction);
+    transactions.onEnd(() -> snapshots.release(id));
+    return id;
   }
 }

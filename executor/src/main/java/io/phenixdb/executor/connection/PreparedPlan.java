@@ -261,7 +261,7 @@ record PreparedPlan(
       case Command.Savepoint ignored -> StatementKind.TRANSACTION;
       case Command.ReleaseSavepoint ignored -> StatementKind.TRANSACTION;
       case Command.RollbackToSavepoint ignored -> StatementKind.TRANSACTION;
-      case Command.SetTransaction ignored -> StatementKind.TRANSACTION;
+      case Command.SetTransaction _, Command.SetSnapshot _ -> StatementKind.TRANSACTION;
       case Command.SetLocal ignored -> StatementKind.OTHER;
       case Command.Listen ignored -> StatementKind.OTHER;
       case Command.Unlisten ignored -> StatementKind.OTHER;

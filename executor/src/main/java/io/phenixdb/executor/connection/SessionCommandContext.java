@@ -124,6 +124,11 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
+  public void importSnapshot(String id) {
+    transactions.importSnapshot(services.registry().snapshots(), id);
+  }
+
+  @Override
   public void afterOwnCommit(Runnable step) {
     if (transactions.eachCommits()) {
       transactions.afterCommit(step);

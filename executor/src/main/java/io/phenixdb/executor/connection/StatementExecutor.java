@@ -38,10 +38,16 @@ final class StatementExecutor {
   /** How often a duplicate key of an INSERT ... ON CONFLICT may come of a lost race. */
   private static final int MAX_DUPLICATES = 3;
 
+  /** After so many lost races a statement pauses the moves of rows between shards. */
+  private static final int RUNS_DURING_MOVES = 2;
+
   private final EmbeddedSession session;
   private final SessionServices services;
   private final TransactionScope transactions;
   private final StatementPreparer preparer;
+
+  /** How often the current statement has begun to write. */
+  private int runs;
 
   StatementExecutor(
       EmbeddedSession session,
@@ -80,6 +86,7 @@ final class StatementExecutor {
 
   private <T> T racing(PreparedPlan plan, Cancellation cancellation, Supplier<T> statement) {
     boolean ownTransaction = transactions.eachCommits();
+    runs = 0;
     try {
       if (!races(plan)) {
         return statement.get();
@@ -299,8 +306,22 @@ final class StatementExecutor {
               Caller.current(),
               new StatementLockWait(cancellation, turn, session.settings().lockTimeoutMillis()),
               transactions.eachCommits());
+      if (++runs > RUNS_DURING_MOVES || !races(plan)) {
+        pauseMoves(plan, unit);
+      }
     }
     return unit;
+  }
+
+  private void pauseMoves(PreparedPlan plan, StatementUnit unit) {
+    try {
+      if (PlacementLocks.take(unit.transaction(), plan.planned())) {
+        transactions.renewSnapshot(unit.transaction());
+      }
+    } catch (RuntimeException | Error failure) {
+      unit.fail(false, false);
+      throw failure;
+    }
   }
 
   /** Another session may have committed DDL between the preparation and this transaction. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.ExportedSnapshots;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -198,6 +199,18 @@ final class TransactionScope {
     return transaction;
   }
 
+  /**
+   * Gives a statement that has not read anything yet the newest snapshot that its isolation level
+   * allows.
+   */
+  void renewSnapshot(Transaction transaction) {
+    if (open == null || steps == 1) {
+      transaction.startAgain();
+    } else {
+      transaction.startStatement();
+    }
+  }
+
   /** Keeps the transaction of a single statement, and its locks, for the statement's next run. */
   void keep(Transaction own) {
     kept = own;
@@ -289,6 +302,22 @@ final class TransactionScope {
     if (ofSession || transaction == null) {
       isolation = level;
     }
+  }
+
+  /** Gives the open transaction, which must be unused, an exported snapshot. */
+  void importSnapshot(ExportedSnapshots snapshots, String id) {
+    requireNotLost();
+    if (eachCommits()) {
+      throw new DatabaseException(
+          SqlState.NO_ACTIVE_TRANSACTION,
+          "SET TRANSACTION SNAPSHOT needs an open transaction; write BEGIN first");
+    }
+    requireUnused("the snapshot");
+    IsolationLevel level = isolation();
+    boolean onlyRead = readOnly();
+    discard(); // It may be older than the snapshot.
+    snapshots.importInto(openNew(level, onlyRead), id);
+    steps++; // The next statement is not the first, so it never restarts with a newer snapshot.
   }
 
   /** Changes whether the open transaction may write and, with {@code ofSession}, those to come. */

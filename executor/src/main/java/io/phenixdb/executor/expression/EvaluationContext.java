@@ -90,6 +90,9 @@ public interface EvaluationContext {
   /** What the statement may do to sessions. */
   SessionControl sessions();
 
+  /** Exports the snapshot of the statement, and returns its identifier. */
+  String exportSnapshot();
+
   /** A vector index by its name, with or without a schema; 42704 when there is none. */
   VectorIndexProbe vectorIndex(String name);
 

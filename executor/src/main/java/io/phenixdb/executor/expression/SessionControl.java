@@ -1,6 +1,7 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.lock.SessionLocks;
+import io.phenixdb.storage.engine.Transaction;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,4 +68,10 @@ public interface SessionControl {
   default Instant currentTime() {
     return Instant.now();
   }
+
+  /**
+   * Names the snapshot of the session's transaction for other sessions, until that transaction
+   * ends.
+   */
+  String exportSnapshot(Transaction transaction);
 }

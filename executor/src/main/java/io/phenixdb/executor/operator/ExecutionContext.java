@@ -479,6 +479,11 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
+  public String exportSnapshot() {
+    return sessions().exportSnapshot(transaction());
+  }
+
+  @Override
   public SessionControl sessions() {
     return session.sessions();
   }

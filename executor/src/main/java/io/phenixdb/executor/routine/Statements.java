@@ -303,6 +303,7 @@ final class Statements {
           Command.ReleaseSavepoint _,
           Command.RollbackToSavepoint _,
           Command.SetTransaction _,
+          Command.SetSnapshot _,
           Command.Discard _ ->
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,

@@ -83,6 +83,9 @@ public interface CommandContext {
   void setTransaction(
       @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean session);
 
+  /** Runs SET TRANSACTION SNAPSHOT. */
+  void importSnapshot(String id);
+
   /**
    * Has a step taken after the commit, before the statement ends. Within a longer transaction it is
    * left out.

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionRegistry {
   private final Channels channels = new Channels();
   private final AdvisoryLocks locks = new AdvisoryLocks();
+  private final ExportedSnapshots snapshots = new ExportedSnapshots();
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
   private final AtomicLong lastId;
@@ -87,6 +88,11 @@ public final class SessionRegistry {
   /** The advisory locks of all sessions. */
   public AdvisoryLocks locks() {
     return locks;
+  }
+
+  /** The snapshots that sessions have exported. */
+  public ExportedSnapshots snapshots() {
+    return snapshots;
   }
 
   /** What the sessions with tokens share. */

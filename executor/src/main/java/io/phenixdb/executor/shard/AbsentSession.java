@@ -6,6 +6,7 @@ import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
@@ -61,6 +62,11 @@ record AbsentSession(@Nullable Instant transactionStart) implements SessionContr
 
   @Override
   public BatchCursor read(String schema, String table, int[] columns, ExecutionContext context) {
+    throw refusal();
+  }
+
+  @Override
+  public String exportSnapshot(Transaction transaction) {
     throw refusal();
   }
 }

@@ -33,6 +33,11 @@ final class ExpressionTester {
   /** A context with a fixed clock and no transaction. */
   static EvaluationContext context(@Nullable Object... parameters) {
     return new EvaluationContext() {
+      @Override
+      public String exportSnapshot() {
+        throw new UnsupportedOperationException();
+      }
+
       private long next = 1;
 
       @Override

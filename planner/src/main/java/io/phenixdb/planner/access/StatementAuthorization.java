@@ -212,7 +212,7 @@ public final class StatementAuthorization {
       case Command.Listen ignored -> {}
       case Command.Unlisten ignored -> {}
       case Command.Notify ignored -> {}
-      case Command.SetTransaction ignored -> {}
+      case Command.SetTransaction _, Command.SetSnapshot _ -> {}
     }
   }
 

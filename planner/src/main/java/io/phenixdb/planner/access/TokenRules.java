@@ -86,6 +86,7 @@ final class TokenRules {
           Command.ReleaseSavepoint _,
           Command.RollbackToSavepoint _,
           Command.SetTransaction _,
+          Command.SetSnapshot _,
           Command.SetConstraints _,
           Command.SetOption _,
           Command.SetLocal _,

@@ -51,6 +51,8 @@ public enum SessionFunction implements ScalarFunction {
   END_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_TERMINATE_BACKEND")),
   /** Arguments: a channel, a text; all who listen get it when the transaction has committed. */
   PG_NOTIFY(takes(VARCHAR, VARCHAR).gives(VARCHAR).seesNulls().varying(Stability.EFFECT)),
+  /** An identifier of the current snapshot, for SET TRANSACTION SNAPSHOT. */
+  PG_EXPORT_SNAPSHOT(takes().gives(VARCHAR).varying(Stability.EFFECT)),
   /** Argument: seconds to wait; an empty text. */
   PG_SLEEP(takes(DataType.DOUBLE).gives(VARCHAR).varying(Stability.EFFECT)),
   /** The channels that the session listens to. */

@@ -235,6 +235,9 @@ public sealed interface Command extends PlannedStatement {
       @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean session)
       implements Command {}
 
+  /** SET TRANSACTION SNAPSHOT. */
+  record SetSnapshot(String id) implements Command {}
+
   /**
    * COPY table FROM file.
    *

@@ -88,7 +88,7 @@ public final class StatementTag {
       case Command.Savepoint ignored -> "SAVEPOINT";
       case Command.ReleaseSavepoint ignored -> "RELEASE";
       case Command.RollbackToSavepoint ignored -> ROLLBACK_TO;
-      case Command.SetTransaction ignored -> SET;
+      case Command.SetTransaction _, Command.SetSnapshot _ -> SET;
       case Command.SetLocal ignored -> SET;
       case Command.Listen ignored -> "LISTEN";
       case Command.Unlisten ignored -> "UNLISTEN";

@@ -75,6 +75,7 @@ import io.phenixdb.parser.statement.RollbackTransaction;
 import io.phenixdb.parser.statement.RotateEncryptionKey;
 import io.phenixdb.parser.statement.SetConstraints;
 import io.phenixdb.parser.statement.SetParameter;
+import io.phenixdb.parser.statement.SetSnapshot;
 import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.ShowCreate;
 import io.phenixdb.parser.statement.ShowObjects;
@@ -238,6 +239,7 @@ public final class CommandPlanner {
       case ReleaseSavepoint release ->
           new Command.ReleaseSavepoint(CatalogNames.last(release.name()));
       case SetConstraints set -> new SessionPlanner(scope).constraints(set);
+      case SetSnapshot set -> new Command.SetSnapshot(set.id());
       case SetTransaction set -> SessionPlanner.transaction(set);
       case SetParameter set -> new SessionPlanner(scope).set(set);
       case ResetAll reset -> new Command.SetOption("all", null);

@@ -13,6 +13,7 @@ import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
 import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
@@ -29,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * nothing. A statement's start and a savepoint are positions in the write set.
  */
 public interface Transaction extends AutoCloseable {
+  /**
+   * A row id for {@link #claim} that stands for the placement of a table's rows on shards. No row
+   * has it, and its lock is on shard 0. The rebalancer needs it exclusively to move rows.
+   */
+  long PLACEMENT = (1L << ShardRowIds.SHIFT) - 1;
 
   long id();
 
@@ -92,6 +98,18 @@ public interface Transaction extends AutoCloseable {
    * waited for a row and found it changed.
    */
   void startAgain();
+
+  /**
+   * Reads from the snapshot of another transaction of this node, which must stay open during the
+   * call. Allowed only before this transaction has read or written anything.
+   *
+   * @param timestamp the other transaction's {@link #snapshotTimestamp}
+   * @param catalog its {@link #committedCatalog}
+   */
+  void adoptSnapshot(long timestamp, Catalog catalog);
+
+  /** The catalog of the snapshot, without this transaction's own changes. */
+  Catalog committedCatalog();
 
   /**
    * Says who drives the transaction from now on.

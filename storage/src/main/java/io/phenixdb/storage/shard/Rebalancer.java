@@ -32,6 +32,9 @@ import java.util.function.BiConsumer;
  * new versions in the right place. Each step moves a few rows in an ordinary transaction and skips
  * those that others have locked. When a whole pass finds no misplaced row, the mark is removed. The
  * mark is in the catalog, so that a move resumes after a restart.
+ *
+ * <p>A step changes a table only with the exclusive lock of its {@link Transaction#PLACEMENT}.
+ * Statements that must not lose against a move hold that lock shared.
  */
 public final class Rebalancer {
   /** The rows that one transaction moves at most. */
@@ -143,6 +146,9 @@ public final class Rebalancer {
       pass.shard++;
     }
     if (!pass.misplaced.isEmpty()) {
+      if (!lockPlacement(transaction, table.id())) {
+        return Outcome.BLOCKED;
+      }
       pass.found = true;
       moveNext(transaction, router, pass);
       return Outcome.ADVANCED;
@@ -154,7 +160,16 @@ public final class Rebalancer {
     return commit(transaction, distribution.settled());
   }
 
+  /** It never waits, so that no statement queues behind the rebalancer. */
+  private static boolean lockPlacement(Transaction transaction, long tableId) {
+    TableDefinition table = requireNonNull(transaction.catalog().table(tableId));
+    return transaction.claim(table, Transaction.PLACEMENT, LockStrength.EXCLUSIVE, false);
+  }
+
   private static Outcome commit(Transaction transaction, Distribution changed) {
+    if (!lockPlacement(transaction, changed.tableId())) {
+      return Outcome.BLOCKED;
+    }
     transaction.change(new CatalogChange.SetDistribution(changed));
     transaction.commit();
     return Outcome.ADVANCED;

@@ -331,6 +331,16 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void adoptSnapshot(long timestamp, Catalog catalog) {
+    branches.home().adoptSnapshot(timestamp, catalog);
+  }
+
+  @Override
+  public Catalog committedCatalog() {
+    return branches.committedCatalog();
+  }
+
+  @Override
   public ConstraintModes constraintModes() {
     return branches.home().constraintModes();
   }

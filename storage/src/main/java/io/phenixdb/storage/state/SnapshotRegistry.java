@@ -30,6 +30,7 @@ public final class SnapshotRegistry {
   private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong sequence = new AtomicLong();
+  private final AtomicLong rewinds = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
   private record Deferred(long sequence, Runnable action) {}
@@ -37,11 +38,16 @@ public final class SnapshotRegistry {
   /** One live snapshot. */
   public static final class Pin {
     private final long sequence;
+
+    /** The deferred actions from this sequence number on wait for it. Lowered only by a rewind. */
+    private long protectsFrom;
+
     private final int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SLOT_STRIDE;
     private volatile long snapshot;
 
     private Pin(long sequence) {
       this.sequence = sequence;
+      this.protectsFrom = sequence;
     }
 
     /** The snapshot's timestamp. */
@@ -83,6 +89,21 @@ public final class SnapshotRegistry {
     return pin;
   }
 
+  /**
+   * Moves a pin back to the snapshot of another one, which must be live during the call. It then
+   * protects all that the other one does.
+   */
+  public void rewind(Pin pin, long snapshot) {
+    synchronized (deferred) {
+      pin.protectsFrom =
+          least(
+              other -> other.snapshot == snapshot ? other.protectsFrom : Long.MAX_VALUE,
+              pin.protectsFrom);
+    }
+    pin.snapshot = snapshot;
+    rewinds.incrementAndGet();
+  }
+
   /** Ends a snapshot. */
   public void unpin(Pin pin) {
     if (!slots.compareAndSet(pin.slot, pin, null)) {
@@ -101,7 +122,14 @@ public final class SnapshotRegistry {
 
   /** The oldest live snapshot, or the given newest timestamp when there is none. */
   public long oldest(long newest) {
-    return least(pin -> pin.snapshot, newest);
+    while (true) {
+      long before = rewinds.get();
+      long oldest = least(pin -> pin.snapshot, newest);
+      // A scan may pass a pin before its rewind, and reach the other one after it has ended.
+      if (rewinds.get() == before) {
+        return oldest;
+      }
+    }
   }
 
   /** The least value of any live pin, or a bound if that is less. */
@@ -129,7 +157,7 @@ public final class SnapshotRegistry {
   public void runDeferred() {
     List<Runnable> due = new ArrayList<>();
     synchronized (deferred) {
-      long oldest = least(pin -> pin.sequence, Long.MAX_VALUE);
+      long oldest = least(pin -> pin.protectsFrom, Long.MAX_VALUE);
       for (Deferred next = deferred.peek();
           next != null && next.sequence() < oldest;
           next = deferred.peek()) {

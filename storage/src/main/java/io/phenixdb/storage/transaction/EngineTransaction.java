@@ -292,6 +292,18 @@ final class EngineTransaction implements Transaction, RowSource {
     startAgain(newest.catalog());
   }
 
+  @Override
+  public void adoptSnapshot(long timestamp, Catalog catalog) {
+    checkActive();
+    state.snapshots().rewind(pin, timestamp);
+    startAgain((CatalogVersion) catalog);
+  }
+
+  @Override
+  public Catalog committedCatalog() {
+    return writes.base();
+  }
+
   /** Forgets all work, after the snapshot has moved. */
   void startAgain(CatalogVersion newest) {
     participation.end();
@@ -467,7 +479,7 @@ final class EngineTransaction implements Transaction, RowSource {
     Claim claim = new Claim(table.id(), rowId);
     boolean taken = wait ? locks.take(claim, strength) : locks.tryTake(claim, strength);
     // Whoever had the lock before may have changed the row, and gave it back after that.
-    return taken && reader(table).standing(rowId);
+    return taken && (rowId == PLACEMENT || reader(table).standing(rowId));
   }
 
   @Override

@@ -1,0 +1,39 @@
+package io.phenixdb.parser.statement;
+
+import io.phenixdb.parser.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/** {@code SET TRANSACTION SNAPSHOT 'identifier'}. */
+public final class SetSnapshot extends Statement {
+  private final String id;
+
+  /** Creates the node. */
+  public SetSnapshot(SqlParserPos position, String id) {
+    super(position);
+    this.id = id;
+  }
+
+  /** Returns the identifier of the exported snapshot. */
+  public String id() {
+    return id;
+  }
+
+  @Override
+  public String title() {
+    return "SET TRANSACTION SNAPSHOT";
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(id);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    SqlLiteral.createCharString(id, getParserPosition()).unparse(writer, 0, 0);
+  }
+}
