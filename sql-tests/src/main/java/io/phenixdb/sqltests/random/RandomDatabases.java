@@ -29,7 +29,7 @@ record RandomDatabases(
     implements AutoCloseable {
 
   /** Opens them with empty tables; nobody else may use the name. */
-  static RandomDatabases open(String name) throws SQLException {
+  static RandomDatabases open(String name, List<String> distributions) throws SQLException {
     RandomDatabases databases =
         new RandomDatabases(
             DriverManager.getConnection("jdbc:phenix:mem:" + name),
@@ -42,7 +42,7 @@ record RandomDatabases(
     }
     execute(databases.indexed, RandomSchema.indexes());
     execute(databases.sharded, RandomSchema.indexes());
-    execute(databases.sharded, RandomSchema.distributions());
+    execute(databases.sharded, distributions);
     execute(databases.unwritten, List.of("SET enable_rewrites = off"));
     return databases;
   }

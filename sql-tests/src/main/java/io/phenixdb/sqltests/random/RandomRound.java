@@ -15,6 +15,7 @@ import java.util.Set;
  */
 final class RandomRound {
   private final long seed;
+  private final List<String> distributions;
   private final Set<RandomQuery> failed = new HashSet<>();
   private final List<Finding> findings = new ArrayList<>();
   private long queries;
@@ -24,6 +25,7 @@ final class RandomRound {
   /** A round; its seed decides queries and rows. */
   RandomRound(long seed) {
     this.seed = seed;
+    this.distributions = RandomSchema.distributions(new Random(~seed));
   }
 
   /**
@@ -34,7 +36,8 @@ final class RandomRound {
    */
   Outcome run(int texts, int sets) throws SQLException {
     Random random = new Random(seed);
-    try (RandomDatabases databases = RandomDatabases.open("random-" + Long.toHexString(seed))) {
+    try (RandomDatabases databases =
+        RandomDatabases.open("random-" + Long.toHexString(seed), distributions)) {
       boolean large = random.nextInt(6) == 0;
       databases.fill(RandomRows.of(random, large)); // plans are chosen by what tables hold
       RandomQueries source = new RandomQueries(random);
@@ -75,7 +78,7 @@ final class RandomRound {
               query.sql(),
               difference.description(),
               reduced,
-              rows.script()));
+              String.join(";\n", distributions) + ";\n" + rows.script()));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.sqltests.random;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 
 /**
  * Three small tables, the same in every database.
@@ -32,12 +34,20 @@ final class RandomSchema {
         "CREATE INDEX t2_ab ON t2 (a, b)");
   }
 
-  /** Distributes the tables by a text, by the primary key, and by two columns of an index. */
-  static List<String> distributions() {
-    return List.of(
-        "ALTER DATABASE ADD SHARDS 4",
-        "ALTER TABLE t0 SET DISTRIBUTED BY (s)",
-        "ALTER TABLE t1 SET DISTRIBUTED BY (id)",
-        "ALTER TABLE t2 SET DISTRIBUTED BY (a, b)");
+  /** Distributes the tables at random. Most share a key, so that joins can run in the shards. */
+  static List<String> distributions(Random random) {
+    List<String> keys = List.of("id", "a", "a", "b", "c", "d", "s", "t", "a, b");
+    String shared = keys.get(random.nextInt(keys.size()));
+    List<String> statements = new ArrayList<>(List.of("ALTER DATABASE ADD SHARDS 4"));
+    for (String table : TABLES) {
+      String how =
+          switch (random.nextInt(4)) {
+            case 0 -> "REPLICATED";
+            case 1 -> "BY (" + keys.get(random.nextInt(keys.size())) + ")";
+            default -> "BY (" + shared + ")";
+          };
+      statements.add("ALTER TABLE " + table + " SET DISTRIBUTED " + how);
+    }
+    return statements;
   }
 }

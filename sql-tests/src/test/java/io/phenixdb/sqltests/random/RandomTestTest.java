@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RandomTestTest {
@@ -14,7 +15,8 @@ class RandomTestTest {
   void aKeyThatH2CannotLookUpIsNoDifference() throws SQLException {
     String query =
         "SELECT y.a FROM t0 y WHERE 1 > ALL (SELECT x.a FROM t1 x WHERE x.id IN (5, y.c, -2))";
-    try (RandomDatabases databases = RandomDatabases.open("keys-out-of-range")) {
+    try (RandomDatabases databases =
+        RandomDatabases.open("keys-out-of-range", RandomSchema.distributions(new Random(1)))) {
       for (Connection connection : databases.holders()) {
         try (Statement statement = connection.createStatement()) {
           statement.execute("INSERT INTO t0 (id, a, c) VALUES (1, 2, 3000000000)");
