@@ -3,6 +3,7 @@ package io.phenixdb.torture;
 import io.phenixdb.torture.Campaigns.Part;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
+import io.phenixdb.torture.cluster.ShardFaultsCampaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -79,6 +81,9 @@ final class TortureCommand implements Callable<Integer> {
       description = "with cluster: run rolling upgrades from the release in this folder")
   private @Nullable Path release;
 
+  @Option(names = "--shards", description = "with cluster: five nodes with shards in three zones")
+  private boolean shards;
+
   @Override
   public Integer call() throws IOException {
     // Faults are expected here: what the engine says about them is no news.
@@ -95,9 +100,16 @@ final class TortureCommand implements Callable<Integer> {
       err.println("phenix: --upgrade-from goes with the part cluster");
       return 2;
     }
+    if (shards && (chosenPart != Part.CLUSTER || release != null)) {
+      err.println("phenix: --shards goes with the part cluster, and without --upgrade-from");
+      return 2;
+    }
     long end = System.nanoTime() + (long) (minutes * 60e9);
+    BooleanSupplier isLate = () -> single == null && System.nanoTime() > end;
     List<Campaign> all =
-        Campaigns.of(chosenPart, () -> single == null && System.nanoTime() > end, release);
+        shards
+            ? List.of(new ShardFaultsCampaign(isLate, parentFolder()))
+            : Campaigns.of(chosenPart, isLate, release);
     List<Campaign> campaigns =
         all.stream().filter(campaign -> only.isEmpty() || only.contains(campaign.name())).toList();
     if (campaigns.isEmpty()) {
@@ -114,7 +126,7 @@ final class TortureCommand implements Callable<Integer> {
       err.println("phenix: --minutes must be above 0, and --case needs --only with one campaign");
       return 2;
     }
-    Path work = workFolder();
+    Path work = Files.createTempDirectory(Files.createDirectories(parentFolder()), "run");
     try {
       return run(campaigns, work, end);
     } finally {
@@ -122,14 +134,13 @@ final class TortureCommand implements Callable<Integer> {
     }
   }
 
-  private Path workFolder() throws IOException {
+  private Path parentFolder() {
     String root = System.getProperty("phenix.root");
     Path parent =
         directory != null
             ? directory
             : (root == null ? Path.of("") : Path.of(root)).resolve(".phenix").resolve("torture");
-    Files.createDirectories(parent.toAbsolutePath());
-    return Files.createTempDirectory(parent.toAbsolutePath(), "run");
+    return parent.toAbsolutePath();
   }
 
   private int run(List<Campaign> campaigns, Path work, long end) throws IOException {
@@ -190,7 +201,9 @@ final class TortureCommand implements Callable<Integer> {
           "run it again: ./phenix torture %s--only %s --case %d%n",
           part.equals("all")
               ? ""
-              : part + (release == null ? " " : " --upgrade-from " + release + " "),
+              : part
+                  + (shards ? " --shards" : "")
+                  + (release == null ? " " : " --upgrade-from " + release + " "),
           campaign.name(),
           caseSeed);
       err.flush();

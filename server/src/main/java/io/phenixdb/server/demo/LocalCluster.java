@@ -11,12 +11,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Three nodes in processes of their own on the loopback address, for demos, measurements and
- * faults. Confined to one thread.
+ * Nodes in processes of their own on the loopback address, for demos, measurements and faults.
+ * Confined to one thread.
  */
 public final class LocalCluster implements AutoCloseable {
   private static final int NODES = 3;
@@ -24,6 +25,9 @@ public final class LocalCluster implements AutoCloseable {
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
   private static final int PORT_ATTEMPTS = 1_000;
 
+  private final Path folder;
+  private final List<String> options;
+  private final List<String> peers = new ArrayList<>();
   private final List<NodeProcess> nodes = new ArrayList<>();
 
   /**
@@ -33,13 +37,34 @@ public final class LocalCluster implements AutoCloseable {
    * @param peerAddress host and port for the other nodes
    * @param flags for its JVM, after those of this one
    * @param classPath of its JVM
+   * @param options for its {@code ./phenix server}, after those of all nodes
    */
-  public record Place(int port, String peerAddress, List<String> flags, String classPath) {}
+  public record Place(
+      int port, String peerAddress, List<String> flags, String classPath, List<String> options) {
+    /** Free ports for one node in each of some zones. */
+    public static List<Place> inZones(List<String> zones, List<String> flags) throws IOException {
+      Iterator<Integer> ports = freePorts(2 * zones.size()).iterator();
+      List<Place> places = new ArrayList<>();
+      for (String zone : zones) {
+        places.add(
+            new Place(
+                ports.next(),
+                "127.0.0.1:" + ports.next(),
+                flags,
+                NodeProcess.ownClassPath(),
+                List.of("--zone", zone)));
+      }
+      return places;
+    }
+  }
 
-  private LocalCluster() {}
+  private LocalCluster(Path folder, List<String> options) {
+    this.folder = folder;
+    this.options = options;
+  }
 
   /**
-   * Starts the nodes; returns when all accept connections. The caller closes them.
+   * Starts three nodes; returns when all accept connections. The caller closes them.
    *
    * @param folder for their databases and logs
    * @param flags for their JVMs, after those of this one
@@ -55,7 +80,8 @@ public final class LocalCluster implements AutoCloseable {
               ports.get(i),
               "127.0.0.1:" + ports.get(NODES + i),
               flags,
-              NodeProcess.ownClassPath()));
+              NodeProcess.ownClassPath(),
+              List.of()));
     }
     return startAt(folder, places, options);
   }
@@ -64,18 +90,11 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster startAt(Path folder, List<Place> places, List<String> options)
       throws IOException, InterruptedException {
     Files.createDirectories(folder);
-    List<String> peers = new ArrayList<>();
-    for (Place place : places) {
-      peers.add((peers.size() + 1) + "=" + place.peerAddress());
-    }
-    List<String> all = new ArrayList<>(options);
-    all.addAll(List.of("--cluster-peers", String.join(",", peers)));
-    LocalCluster cluster = new LocalCluster();
+    LocalCluster cluster = new LocalCluster(folder, options);
+    places.forEach(cluster::list);
     try {
       for (Place place : places) {
-        String id = Integer.toString(cluster.nodes.size() + 1);
-        cluster.nodes.add(
-            new NodeProcess(id, folder, place.port(), place.flags(), all, place.classPath()));
+        cluster.launch(place);
       }
       for (NodeProcess node : cluster.nodes) {
         node.awaitServing();
@@ -85,6 +104,26 @@ public final class LocalCluster implements AutoCloseable {
       cluster.close();
       throw e;
     }
+  }
+
+  /** Starts one more node, and returns when it is ready for ADD NODE or REPLACE NODE. */
+  public NodeProcess startNode(Place place) throws IOException {
+    list(place);
+    launch(place);
+    nodes.getLast().awaitServing();
+    return nodes.getLast();
+  }
+
+  private void list(Place place) {
+    peers.add((peers.size() + 1) + "=" + place.peerAddress());
+  }
+
+  private void launch(Place place) throws IOException {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(place.options());
+    all.addAll(List.of("--cluster-peers", String.join(",", peers)));
+    String id = Integer.toString(nodes.size() + 1);
+    nodes.add(new NodeProcess(id, folder, place.port(), place.flags(), all, place.classPath()));
   }
 
   /**

@@ -129,6 +129,26 @@ public final class NodeProcess {
     }
   }
 
+  /** Writes the stacks of all its threads, virtual ones included, to a file if it responds. */
+  public void dumpThreads(Path file) throws IOException, InterruptedException {
+    if (!process.isAlive()) {
+      return;
+    }
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    Process dump =
+        new ProcessBuilder(
+                jcmd,
+                Long.toString(process.pid()),
+                "Thread.dump_to_file",
+                file.toAbsolutePath().toString())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    if (!dump.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+      dump.destroyForcibly();
+    }
+  }
+
   /** Has it stop by itself, or by force when that takes too long. */
   public void stop() throws InterruptedException {
     process.destroy();

@@ -31,9 +31,9 @@ final class Breaker {
     laboratory.note("node " + (node + 1) + ": " + fault.text());
     NodeProcess process = laboratory.node(node);
     Machine machine = laboratory.machine(node);
-    int[] others = Laboratory.others(node);
+    int[] others = laboratory.others(node);
     int other = others[random.nextInt(others.length)];
-    int[] all = IntStream.range(0, Laboratory.NODES).toArray();
+    int[] all = IntStream.range(0, laboratory.size()).toArray();
     int[] alone = {node};
     return switch (fault) {
       case KILLED, DOWN_LONG -> kill(node);
@@ -80,6 +80,16 @@ final class Breaker {
         yield () -> machine.setSyncMillis(0);
       }
     };
+  }
+
+  /** Kills some nodes at once, or partitions them from the others. */
+  Mending lose(int... nodes) {
+    boolean killed = random.nextBoolean();
+    laboratory.note(
+        "nodes "
+            + IntStream.of(nodes).map(node -> node + 1).boxed().toList()
+            + (killed ? ": killed" : ": cut off"));
+    return killed ? kill(nodes) : separate(nodes, laboratory.others(nodes));
   }
 
   private Mending kill(int... nodes) {

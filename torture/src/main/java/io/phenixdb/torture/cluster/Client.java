@@ -70,7 +70,12 @@ final class Client {
 
   static <T> T patiently(String awaited, Attempt<T> attempt)
       throws SQLException, InterruptedException {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    return patiently(awaited, PATIENCE_NANOS, attempt);
+  }
+
+  static <T> T patiently(String awaited, long patienceNanos, Attempt<T> attempt)
+      throws SQLException, InterruptedException {
+    long end = System.nanoTime() + patienceNanos;
     while (true) {
       try {
         return attempt.run();

@@ -4,6 +4,8 @@ import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,10 +15,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Three nodes, each on a {@link Machine} of its own, and the {@link Network} between them. Nodes
- * count from 0. Thread-safe as long as each node is one thread's at a time.
+ * Nodes, each on a {@link Machine} of its own, and the {@link Network} between them. Nodes count
+ * from 0. Thread-safe as long as each node is one thread's at a time.
  */
 final class Laboratory implements AutoCloseable {
+  /** The size of a cluster without zones. */
   static final int NODES = 3;
 
   private static final List<String> JVM_FLAGS = List.of("-XX:TieredStopAtLevel=1", "-Xmx400m");
@@ -28,6 +31,10 @@ final class Laboratory implements AutoCloseable {
 
   private final Path folder;
   private final Network network;
+
+  /** The events, for watching a case while it runs. */
+  private final PrintStream eventFile;
+
   private final List<Machine> machines = new ArrayList<>();
   private final LocalCluster cluster;
   private final List<String> events = Collections.synchronizedList(new ArrayList<>());
@@ -37,8 +44,14 @@ final class Laboratory implements AutoCloseable {
    *
    * @param encrypted whether they have a master key
    * @param forwarding whether programs write through followers
+   * @param zones the zone of each node; empty for three nodes without zones
    */
-  record Setup(boolean encrypted, boolean forwarding, String classPath) {
+  record Setup(boolean encrypted, boolean forwarding, String classPath, List<String> zones) {
+    /** Three nodes. */
+    Setup(boolean encrypted, boolean forwarding, String classPath) {
+      this(encrypted, forwarding, classPath, List.of());
+    }
+
     /** With the classes of this JVM. */
     Setup(boolean encrypted, boolean forwarding) {
       this(encrypted, forwarding, NodeProcess.ownClassPath());
@@ -48,18 +61,23 @@ final class Laboratory implements AutoCloseable {
   /** Starts everything in a folder; returns when all nodes accept connections. */
   Laboratory(Path work, Setup setup) throws IOException, InterruptedException {
     this.folder = work.toAbsolutePath();
-    List<Integer> ports = LocalCluster.freePorts(2 * NODES);
-    this.network = new Network(folder, ports.subList(NODES, 2 * NODES));
+    int size = setup.zones().isEmpty() ? NODES : setup.zones().size();
+    List<Integer> ports = LocalCluster.freePorts(2 * size);
+    this.network = new Network(folder, ports.subList(size, 2 * size));
     try {
       List<LocalCluster.Place> places = new ArrayList<>();
-      for (int node = 0; node < NODES; node++) {
+      for (int node = 0; node < size; node++) {
         String id = Integer.toString(node + 1);
         machines.add(new Machine(folder.resolve("machine" + id), NodeProcess.data(folder, id)));
         List<String> flags = new ArrayList<>(JVM_FLAGS);
         flags.addAll(List.of(machines.getLast().flag(), network.flag(node)));
         places.add(
             new LocalCluster.Place(
-                ports.get(node), network.address(node), flags, setup.classPath()));
+                ports.get(node),
+                network.address(node),
+                flags,
+                setup.classPath(),
+                setup.zones().isEmpty() ? List.of() : List.of("--zone", setup.zones().get(node))));
       }
       List<String> options =
           new ArrayList<>(List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES)));
@@ -71,6 +89,9 @@ final class Laboratory implements AutoCloseable {
         options.addAll(List.of("--encryption-key", key.toString()));
       }
       this.cluster = LocalCluster.startAt(folder, places, options);
+      this.eventFile =
+          new PrintStream(
+              Files.newOutputStream(folder.resolve("events.txt")), true, StandardCharsets.UTF_8);
     } catch (IOException | InterruptedException | RuntimeException e) {
       network.close();
       throw e;
@@ -98,9 +119,15 @@ final class Laboratory implements AutoCloseable {
     return network;
   }
 
-  /** All nodes but one. */
-  static int[] others(int node) {
-    return IntStream.range(0, NODES).filter(other -> other != node).toArray();
+  int size() {
+    return machines.size();
+  }
+
+  /** All nodes but some. */
+  int[] others(int... nodes) {
+    return IntStream.range(0, size())
+        .filter(other -> IntStream.of(nodes).noneMatch(node -> node == other))
+        .toArray();
   }
 
   /** Starts nodes that do not run; returns when they accept connections. */
@@ -115,7 +142,9 @@ final class Laboratory implements AutoCloseable {
 
   /** Notes what was done, for {@link #story}. */
   void note(String event) {
-    events.add(Instant.now() + " " + event);
+    String line = Instant.now() + " " + event;
+    events.add(line);
+    eventFile.println(line);
   }
 
   /** How often the nodes have written some words to their logs. */
@@ -138,6 +167,15 @@ final class Laboratory implements AutoCloseable {
     }
   }
 
+  /** Writes what was done, and the log and a thread dump of each node, to a folder. */
+  void saveEvidence(Path target) throws IOException, InterruptedException {
+    Files.write(target.resolve("events.txt"), List.copyOf(events));
+    for (NodeProcess node : cluster.nodes()) {
+      Files.copy(node.log(), target.resolve(node.log().getFileName()));
+      node.dumpThreads(target.resolve("node" + node.id() + ".threads"));
+    }
+  }
+
   /** What was done, and what the nodes said last. */
   String story() throws IOException {
     List<String> story = new ArrayList<>(events);
@@ -153,6 +191,7 @@ final class Laboratory implements AutoCloseable {
   @Override
   public void close() throws IOException {
     cluster.nodes().forEach(NodeProcess::kill);
+    eventFile.close();
     network.close();
   }
 }

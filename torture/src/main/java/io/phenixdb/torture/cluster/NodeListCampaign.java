@@ -72,7 +72,7 @@ public final class NodeListCampaign implements Campaign {
   private static Fault change(Trial trial, int node, int listed, String change) throws Exception {
     Random random = trial.random();
     Fault fault = FAULTS.get(random.nextInt(FAULTS.size()));
-    int other = Laboratory.others(node)[random.nextInt(Laboratory.NODES - 1)];
+    int other = trial.laboratory().others(node)[random.nextInt(Laboratory.NODES - 1)];
     FutureTask<Fault> meanwhile =
         new FutureTask<>(() -> {
           Thread.sleep(random.nextInt(MOST_DELAY_MILLIS));

@@ -9,6 +9,7 @@ import io.phenixdb.torture.isolation.ObservedTransaction.Read;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -81,8 +82,13 @@ public final class ListHistory {
    * @param nodes URLs, at each of which one more session reads
    */
   public void begin(int sessions, List<String> nodes) {
-    ListSessions work = new ListSessions(url, level, seed, this::observe);
-    for (int i = 0; i < sessions; i++) {
+    begin(Collections.nCopies(sessions, url), nodes);
+  }
+
+  /** The same with a writing session at each of some URLs. */
+  public void begin(List<String> writers, List<String> nodes) {
+    for (String writer : writers) {
+      ListSessions work = new ListSessions(writer, level, seed, this::observe);
       start(() -> work.run(nextSession.getAndIncrement(), TRANSACTIONS_A_SESSION));
     }
     nodes.forEach(node -> start(() -> readAt(node)));

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 final class ListSessions {
   static final int KEYS = 6;
-  private static final Set<String> CONFLICTS = Set.of("40001", "25P02");
+  private static final Set<String> CONFLICTS = Set.of("40001", "40P01", "25P02");
 
   private final String url;
   private final Level level;
@@ -168,7 +168,9 @@ final class ListSessions {
   static ObservedTransaction readAll(String url, long id) throws SQLException {
     List<Operation> reads = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection(url);
-        PreparedStatement read = connection.prepareStatement("SELECT v FROM lists WHERE k = ?")) {
+        PreparedStatement read = connection.prepareStatement("SELECT v FROM lists WHERE k = ?");
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET read_consistency = 'linearizable'");
       for (int key = 0; key < KEYS; key++) {
         reads.add(new Read(key, read(read, key)));
       }

@@ -1,0 +1,83 @@
+package io.phenixdb.torture.cluster;
+
+import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.campaign.Campaign;
+import io.phenixdb.torture.campaign.Tally;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Five nodes in three zones suffer each {@link ShardFault}, while clients on all nodes write across
+ * shards, and shards move and split. Required:
+ *
+ * <ul>
+ *   <li>the bank is consistent in every snapshot, and the list histories have no anomaly;
+ *   <li>no acknowledged commit is lost, no aborted one is applied, and none is applied twice;
+ *   <li>each row is on exactly one shard, which is the one that its key selects;
+ *   <li>the cluster commits while one node is gone, and every node does after each fault.
+ * </ul>
+ */
+public final class ShardFaultsCampaign implements Campaign {
+  private static final List<String> ZONES = List.of("a", "b", "c", "a", "b");
+
+  private final BooleanSupplier isLate;
+  private final Path evidence;
+  private final List<String> zones;
+
+  /**
+   * A campaign.
+   *
+   * @param isLate whether a case is to end after its current fault
+   * @param evidence where a failed case leaves a folder with logs and thread dumps
+   */
+  public ShardFaultsCampaign(BooleanSupplier isLate, Path evidence) {
+    this(isLate, evidence, ZONES);
+  }
+
+  ShardFaultsCampaign(BooleanSupplier isLate, Path evidence, List<String> zones) {
+    this.isLate = isLate;
+    this.evidence = evidence;
+    this.zones = zones;
+  }
+
+  @Override
+  public String name() {
+    return "shard-faults";
+  }
+
+  @Override
+  public String description() {
+    return "nodes and zones of a cluster fail while shards move and split and programs write";
+  }
+
+  @Override
+  public void run(long seed, Path work, Tally tally) throws Exception {
+    List<ShardFault> faults = ShardFault.all();
+    Collections.shuffle(faults, new Random(seed));
+    run(seed, faults, work, tally);
+  }
+
+  /** One case with some faults. */
+  void run(long seed, List<ShardFault> faults, Path work, Tally tally) throws Exception {
+    Laboratory.Setup setup =
+        new Laboratory.Setup(seed % 3 == 0, false, NodeProcess.ownClassPath(), zones);
+    try (Laboratory laboratory = new Laboratory(work, setup)) {
+      long failedBefore = tally.failed();
+      try {
+        new ShardTrial(laboratory, zones, seed, tally).run(faults, isLate);
+      } catch (Exception e) {
+        tally.fail("STUCK", "seed " + seed + ": " + e);
+      }
+      if (tally.failed() > failedBefore) {
+        Path folder =
+            Files.createTempDirectory(Files.createDirectories(evidence), "failed-" + seed + "-");
+        laboratory.saveEvidence(folder);
+        System.err.println("the logs and thread dumps of the nodes are in " + folder);
+      }
+    }
+  }
+}

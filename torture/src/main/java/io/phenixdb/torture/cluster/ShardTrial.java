@@ -1,0 +1,151 @@
+package io.phenixdb.torture.cluster;
+
+import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.campaign.Tally;
+import io.phenixdb.torture.isolation.HistoryChecker.Level;
+import io.phenixdb.torture.isolation.ListHistory;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** One case of {@link ShardFaultsCampaign} on a running cluster. Confined to one thread. */
+final class ShardTrial {
+  private static final int MIN_FAULT_MILLIS = 1_000;
+  private static final int MAX_FAULT_MILLIS = 8_000;
+  private static final int MAX_ONSET_MILLIS = 100;
+  private static final long PATIENCE_NANOS = 120_000_000_000L;
+
+  private final Laboratory laboratory;
+  private final List<String> zones;
+  private final Tally tally;
+  private final Random random;
+  private final ClusterBank bank;
+  private final ListHistory history;
+  private final String leaderUrl;
+  private final List<String> nodeUrls;
+
+  ShardTrial(Laboratory laboratory, List<String> zones, long seed, Tally tally) {
+    this.laboratory = laboratory;
+    this.zones = zones;
+    this.tally = tally;
+    this.random = new Random(seed);
+    this.bank = new ClusterBank(tally);
+    this.leaderUrl = laboratory.cluster().url();
+    this.nodeUrls = laboratory.cluster().nodes().stream().map(NodeProcess::url).toList();
+    this.history =
+        new ListHistory(
+            leaderUrl + SqlClient.TIMEOUTS,
+            seed % 2 == 0 ? Level.SNAPSHOT : Level.SERIALIZABLE,
+            seed);
+  }
+
+  /** Injects the faults one by one, until it is late or a check has failed. */
+  void run(List<ShardFault> faults, BooleanSupplier isLate) throws Exception {
+    long failedBefore = tally.failed();
+    create();
+    List<String> urls = nodeUrls.stream().map(url -> url + SqlClient.TIMEOUTS).toList();
+    history.begin(urls, urls);
+    try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tally, random)) {
+      for (ShardFault fault : faults) {
+        suffer(fault, workload);
+        tally.count(fault.text());
+        if (isLate.getAsBoolean() || tally.failed() > failedBefore) {
+          break;
+        }
+      }
+      workload.finish();
+    } finally {
+      history.abandon();
+    }
+    history.end();
+    judge();
+  }
+
+  private <T> T await(String goal, Client.Attempt<T> attempt)
+      throws SQLException, InterruptedException {
+    return Client.patiently(goal, PATIENCE_NANOS, attempt);
+  }
+
+  private List<String> atLeader(String... statements) throws SQLException, InterruptedException {
+    return await(statements[0], () -> SqlClient.runAt(leaderUrl, statements));
+  }
+
+  private void create() throws SQLException, InterruptedException {
+    await("the lists are created", history::create);
+    atLeader("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + ShardWorkload.FIRST_SHARDS);
+    atLeader("ALTER TABLE lists SET DISTRIBUTED BY (k)");
+    atLeader(ClusterBank.schema());
+    awaitProgress();
+  }
+
+  private void suffer(ShardFault fault, ShardWorkload workload) throws Exception {
+    int[] victims = await("the shards have leaders", () -> victims(fault));
+    history.hurry();
+    workload.hurry();
+    Thread.sleep(random.nextInt(MAX_ONSET_MILLIS));
+    Breaker breaker = new Breaker(laboratory, random);
+    Breaker.Mending mending =
+        fault instanceof ShardFault.OfNode(Fault kind)
+            ? breaker.inflict(kind, victims[0])
+            : breaker.lose(victims);
+    Thread.sleep(random.nextInt(MIN_FAULT_MILLIS, MAX_FAULT_MILLIS));
+    if (fault instanceof ShardFault.OfNode(Fault kind)
+        && (kind == Fault.KILLED || kind == Fault.FROZEN || kind == Fault.CUT_OFF)) {
+      awaitProgress(nodeUrls.get(laboratory.others(victims)[0]));
+    }
+    mending.run();
+    laboratory.note("mended");
+    awaitProgress();
+  }
+
+  private int[] victims(ShardFault fault) throws SQLException {
+    try (SqlClient client = new SqlClient(leaderUrl)) {
+      List<String> leaders = client.run("SELECT leader FROM sys.shards ORDER BY shard");
+      if (leaders.contains("null")) {
+        throw new SQLException("the leaders are " + leaders);
+      }
+      laboratory.note("the leaders of the shards are " + leaders);
+      int node =
+          random.nextInt(3) == 0
+              ? random.nextInt(zones.size())
+              : Integer.parseInt(leaders.get(random.nextInt(leaders.size()))) - 1;
+      return switch (fault) {
+        case ShardFault.OfNode _ -> new int[] {node};
+        case ShardFault.Outage.ZONE ->
+            IntStream.range(0, zones.size())
+                .filter(other -> zones.get(other).equals(zones.get(node)))
+                .toArray();
+        case ShardFault.Outage.MAJORITY -> {
+          int[] replicas = ShardWorkload.replicas(client, random.nextInt(1, leaders.size()));
+          yield Arrays.copyOf(replicas, replicas.length / 2 + 1);
+        }
+      };
+    }
+  }
+
+  private void awaitProgress() throws SQLException, InterruptedException {
+    for (String url : nodeUrls) {
+      awaitProgress(url);
+    }
+  }
+
+  private void awaitProgress(String url) throws SQLException, InterruptedException {
+    await(url + " commits on all shards", () -> ClusterBank.touchAll(url));
+    await(url + " reads the latest ledger", () -> bank.checkLedger(url));
+    laboratory.note(url + " commits on all shards");
+  }
+
+  private void judge() throws SQLException, InterruptedException {
+    atLeader("ALTER DATABASE REBALANCE SHARDS");
+    awaitProgress();
+    await("the lists are read", () -> history.judge(tally));
+    tally.count("owners checked", await("all rows are read", () -> bank.checkOwners(leaderUrl)));
+    for (String url : nodeUrls) {
+      await(url + " checks its files", () -> SqlClient.runAt(url, "CHECK DATABASE"))
+          .forEach(problem -> tally.fail("DAMAGED", url + ": " + problem));
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package io.phenixdb.torture.cluster;
+
+import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.campaign.Tally;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A bank client on each node, and an administrator who changes shards and definitions. Thread-safe.
+ */
+final class ShardWorkload implements AutoCloseable {
+  static final int FIRST_SHARDS = 2;
+  private static final int MAX_SHARDS = 4;
+  private static final int MAX_CLIENT_PAUSE_MILLIS = 600;
+  private static final int MAX_ADMINISTRATOR_PAUSE_MILLIS = 6_000;
+
+  private final Laboratory laboratory;
+  private final ClusterBank bank;
+  private final Tally tally;
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile boolean ended;
+
+  private interface Step {
+    void run(SqlClient client, Random random) throws SQLException;
+  }
+
+  /** Starts the clients. */
+  ShardWorkload(Laboratory laboratory, ClusterBank bank, Tally tally, Random seeds) {
+    this.laboratory = laboratory;
+    this.bank = bank;
+    this.tally = tally;
+    for (NodeProcess node : laboratory.cluster().nodes()) {
+      start(node.url(), this::useBank, new Random(seeds.nextLong()));
+    }
+    start(laboratory.cluster().url(), this::administer, new Random(seeds.nextLong()));
+  }
+
+  private void start(String url, Step step, Random random) {
+    threads.add(
+        Thread.ofPlatform()
+            .daemon()
+            .uncaughtExceptionHandler((_, e) -> tally.fail("BROKEN", url + ": " + e))
+            .start(() -> repeat(url, step, random)));
+  }
+
+  /** Each error ends the connection, which must also release the locks of its transaction. */
+  private void repeat(String url, Step step, Random random) {
+    while (!ended) {
+      try (SqlClient client = new SqlClient(url)) {
+        while (!ended) {
+          step.run(client, random);
+        }
+      } catch (SQLException e) {
+        String text = url + ": " + e.getSQLState() + " " + e.getMessage();
+        laboratory.note(text);
+        if (SqlClient.isExpected(e)) {
+          tally.count("errors " + e.getSQLState());
+        } else {
+          tally.fail("UNEXPECTED ERROR", text);
+        }
+        pause(random, MAX_CLIENT_PAUSE_MILLIS);
+      }
+    }
+  }
+
+  private static void pause(Random random, int maxMillis) {
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(maxMillis)));
+  }
+
+  private void useBank(SqlClient client, Random random) throws SQLException {
+    if (random.nextInt(6) == 0) {
+      bank.audit(client);
+    } else {
+      bank.transfer(client, random);
+    }
+    pause(random, MAX_CLIENT_PAUSE_MILLIS);
+  }
+
+  private void administer(SqlClient client, Random random) throws SQLException {
+    int shards = Integer.parseInt(client.run("SELECT MAX(shard) FROM sys.shards").getFirst());
+    int shard = random.nextInt(1, shards + 1);
+    switch (random.nextInt(shards < MAX_SHARDS ? 9 : 8)) {
+      case 0, 1 -> move(client, shard, random);
+      case 2 -> run(client, "checkpoints", "CHECKPOINT");
+      case 3 ->
+          run(
+              client,
+              "redistributions",
+              "ALTER TABLE ledger SET DISTRIBUTED BY "
+                  + (random.nextBoolean() ? "(id)" : "(payer)"));
+      case 4 -> run(client, "DDL", "CREATE INDEX IF NOT EXISTS by_payee ON ledger (payee)");
+      case 5 -> run(client, "DDL", "DROP INDEX IF EXISTS by_payee");
+      case 6 ->
+          run(
+              client,
+              "DDL",
+              "ALTER TABLE account "
+                  + (random.nextBoolean()
+                      ? "ADD COLUMN IF NOT EXISTS extra INT DEFAULT 1"
+                      : "DROP COLUMN IF EXISTS extra"));
+      case 7 -> run(client, "replicated writes", "UPDATE currency SET rate = rate + 1");
+      default -> run(client, "splits", "ALTER DATABASE SPLIT SHARD " + shard);
+    }
+    pause(random, MAX_ADMINISTRATOR_PAUSE_MILLIS);
+  }
+
+  private void move(SqlClient client, int shard, Random random) throws SQLException {
+    int[] sources = replicas(client, shard);
+    int[] targets = laboratory.others(sources);
+    if (targets.length == 0) {
+      return;
+    }
+    String from = laboratory.node(sources[random.nextInt(sources.length)]).id();
+    String to = laboratory.node(targets[random.nextInt(targets.length)]).id();
+    try {
+      run(
+          client,
+          "shard moves",
+          "ALTER DATABASE MOVE SHARD %d FROM '%s' TO '%s'".formatted(shard, from, to));
+    } catch (SQLException e) {
+      if (!"22023".equals(e.getSQLState())) {
+        throw e;
+      }
+      tally.count("shard moves overtaken"); // The balancer has changed the replicas meanwhile.
+    }
+  }
+
+  /** The nodes that have a shard, counted from 0. */
+  static int[] replicas(SqlClient client, int shard) throws SQLException {
+    List<String> ids = client.run("SELECT node_id FROM sys.shard_replicas WHERE shard = " + shard);
+    if (ids.isEmpty()) {
+      throw new SQLException("no replica of shard " + shard + " is known", "55000");
+    }
+    return ids.stream().mapToInt(id -> Integer.parseInt(id) - 1).toArray();
+  }
+
+  private void run(SqlClient client, String kind, String sql) throws SQLException {
+    laboratory.note(sql);
+    client.run(sql);
+    laboratory.note("done: " + sql);
+    tally.count(kind);
+  }
+
+  /** Ends the pauses, so that a fault meets transactions in flight. */
+  void hurry() {
+    threads.forEach(LockSupport::unpark);
+  }
+
+  /** Returns when all clients have ended. */
+  void finish() throws InterruptedException {
+    close();
+    for (Thread thread : threads) {
+      thread.join();
+    }
+  }
+
+  /** Tells the clients to end, without waiting for them. */
+  @Override
+  public void close() {
+    ended = true;
+    hurry();
+  }
+}
