@@ -9,6 +9,8 @@ Statement AlterDatabaseTail(Span s) :
     final SqlNode drained;
     final boolean ifNone;
     final int number;
+    final SqlIdentifier setting;
+    final SqlNode value;
 }
 {
     LOOKAHEAD({ getToken(1).kind == ADD && getToken(2).image.equalsIgnoreCase("SHARDS") })
@@ -18,6 +20,28 @@ Statement AlterDatabaseTail(Span s) :
     LOOKAHEAD({ wordAhead("SPLIT") })
     SimpleIdentifier() SimpleIdentifier() number = UnsignedIntLiteral()
     { return new AlterShards(s.end(this), AlterShards.Action.SPLIT, number); }
+|
+    <MOVE> SimpleIdentifier() number = UnsignedIntLiteral()
+    (
+        <FROM> dropped = StringLiteral()
+    |
+        LOOKAHEAD({ wordAhead("LEADER") }) SimpleIdentifier()
+    )
+    <TO> added = StringLiteral()
+    { return new MoveShard(s.end(this), number, dropped, added); }
+|
+    <SET> setting = SimpleIdentifier() ( <EQ> | <TO> )
+    (
+        <ON> { value = SqlLiteral.createCharString("on", getPos()); }
+    |
+        <DEFAULT_> { value = null; }
+    |
+        LOOKAHEAD({ wordAhead("OFF") })
+        SimpleIdentifier() { value = SqlLiteral.createCharString("off", getPos()); }
+    |
+        value = Literal()
+    )
+    { return new SetDatabaseOption(s.end(this), setting, value); }
 |
     LOOKAHEAD({ wordAhead("REBALANCE") })
     SimpleIdentifier() SimpleIdentifier()

@@ -1,5 +1,8 @@
 package io.phenixdb.cluster;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.cluster.balance.BalancePolicy;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.replication.ClusterOptions;
@@ -8,7 +11,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,11 +27,13 @@ final class GroupCreation {
 
   private final ShardHost host;
   private final ShardDirectory directory;
+  private final ClusterSurvey survey;
   private final Runnable alive;
   private int attempts;
 
   /** A creation whose waits end with what {@code alive} throws. */
-  GroupCreation(ShardHost host, Runnable alive) {
+  GroupCreation(ShardHost host, ClusterSurvey survey, Runnable alive) {
+    this.survey = survey;
     this.host = host;
     this.directory = host.directory();
     this.alive = alive;
@@ -105,17 +109,13 @@ final class GroupCreation {
   /** The voters of each new shard, its leader first. */
   private Map<Integer, List<Node>> place(int firstShard, int lastShard) {
     Map<Integer, List<Node>> placed = new TreeMap<>();
-    List<Node> nodes = new ArrayList<>(host.first().knownNodes().nodes());
-    nodes.sort(Comparator.comparing(Node::id));
-    Collections.rotate(nodes, 1 - firstShard);
-    for (int shard = firstShard; shard <= lastShard; shard++) {
+    NodeList nodes = host.first().knownNodes();
+    for (List<String> voters :
+        BalancePolicy.place(survey.state(null), lastShard - firstShard + 1)) {
+      voters.forEach(nodes::require);
       placed.put(
-          shard,
-          nodes.stream()
-              .sorted(Comparator.comparing(node -> !directory.isUp(node.id())))
-              .limit(VOTERS)
-              .toList());
-      Collections.rotate(nodes, -1);
+          firstShard + placed.size(),
+          voters.stream().map(id -> requireNonNull(nodes.find(id))).toList());
     }
     return placed;
   }

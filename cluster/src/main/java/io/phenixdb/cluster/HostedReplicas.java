@@ -65,7 +65,7 @@ final class HostedReplicas {
         });
   }
 
-  void requireOpen() {
+  private void requireOpen() {
     if (closed) {
       throw new DatabaseException(
           SqlState.SHUTTING_DOWN, "node " + host.self() + " is closing its database");

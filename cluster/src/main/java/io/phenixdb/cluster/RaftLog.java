@@ -458,6 +458,15 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   @Override
   public void change(NodeChange change, Runnable alive) {
+    if (shards != null && shards.hasShards()) {
+      shards.changeNodes(change, alive);
+    } else {
+      changeMembers(change, alive);
+    }
+  }
+
+  /** Changes the members of this log's group alone. */
+  void changeMembers(NodeChange change, Runnable alive) {
     NodeList before = nodes();
     try {
       String drained = change.drained();

@@ -1,10 +1,15 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.ShardHosting;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardReplica;
 import io.phenixdb.storage.schedule.Scheduler;
 import java.io.IOException;
@@ -35,7 +40,12 @@ final class RaftShards implements ShardHosting {
   private List<GroupState> announced = List.of();
 
   /** The parts that need the engines. */
-  private record Attached(ShardHost host, HostedReplicas replicas, GroupCreation creation) {}
+  private record Attached(
+      ShardHost host,
+      HostedReplicas replicas,
+      GroupCreation creation,
+      ShardService service,
+      Balancer balancer) {}
 
   RaftShards(RaftLog first) {
     this.first = first;
@@ -47,8 +57,15 @@ final class RaftShards implements ShardHosting {
   public void attach(ReplicaEngines engines) {
     ShardHost host = new ShardHost(first, engines, directory);
     HostedReplicas replicas = new HostedReplicas(host);
-    GroupCreation creation = new GroupCreation(host, replicas::requireOpen);
-    attached = new Attached(host, replicas, creation);
+    ClusterSurvey survey = new ClusterSurvey(host);
+    GroupCreation creation = new GroupCreation(host, survey, this::requireOpen);
+    attached =
+        new Attached(
+            host,
+            replicas,
+            creation,
+            new ShardService(host, replicas, channels),
+            new Balancer(host, survey, this::requireOpen));
     try {
       if (first.isNew()) {
         creation.adoptExisting();
@@ -65,11 +82,7 @@ final class RaftShards implements ShardHosting {
   /** Called once the log of shard 0 has started. */
   void start() {
     Attached parts = parts();
-    parts
-        .host()
-        .server()
-        .service()
-        .serve(new ShardService(parts.host(), parts.replicas(), channels));
+    parts.host().server().service().serve(parts.service());
     started = true;
     parts.replicas().start();
     background.repeat(
@@ -81,12 +94,21 @@ final class RaftShards implements ShardHosting {
           }
         });
     background.schedule("shard-groups", Duration.ofMillis(WATCH_MILLIS), _ -> watchGroups());
+    background.schedule("shard-balancer", Balancer.PAUSE, _ -> parts.balancer().balance());
+  }
+
+  private void requireOpen() {
+    if (background.isClosed()) {
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database has been closed");
+    }
+  }
+
+  boolean hasShards() {
+    return parts().host().engines().shardCount() > 0;
   }
 
   private boolean isActive() {
-    return parts().host().engines().shardCount() > 0
-        || !parts().replicas().isEmpty()
-        || !channels.isEmpty();
+    return hasShards() || !parts().replicas().isEmpty() || !channels.isEmpty();
   }
 
   /** Tells all nodes of new leaders and members at once, so that they need not wait for a poll. */
@@ -171,6 +193,20 @@ final class RaftShards implements ShardHosting {
         .mapToObj(directory::replicas)
         .flatMap(List::stream)
         .toList();
+  }
+
+  @Override
+  public void move(PlacementChange.Move move, Runnable alive) {
+    parts().balancer().move(move, alive);
+  }
+
+  void changeNodes(NodeChange change, Runnable alive) {
+    parts().balancer().changeNodes(change, alive);
+  }
+
+  @Override
+  public List<ShardDecision> decisions() {
+    return parts().service().decisions();
   }
 
   @Override

@@ -120,11 +120,17 @@ final class ShardDirectory {
 
   /** Gets current reports from all nodes that are not silent. */
   void survey() {
+    askAll(new ShardRequest.Poll(true));
+  }
+
+  /**
+   * Sends a quick request to all nodes that are not silent, and waits until each has replied or
+   * failed.
+   */
+  void askAll(ShardRequest request) {
     nodes().stream()
         .filter(node -> !isSilent(node))
-        .map(node ->
-            send(node, new ShardRequest.Poll(true), POLL_TIMEOUT)
-                .exceptionally(_ -> NodeReport.NONE))
+        .map(node -> send(node, request, POLL_TIMEOUT).exceptionally(_ -> NodeReport.NONE))
         .toList()
         .forEach(CompletableFuture::join);
   }

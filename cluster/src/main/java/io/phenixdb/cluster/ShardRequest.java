@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.report.ShardDecision;
 import org.jspecify.annotations.Nullable;
 
 /** What nodes ask each other about the placement of shards; see docs/formats/shard-groups.md. */
@@ -26,6 +27,9 @@ sealed interface ShardRequest {
 
   /** Marks the node as drained. */
   record Drain() implements ShardRequest {}
+
+  /** Adds a row to the node's {@code sys.shard_moves}. */
+  record Decided(ShardDecision decision) implements ShardRequest {}
 
   /**
    * The reply to any request.

@@ -4,7 +4,11 @@ import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.report.ShardDecision;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +21,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 /** Carries out the {@link ShardRequest}s that this node receives. Thread-safe. */
 final class ShardService {
   private static final int TIMEOUT_MILLIS = 10_000;
+  private static final int KEPT_DECISIONS = 1_000;
   private static final long PAUSE_NANOS = 50_000_000;
 
   /** A leader refuses writes while it transfers its leadership, so it does not try for long. */
@@ -25,6 +30,7 @@ final class ShardService {
   private final ShardHost host;
   private final HostedReplicas replicas;
   private final ServiceChannels channels;
+  private final Deque<ShardDecision> decisions = new ArrayDeque<>();
 
   /** The shards whose members this node is changing. */
   private final Set<Integer> changing = ConcurrentHashMap.newKeySet();
@@ -77,7 +83,19 @@ final class ShardService {
       case ShardRequest.Change change -> change(change);
       case ShardRequest.Transfer(int shard, String to) -> transfer(shard, to);
       case ShardRequest.Drain _ -> replicas.drain();
+      case ShardRequest.Decided(ShardDecision decision) -> remember(decision);
     }
+  }
+
+  private synchronized void remember(ShardDecision decision) {
+    decisions.add(decision);
+    if (decisions.size() > KEPT_DECISIONS) {
+      decisions.remove();
+    }
+  }
+
+  synchronized List<ShardDecision> decisions() {
+    return List.copyOf(decisions);
   }
 
   /** The log of a shard that this node leads; else 40001. */

@@ -76,6 +76,8 @@ final class PostgresObjects {
     "REPLACE NODE",
     "ADD SHARDS",
     "SPLIT SHARD",
+    "MOVE SHARD",
+    "SET",
     "REBALANCE SHARDS"
   };
 

@@ -107,7 +107,8 @@ public final class Commands implements CommandRunner {
       case Command.Checkpoint ignored -> Placement.OUTSIDE;
       case Command.CheckDatabase ignored -> Placement.OUTSIDE;
       case Command.RotateEncryptionKey ignored -> Placement.OUTSIDE;
-      case Command.ChangeNodes _, Command.ChangeShards _ -> Placement.OUTSIDE;
+      case Command.ChangeNodes _, Command.ChangeShards _, Command.PlaceShards _ ->
+          Placement.OUTSIDE;
       case Command.BackupDatabase ignored -> Placement.OUTSIDE;
       case Command.VerifyBackup ignored -> Placement.OUTSIDE;
       case Command.RestoreDatabase ignored -> Placement.OUTSIDE;
@@ -211,6 +212,7 @@ public final class Commands implements CommandRunner {
       case Command.CheckDatabase ignored -> maintenance.check(context);
       case Command.RotateEncryptionKey ignored -> maintenance.rotateEncryptionKey(context);
       case Command.ChangeShards shards -> ShardCommands.change(shards, context);
+      case Command.PlaceShards place -> ShardCommands.place(place.change(), context);
       case Command.ChangeNodes nodes -> maintenance.changeNodes(nodes.change(), context);
       case Command.BackupDatabase backup -> backups.backup(backup, context);
       case Command.VerifyBackup verify -> backups.verify(verify, context);

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
@@ -45,12 +46,23 @@ public final class ShardCommands {
     } else if (change.split() instanceof Integer shard) {
       shards.split(shard);
     }
+    audit(context);
+    awaitRows(context);
+    return Outcome.DONE;
+  }
+
+  static Outcome place(PlacementChange change, CommandContext context) {
+    DatabaseCommands.requireNoTransaction("ALTER DATABASE", context);
+    context.engine().shards().place(change, context.activity().cancellation()::check);
+    audit(context);
+    return Outcome.DONE;
+  }
+
+  private static void audit(CommandContext context) {
     context
         .engine()
         .journal()
         .audit("SHARDS", context.session().user(), context.activity().sql().strip());
-    awaitRows(context);
-    return Outcome.DONE;
   }
 
   /** Called after a statement has changed the catalog. */

@@ -38,7 +38,7 @@ public enum LeaderNeed {
       case Command.Listen ignored -> REQUIRED;
       case Command.Notify ignored -> REQUIRED;
       case Command.SetTier ignored -> REQUIRED;
-      case Command.ChangeNodes _, Command.ChangeShards _ -> REQUIRED;
+      case Command.ChangeNodes _, Command.ChangeShards _, Command.PlaceShards _ -> REQUIRED;
       case Command.PrepareNamed ignored -> REQUIRED; // A later EXECUTE may come in a transaction.
       case PlannedStatement.Query query ->
           Effects.of(query.plan(), LeaderNeed::isOfLeader) ? REQUIRED : otherwise;

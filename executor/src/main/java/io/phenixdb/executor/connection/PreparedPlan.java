@@ -278,7 +278,8 @@ record PreparedPlan(
       case Command.CreateToken _, Command.RevokeToken _ -> StatementKind.DEFINITION;
       case Command.Checkpoint ignored -> StatementKind.OTHER;
       case Command.RotateEncryptionKey ignored -> StatementKind.OTHER;
-      case Command.ChangeNodes _, Command.ChangeShards _ -> StatementKind.OTHER;
+      case Command.ChangeNodes _, Command.ChangeShards _, Command.PlaceShards _ ->
+          StatementKind.OTHER;
       case Command.CheckDatabase ignored -> StatementKind.OTHER;
       case Command.BackupDatabase ignored -> StatementKind.OTHER;
       case Command.VerifyBackup ignored -> StatementKind.OTHER;

@@ -3,13 +3,18 @@ package io.phenixdb.executor.system;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.report.ShardReplica;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The rows of the system tables about shards. */
@@ -17,12 +22,39 @@ record ShardRows(StorageEngine engine) {
   void shards(Reading reading, RowSink sink) {
     Path directory = engine.directory();
     for (ShardInfo shard : engine.shards().list()) {
+      List<String> nodes = engine.shards().replicas(shard.shard());
+      boolean here = !(engine.shards().self() instanceof String self) || nodes.contains(self);
       sink.add(
           shard.shard(),
           shard.ringShare(),
           shard.rows(),
           shard.bytes(),
-          directory == null ? null : Sharding.folder(directory, shard.shard()).toString());
+          directory == null || !here ? null : Sharding.folder(directory, shard.shard()).toString(),
+          engine.shards().leader(shard.shard()),
+          nodes.isEmpty() ? null : String.join(", ", nodes));
+    }
+  }
+
+  void replicas(Reading reading, RowSink sink) {
+    for (ShardReplica replica : engine.shards().survey()) {
+      sink.add(
+          replica.shard(),
+          replica.node(),
+          replica.zone().isEmpty() ? null : replica.zone(),
+          replica.role(),
+          replica.appliedIndex(),
+          replica.usage().rows(),
+          replica.usage().bytes(),
+          replica.problem());
+    }
+  }
+
+  void settings(Reading reading, RowSink sink) {
+    for (ShardSetting setting : ShardSetting.values()) {
+      sink.add(
+          setting.label(),
+          setting.text(setting.in(reading.catalog().sharding().settings())),
+          setting.text(setting.in(Map.of())));
     }
   }
 
@@ -54,8 +86,27 @@ record ShardRows(StorageEngine engine) {
             move.rows(),
             move.reason(),
             DateTimes.toLocal(move.firstMillis() * 1000, reading.execution().zone()),
-            DateTimes.toLocal(move.lastMillis() * 1000, reading.execution().zone()));
+            DateTimes.toLocal(move.lastMillis() * 1000, reading.execution().zone()),
+            "move rows",
+            null,
+            null,
+            null);
       }
+    }
+    for (ShardDecision decision : engine.shards().decisions()) {
+      sink.add(
+          null,
+          null,
+          decision.shard(),
+          null,
+          null,
+          decision.reason(),
+          DateTimes.toLocal(decision.startMillis() * 1000, reading.execution().zone()),
+          DateTimes.toLocal(decision.endMillis() * 1000, reading.execution().zone()),
+          decision.action(),
+          decision.fromNode(),
+          decision.toNode(),
+          decision.failure());
     }
   }
 }

@@ -137,6 +137,8 @@ public final class SystemTableProvider implements SystemTables {
     own("shards", rows::shards);
     own("distributed_tables", rows::tables);
     own("shard_moves", rows::moves);
+    own("shard_replicas", rows::replicas);
+    own("shard_settings", rows::settings);
   }
 
   private void heat(HeatRows rows) {

@@ -42,6 +42,7 @@ public final class AccessCheck {
           "sys.tier_moves",
           "sys.shards",
           "sys.shard_moves",
+          "sys.shard_replicas",
           "sys.dump",
           "sys.advice",
           "sys.hardware",

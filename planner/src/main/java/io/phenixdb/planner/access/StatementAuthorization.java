@@ -168,7 +168,8 @@ public final class StatementAuthorization {
       case Command.Checkpoint ignored -> check.requireSuperuser("make a checkpoint");
       case Command.RotateEncryptionKey ignored ->
           check.requireSuperuser("rotate the encryption key");
-      case Command.ChangeShards ignored -> check.requireSuperuser("change the shards");
+      case Command.ChangeShards _, Command.PlaceShards _ ->
+          check.requireSuperuser("change the shards");
       case Command.ChangeNodes ignored -> check.requireSuperuser("change the nodes of the cluster");
       case Command.CheckDatabase ignored -> check.requireSuperuser("check the database");
       case Command.BackupDatabase ignored -> check.requireExternalAccess("back the database up");
@@ -369,7 +370,8 @@ public final class StatementAuthorization {
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");
       case CatalogChange.PutServer ignored -> check.requireExternalAccess("change a server");
       case CatalogChange.DropServer ignored -> check.requireSuperuser("drop a server");
-      case CatalogChange.SetShardMap ignored -> check.requireSuperuser("change the shards");
+      case CatalogChange.SetShardMap _, CatalogChange.SetShardSetting _ ->
+          check.requireSuperuser("change the shards");
       case CatalogChange.SetDistribution set -> owner(set.distribution().tableId(), created);
     }
   }

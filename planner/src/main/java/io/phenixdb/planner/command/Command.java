@@ -14,6 +14,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.Map;
@@ -334,6 +335,9 @@ public sealed interface Command extends PlannedStatement {
    */
   record ChangeShards(@Nullable Integer added, boolean onlyIfNone, @Nullable Integer split)
       implements Command {}
+
+  /** ALTER DATABASE {MOVE SHARD | SET}. */
+  record PlaceShards(PlacementChange change) implements Command {}
 
   /** BACKUP DATABASE TO a folder. */
   record BackupDatabase(String folder) implements Command {}

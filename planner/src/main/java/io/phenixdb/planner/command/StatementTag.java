@@ -107,7 +107,7 @@ public final class StatementTag {
       case Command.RevokeToken ignored -> "REVOKE TOKEN";
       case Command.Checkpoint ignored -> "CHECKPOINT";
       case Command.RotateEncryptionKey ignored -> "ALTER DATABASE";
-      case Command.ChangeNodes _, Command.ChangeShards _ -> "ALTER DATABASE";
+      case Command.ChangeNodes _, Command.ChangeShards _, Command.PlaceShards _ -> "ALTER DATABASE";
       case Command.CheckDatabase ignored -> "CHECK DATABASE";
       case Command.BackupDatabase ignored -> "BACKUP";
       case Command.VerifyBackup ignored -> "BACKUP";

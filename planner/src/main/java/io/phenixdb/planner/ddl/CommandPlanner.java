@@ -66,6 +66,7 @@ import io.phenixdb.parser.statement.DiscardState;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.statement.LockTables;
+import io.phenixdb.parser.statement.MoveShard;
 import io.phenixdb.parser.statement.NoEffect;
 import io.phenixdb.parser.statement.PrepareNamed;
 import io.phenixdb.parser.statement.ReleaseSavepoint;
@@ -74,6 +75,7 @@ import io.phenixdb.parser.statement.RestoreDatabase;
 import io.phenixdb.parser.statement.RollbackTransaction;
 import io.phenixdb.parser.statement.RotateEncryptionKey;
 import io.phenixdb.parser.statement.SetConstraints;
+import io.phenixdb.parser.statement.SetDatabaseOption;
 import io.phenixdb.parser.statement.SetParameter;
 import io.phenixdb.parser.statement.SetSnapshot;
 import io.phenixdb.parser.statement.SetTransaction;
@@ -261,6 +263,8 @@ public final class CommandPlanner {
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
       case AlterShards alter -> SessionPlanner.shards(alter);
+      case MoveShard move -> SessionPlanner.moveShard(move);
+      case SetDatabaseOption set -> SessionPlanner.databaseOption(set);
       case AlterNodes alter -> SessionPlanner.nodes(alter);
       case AnalyzeTable analyze -> analyze(analyze, scope);
       case AnalyzeCompression analyze ->

@@ -43,6 +43,13 @@ final class ClusterFlags {
   private String role = "voter";
 
   @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description =
+          "the rack or availability zone of this node; a shard's voters lie in different zones")
+  private String zone = "";
+
+  @Option(
       names = "--cluster-certificate",
       paramLabel = "FILE",
       description = "PEM file with this node's certificate, for the other nodes")
@@ -146,7 +153,7 @@ final class ClusterFlags {
    */
   StorageOptions join(StorageOptions alone, @Nullable Enrolment enrolment)
       throws InterruptedException {
-    if (nodeId == null && peers == null && !forwardWrites) {
+    if (nodeId == null && peers == null && !forwardWrites && zone.isEmpty()) {
       return alone;
     }
     if (nodeId == null || peers == null) {
@@ -173,7 +180,8 @@ final class ClusterFlags {
             electionMillis,
             isReplica(),
             keptEntries,
-            DatabaseFiles.masterKeys(alone, directory));
+            DatabaseFiles.masterKeys(alone, directory),
+            zone);
     return alone.sharedBy(ClusterProvider.joinCluster(options));
   }
 

@@ -3,6 +3,7 @@ import {CostPanels} from './costs.js';
 import {bytesText, button, countText, h, timeText} from './dom.js';
 import {HealthPanels} from './health.js';
 import {panel, percentText, showFailure, table, total} from './panels.js';
+import {ShardPanel} from './shards.js';
 
 const PERIOD_MILLIS = 2000;
 const SAMPLES = 90;
@@ -86,6 +87,7 @@ export class Dashboard {
   #running = h('div', {class: 'panel-body'});
   #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
+  #shards = new ShardPanel();
   #costs = new CostPanels();
   #health = new HealthPanels();
   #slowKey = '';
@@ -97,6 +99,7 @@ export class Dashboard {
     this.#onOpen = onOpen;
     this.element = h('div', {class: 'dashboard'}, this.#cards,
       this.#nodesPanel,
+      this.#shards.element,
       panel('Tables and tiers', this.#tiers),
       panel('Heat', this.#heatMap),
       panel('Rows that have moved', this.#moves),
@@ -132,6 +135,7 @@ export class Dashboard {
         showFailure(element, e);
       }
     }
+    await this.#shards.refresh(this.#connection);
     await this.#costs.refresh(this.#connection);
     await this.#health.refresh(this.#connection);
     if (turn === this.#turn) { // Else a later call goes on.

@@ -133,4 +133,7 @@ public sealed interface CatalogChange {
 
   /** Sets how a table is distributed. It moves no rows. */
   record SetDistribution(Distribution distribution) implements CatalogChange {}
+
+  /** Changes a setting of the balancer. */
+  record SetShardSetting(ShardSetting setting, int value) implements CatalogChange {}
 }

@@ -229,6 +229,8 @@ final class CatalogEditor {
       case CatalogChange.DropCollation drop -> dropCollation(drop.name());
       case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
       case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
+      case CatalogChange.SetShardSetting set ->
+          sharding = sharding.with(set.setting(), set.value());
       case CatalogChange.SetShardMap set -> sharding = sharding.with(set.map(), set.reason());
       case CatalogChange.SetDistribution set ->
           ShardedTables.set(this, requireTable(set.distribution().tableId()), set.distribution());

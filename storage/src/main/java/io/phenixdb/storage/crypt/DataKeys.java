@@ -17,13 +17,16 @@ final class DataKeys {
   private static final String FORGOTTEN = "(forgotten)";
 
   private final DataKey shared;
-  private final Map<Integer, DataKey> all = new ConcurrentHashMap<>();
+  private final Map<Integer, DataKey> all;
   private final Map<String, DataKey> ofSchemas = new ConcurrentHashMap<>();
 
   /** The schemas whose keys were destroyed, by the numbers of these. */
-  private final Map<Integer, String> destroyed = new ConcurrentHashMap<>();
+  private final Map<Integer, String> destroyed;
 
   private volatile FileOwners owners = FileOwners.NONE;
+
+  /** A folder whose files all get the shared key, or null. */
+  private volatile @Nullable Path sharedFolder;
 
   /**
    * The keys of a database without those of schemas.
@@ -31,8 +34,25 @@ final class DataKeys {
    * @param keys at least one; what is new is sealed with the last one
    */
   DataKeys(List<DataKey> keys) {
+    this.all = new ConcurrentHashMap<>();
+    this.destroyed = new ConcurrentHashMap<>();
     keys.forEach(key -> all.put(key.id(), key));
     this.shared = keys.getLast();
+  }
+
+  private DataKeys(DataKeys of) {
+    this.all = of.all;
+    this.destroyed = of.destroyed;
+    this.shared = of.shared;
+  }
+
+  /**
+   * Has the files of a folder sealed with the shared key, and returns a view that seals nothing
+   * with another.
+   */
+  DataKeys sharedIn(Path folder) {
+    sharedFolder = folder;
+    return new DataKeys(this);
   }
 
   /** The key of what is of no schema, or of one without a key. */
@@ -78,7 +98,8 @@ final class DataKeys {
 
   /** The key for a new file. */
   DataKey ofFile(Path file) {
-    String schema = owners.schemaOf(file);
+    String schema =
+        sharedFolder != null && file.startsWith(sharedFolder) ? null : owners.schemaOf(file);
     return schema == null ? shared : ofSchema(schema);
   }
 

@@ -30,18 +30,39 @@ public final class Encryption {
   private final @Nullable FolderKeys keys;
   private final @Nullable VaultToken token;
 
+  /** Null unless this is {@link #forReplicas}. */
+  private final @Nullable DataKeys replicaKeys;
+
   /** What seals pieces of files that others write. */
   private final @Nullable LogCipher logSealing;
 
   private final @Nullable PieceCipher journalSealing;
 
   Encryption(Disk stored, @Nullable FolderKeys keys) {
+    this(stored, keys, null);
+  }
+
+  private Encryption(Disk stored, @Nullable FolderKeys keys, @Nullable DataKeys replicaKeys) {
+    this.replicaKeys = replicaKeys;
     this.stored = stored;
-    this.disk = keys == null ? stored : new EncryptedDisk(stored, keys.data());
+    this.disk = keys == null ? stored : new EncryptedDisk(stored, data(keys));
     this.keys = keys;
     this.token = keys == null ? null : MasterKeySources.token(keys.location());
-    this.logSealing = keys == null ? null : new LogCipher(keys.data());
+    this.logSealing = keys == null ? null : new LogCipher(data(keys));
     this.journalSealing = keys == null ? null : new PieceCipher(keys.data(), "phenixdb journal");
+  }
+
+  private DataKeys data(FolderKeys of) {
+    return replicaKeys == null ? of.data() : replicaKeys;
+  }
+
+  /**
+   * The encryption of a node's replicas from shard 1 on, which lie in a given folder. They write
+   * with the key of the database alone: each node has its own keys for schemas, and the log of
+   * shard 0 destroys them in no fixed order with the logs of other shards.
+   */
+  public Encryption forReplicas(Path folder) {
+    return keys == null ? this : new Encryption(stored, keys, keys.data().sharedIn(folder));
   }
 
   /** That of a plain database. */
@@ -123,7 +144,7 @@ public final class Encryption {
 
   /** Another disk, on which files are encrypted as they are here. */
   public Disk over(Disk other) {
-    return keys == null ? other : new EncryptedDisk(other, keys.data());
+    return keys == null ? other : new EncryptedDisk(other, data(keys));
   }
 
   /** A store in the network, in which objects are encrypted as files are here. */
@@ -299,7 +320,7 @@ public final class Encryption {
 
   /** The keys of schemas. */
   public SchemaKeys schemas() {
-    return new SchemaKeys(keys);
+    return new SchemaKeys(replicaKeys == null ? keys : null);
   }
 
   /**
@@ -315,7 +336,7 @@ public final class Encryption {
 
   /** The same disk, on which every new file is of a table. */
   public Disk ofTable(long tableId) {
-    return keys == null ? disk : new EncryptedDisk(stored, keys.data(), tableId);
+    return keys == null ? disk : new EncryptedDisk(stored, data(keys), tableId);
   }
 
   /** Whether keys of schemas were destroyed, so that something may be unreadable for good. */

@@ -2,12 +2,14 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
 import io.phenixdb.storage.report.ShardReplica;
@@ -39,7 +41,8 @@ final class ClusterShards implements ShardControl {
   ClusterShards(StorageDatabase first, ShardHosting hosting) {
     this.first = first;
     this.hosting = hosting;
-    this.local = new LocalReplicas(first);
+    this.local =
+        new LocalReplicas(first, (shard, reason) -> grow(map -> map.splitting(shard), reason));
   }
 
   /**
@@ -160,6 +163,30 @@ final class ClusterShards implements ShardControl {
               shard, (double) map.positions(shard) / ShardMap.RING, usage.rows(), usage.bytes()));
     }
     return shards;
+  }
+
+  @Override
+  public void place(PlacementChange change, Runnable alive) {
+    first.cluster().requireLeader();
+    if (map().count() == 0) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the database has no shards; run ALTER DATABASE ADD SHARDS first");
+    }
+    switch (change) {
+      case PlacementChange.Move move -> hosting.move(move, alive);
+      case PlacementChange.Configure set -> {
+        try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
+          transaction.change(new CatalogChange.SetShardSetting(set.setting(), set.value()));
+          transaction.commit();
+        }
+      }
+    }
+  }
+
+  @Override
+  public List<ShardDecision> decisions() {
+    return hosting.decisions();
   }
 
   @Override

@@ -1,6 +1,9 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.SharedLog;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The open replicas of shards on one node of a cluster. Thread-safe. */
@@ -26,13 +30,19 @@ final class LocalReplicas implements ReplicaEngines {
 
   private final StorageDatabase first;
   private final ShardFiles files;
+  private final BiConsumer<Integer, String> splitter;
   private final Encryption encryption;
   private final Map<Integer, StorageDatabase> open = new ConcurrentSkipListMap<>();
 
-  LocalReplicas(StorageDatabase first) {
+  LocalReplicas(StorageDatabase first, BiConsumer<Integer, String> splitter) {
     this.first = first;
     this.files = new ShardFiles(first.parts());
-    this.encryption = first.parts().encryption();
+    this.encryption =
+        first
+            .parts()
+            .encryption()
+            .forReplicas(requireNonNull(first.directory()).resolve(Sharding.FOLDER));
+    this.splitter = splitter;
     open.put(0, first);
   }
 
@@ -46,8 +56,13 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public int shardCount() {
-    return shardCount(first);
+  public Sharding sharding() {
+    return first.catalog().sharding();
+  }
+
+  @Override
+  public void split(int shard, String reason) {
+    splitter.accept(shard, reason);
   }
 
   private static int shardCount(StorageDatabase engine) {
@@ -73,7 +88,7 @@ final class LocalReplicas implements ReplicaEngines {
     if (json == null) {
       throw new DatabaseException(SqlState.DATA_CORRUPTED, SEED + " cannot be read");
     }
-    awaitSchemaKeys();
+
     files.write(
         shard,
         RecordJson.fromJson(json, Manifest.class, SEED)
@@ -82,7 +97,7 @@ final class LocalReplicas implements ReplicaEngines {
 
   @Override
   public void restore(Path backup, Path folder) {
-    awaitSchemaKeys();
+
     BackupRestore.restore(
         encryption,
         new BackupRestore.Request(backup, folder, List.of(), null),
@@ -90,16 +105,9 @@ final class LocalReplicas implements ReplicaEngines {
         BackupRestore.Extent.OTHER_SHARD);
   }
 
-  /** The keys of the schemas that a new replica starts with come through the log of shard 0. */
-  private void awaitSchemaKeys() {
-    if (encryption.isOn()) {
-      first.catchUp(0);
-    }
-  }
-
   @Override
   public void open(int shard, SharedLog log) {
-    open.put(shard, files.openReplica(shard, log));
+    open.put(shard, files.openReplica(shard, log, encryption));
     first.parts().settings().sharedBy(open.size());
   }
 
@@ -127,7 +135,7 @@ final class LocalReplicas implements ReplicaEngines {
             .mapToLong(TierUsage::bytes)
             .sum(),
         0,
-        engine.parts().log().last().index());
+        engine.parts().sequencer().rowsInserted() + engine.parts().sequencer().rowsDeleted());
   }
 
   @Override

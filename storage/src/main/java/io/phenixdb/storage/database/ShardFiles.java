@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.engine.JournalOptions;
@@ -76,17 +77,17 @@ record ShardFiles(StorageDatabase.Parts first) {
   /**
    * Opens and starts a replica in a cluster, which has snapshots of its own. The caller closes it.
    */
-  StorageDatabase openReplica(int number, SharedLog log) {
+  StorageDatabase openReplica(int number, SharedLog log, Encryption encryption) {
     return open(
         options(number).sharedBy(log),
         new DatabaseFiles.Shard(
-            number, first.settings(), first.encryption(), new SnapshotRegistry(), ShardLogs.WHOLE));
+            number, first.settings(), encryption, new SnapshotRegistry(), ShardLogs.WHOLE));
   }
 
   private StorageDatabase open(StorageOptions options, DatabaseFiles.Shard shard) {
     DatabaseDirectory root = requireNonNull(first.directory());
     Path folder = requireExists(root.disk(), root.path(), shard.number());
-    DatabaseDirectory directory = DatabaseDirectory.open(root.disk(), folder, false);
+    DatabaseDirectory directory = DatabaseDirectory.open(shard.encryption().disk(), folder, false);
     try {
       return EngineRecovery.recover(
           options, first.factory(), directory, shard, requireNonNull(directory.manifest()));

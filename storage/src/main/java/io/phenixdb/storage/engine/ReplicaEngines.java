@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.report.ShardUsage;
 import java.nio.file.Path;
@@ -11,7 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReplicaEngines {
   /** The number of shards besides shard 0 in the committed shard map. */
-  int shardCount();
+  default int shardCount() {
+    return sharding().map().count();
+  }
+
+  /** The committed shards and their settings. */
+  Sharding sharding();
+
+  /** Splits a shard as {@link ShardControl#split} does, with a reason for the rows that move. */
+  void split(int shard, String reason);
 
   /** Whether a committed shard map on this node names a shard, so that it may hold rows. */
   boolean isCommitted(int shard);

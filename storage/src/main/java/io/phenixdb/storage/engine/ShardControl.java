@@ -1,5 +1,8 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
 import io.phenixdb.storage.report.ShardReplica;
@@ -59,6 +62,24 @@ public interface ShardControl {
 
   /** Asks the nodes for the state of all replicas; none outside a cluster or without shards. */
   default List<ShardReplica> survey() {
+    return List.of();
+  }
+
+  /**
+   * Changes the placement of shards, and returns when that is done.
+   *
+   * @param alive called while waiting; what it throws ends the wait, but not the change
+   * @throws DatabaseException 0A000 outside a cluster, 25006 unless this node leads it, 22023,
+   *     42704 or 42710 for the shard and the nodes, 55000
+   */
+  default void place(PlacementChange change, Runnable alive) {
+    throw new DatabaseException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "shards are placed on nodes only in a cluster; start the server with --node-id and --cluster-peers");
+  }
+
+  /** The latest changes of placement that this node has heard of, the oldest first. */
+  default List<ShardDecision> decisions() {
     return List.of();
   }
 }

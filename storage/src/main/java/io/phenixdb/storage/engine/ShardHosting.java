@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardReplica;
 import java.util.List;
 
@@ -23,6 +24,12 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
 
   /** Asks the nodes for the state of all replicas, from shard 0 on. */
   List<ShardReplica> survey();
+
+  /** Moves a replica or a leadership as {@link ShardControl#place} does. */
+  void move(PlacementChange.Move move, Runnable alive);
+
+  /** As {@link ShardControl#decisions}. */
+  List<ShardDecision> decisions();
 
   /** Closes this node's replicas of the shards from 1 on. */
   @Override

@@ -6,7 +6,7 @@ package io.phenixdb.storage.report;
  * @param rows its committed rows of all tables
  * @param bytes their size in all tiers
  * @param reads the reads that it has served since it was opened
- * @param writes a counter that rises with each commit that it applies
+ * @param writes the row versions that it has inserted or deleted as the leader since then
  */
 public record ShardUsage(long rows, long bytes, long reads, long writes) {
   /** The usage of a replica that is not open. */

@@ -97,7 +97,9 @@ final class CatalogChecks {
       case CatalogChange.DropCollation ignored -> {}
       case CatalogChange.PutServer ignored -> {}
       case CatalogChange.DropServer ignored -> {}
-      case CatalogChange.SetShardMap _, CatalogChange.SetDistribution _ -> {}
+      case CatalogChange.SetShardMap _,
+          CatalogChange.SetShardSetting _,
+          CatalogChange.SetDistribution _ -> {}
     }
   }
 

@@ -7,8 +7,10 @@ import io.phenixdb.parser.statement.BeginTransaction;
 import io.phenixdb.parser.statement.ChannelStatement;
 import io.phenixdb.parser.statement.DiscardState;
 import io.phenixdb.parser.statement.LockTables;
+import io.phenixdb.parser.statement.MoveShard;
 import io.phenixdb.parser.statement.RollbackTransaction;
 import io.phenixdb.parser.statement.SetConstraints;
+import io.phenixdb.parser.statement.SetDatabaseOption;
 import io.phenixdb.parser.statement.SetParameter;
 import io.phenixdb.parser.statement.SetTransaction;
 import io.phenixdb.parser.statement.TransactionMode;
@@ -22,14 +24,17 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
 import org.apache.calcite.sql.SqlLiteral;
@@ -234,6 +239,29 @@ public final class SessionPlanner {
       case SPLIT -> new Command.ChangeShards(null, false, statement.number());
       case REBALANCE -> new Command.ChangeShards(null, false, null);
     };
+  }
+
+  /** ALTER DATABASE MOVE SHARD. */
+  public static Command moveShard(MoveShard statement) {
+    SqlNode from = statement.from();
+    SqlNode to = statement.to();
+    return new Command.PlaceShards(
+        new PlacementChange.Move(
+            statement.shard(),
+            from == null ? null : Options.text(from, from),
+            Options.text(to, to)));
+  }
+
+  /** ALTER DATABASE SET. */
+  public static Command databaseOption(SetDatabaseOption statement) {
+    ShardSetting setting = ShardSetting.named(optionName(statement.name()));
+    int value =
+        switch (statement.value()) {
+          case null -> setting.in(Map.of());
+          case SqlLiteral literal -> setting.parse(String.valueOf(literal.toValue()));
+          case SqlNode other -> setting.parse(other.toString());
+        };
+    return new Command.PlaceShards(new PlacementChange.Configure(setting, value));
   }
 
   /** The name of a setting, in lower case. */

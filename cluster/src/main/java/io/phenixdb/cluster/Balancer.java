@@ -1,0 +1,237 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.cluster.balance.BalancePolicy;
+import io.phenixdb.cluster.balance.ClusterState;
+import io.phenixdb.cluster.balance.ShardState;
+import io.phenixdb.cluster.balance.Step;
+import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.PlacementChange;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the placement of shards on the leader of shard 0, one step at a time: as the policy
+ * decides, as a statement asks, and before a node leaves. Thread-safe.
+ */
+final class Balancer {
+  static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(Balancer.class);
+
+  /** After an election the nodes get this time to open their replicas and to report. */
+  private static final long SETTLE_MILLIS = 3_000;
+
+  private static final long LEADER_WAIT_MILLIS = 15_000;
+  private static final long LOOK_MILLIS = 100;
+
+  private final ShardHost host;
+  private final ShardDirectory directory;
+  private final ClusterSurvey survey;
+  private final ShardMover mover;
+  private final Runnable open;
+
+  /**
+   * Fair, so that a statement gets its turn between two steps of the policy. It guards the fields
+   * below.
+   */
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  private BalancePolicy policy = new BalancePolicy();
+  private long idleMillis = nowMillis();
+
+  /** A balancer whose waits end with what {@code open} throws. */
+  Balancer(ShardHost host, ClusterSurvey survey, Runnable open) {
+    this.host = host;
+    this.directory = host.directory();
+    this.survey = survey;
+    this.mover = new ShardMover(host, Clock.systemUTC());
+    this.open = open;
+  }
+
+  private static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** Takes the policy's next step, and returns the pause before the one after it. */
+  Duration balance() {
+    turn.lock();
+    try {
+      if (host.engines().shardCount() == 0 || !host.engines().mayWrite(0)) {
+        policy = new BalancePolicy();
+        idleMillis = nowMillis();
+      }
+      Step step =
+          nowMillis() - idleMillis < SETTLE_MILLIS
+              ? null
+              : policy.next(survey.state(null), nowMillis());
+      return step != null && tryStep(step) ? Duration.ZERO : PAUSE;
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private boolean tryStep(Step step) {
+    try {
+      mover.run(step, open);
+      return true;
+    } catch (DatabaseException e) {
+      LOGGER.warn(
+          "shard {}: {} has failed: {}", step.shard(), step.action().text(), e.getMessage());
+      policy.failed(step, nowMillis());
+      return false;
+    }
+  }
+
+  /**
+   * Does the work of a statement while the policy rests, and gives it the check to call when it
+   * waits.
+   */
+  private void inTurn(Runnable statement, Consumer<Runnable> work) {
+    Runnable alive =
+        () -> {
+          open.run();
+          statement.run();
+        };
+    try {
+      while (!turn.tryLock(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        alive.run();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the node was stopped as it waited", e);
+    }
+    try {
+      directory.survey();
+      work.accept(alive);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  void move(PlacementChange.Move move, Runnable statement) {
+    int shard = move.shard();
+    if (shard < 1 || shard > host.engines().shardCount()) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "shard %d cannot be moved: only the shards 1 to %d can, and shard 0 is on every node"
+              .formatted(shard, host.engines().shardCount()));
+    }
+    host.first().knownNodes().require(move.to());
+    inTurn(
+        statement,
+        alive -> {
+          mover.run(checked(move, awaitLeader(shard, alive)), alive);
+          policy.hold(shard, nowMillis());
+        });
+  }
+
+  private Step checked(PlacementChange.Move move, GroupState group) {
+    int shard = move.shard();
+    String from = move.from();
+    String to = move.to();
+    if (from == null && !group.voters().contains(to)) {
+      throw refused(SqlState.UNDEFINED_OBJECT, to, "is no voter of shard " + shard);
+    } else if (from != null && !group.has(from)) {
+      throw refused(SqlState.UNDEFINED_OBJECT, from, "has no replica of shard " + shard);
+    } else if (from != null && group.has(to)) {
+      throw refused(SqlState.DUPLICATE_OBJECT, to, "already has a replica of shard " + shard);
+    } else if (from != null
+        && group.voters().contains(from)
+        && new NodeList(host.first().knownNodes().replicas()).contains(to)) {
+      throw refused(SqlState.INVALID_ARGUMENT, to, "is a read replica and cannot vote");
+    } else if (!directory.isUp(to)) {
+      throw ShardMover.stuck(shard, "node " + to + " does not respond");
+    }
+    return new Step(
+        from == null ? Step.Action.MOVE_LEADER : Step.Action.MOVE_REPLICA,
+        shard,
+        from == null ? group.node() : from,
+        to,
+        "MOVE SHARD " + shard);
+  }
+
+  private static DatabaseException refused(SqlState state, String node, String why) {
+    return new DatabaseException(state, "node " + node + " " + why + "; see sys.shard_replicas");
+  }
+
+  private GroupState awaitLeader(int shard, Runnable alive) {
+    long end = nowMillis() + LEADER_WAIT_MILLIS;
+    while (nowMillis() < end) {
+      if (directory.leader(shard) != null
+          && directory.group(shard) instanceof GroupState group
+          && group.stable()) {
+        return group;
+      }
+      alive.run();
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+    }
+    throw ShardMover.stuck(shard, "it has no leader");
+  }
+
+  /**
+   * Changes the members of the cluster. A node that leaves or is drained gives up its shards first.
+   */
+  void changeNodes(NodeChange change, Runnable statement) {
+    RaftLog first = host.first();
+    if (change.drained() instanceof String node) {
+      first.knownNodes().require(node);
+      drain(node, statement); // Not in turn: a restart must not wait for a long copy.
+      first.changeMembers(change, statement);
+    } else if (change.dropped() instanceof String node) {
+      var unused = first.knownNodes().after(change, false); // Refuses an invalid change.
+      inTurn(
+          statement,
+          alive -> {
+            if (change.added() != null) {
+              first.changeMembers(
+                  new NodeChange(null, change.added(), change.address(), null), alive);
+              directory.survey();
+            }
+            for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
+              evacuate(shard, node, alive);
+            }
+            first.changeMembers(new NodeChange(node, null, "", null), alive);
+          });
+    } else {
+      first.changeMembers(change, statement);
+    }
+  }
+
+  private void evacuate(int shard, String node, Runnable alive) {
+    while (awaitLeader(shard, alive).has(node)) {
+      ClusterState state = survey.state(node);
+      Step step = BalancePolicy.evacuate(state, state.shards().get(shard - 1), node);
+      if (step == null) {
+        throw ShardMover.stuck(shard, "the nodes that could take it are down or drained");
+      }
+      mover.run(step, alive);
+    }
+  }
+
+  private void drain(String node, Runnable alive) {
+    directory.survey();
+    if (!directory.isUp(node)) {
+      return;
+    }
+    directory.ask(node, new ShardRequest.Drain(), Duration.ofMillis(LEADER_WAIT_MILLIS), alive);
+    for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
+      ClusterState state = survey.state(null);
+      ShardState led = state.shards().get(shard - 1);
+      if (node.equals(led.leader())) {
+        Step step = BalancePolicy.drain(state, led);
+        if (step == null) {
+          throw ShardMover.stuck(shard, "its other voters are down or drained");
+        }
+        mover.run(step, alive);
+      }
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.phenixdb.cluster.balance;
+
+import io.phenixdb.storage.catalog.ShardSetting;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next change of placement. The first rule that applies wins:
+ *
+ * <ol>
+ *   <li>Replace a replica whose node has left, or that has stayed out of service.
+ *   <li>Give each shard three voters.
+ *   <li>Move leaders off drained nodes.
+ *   <li>Spread each shard's voters over the zones.
+ *   <li>Add and remove listeners by read load.
+ *   <li>Level the voters, then the leaders, until nodes differ by at most one.
+ *   <li>Split a shard that is large or hot with writes.
+ * </ol>
+ *
+ * <p>The same calls give the same answers. It remembers only since when conditions have held, so a
+ * new instance can take over at any time. Confined to one thread.
+ */
+public final class BalancePolicy {
+  private static final long FAILED_SHARD_MILLIS = 5_000;
+  private static final long FAILED_TARGET_MILLIS = 30_000;
+  private static final long HOLD_MILLIS = 600_000;
+
+  private final Streaks<Member> outOfService = new Streaks<>();
+  private final LoadRules load = new LoadRules();
+  private final Map<Integer, Long> pausedUntil = new HashMap<>();
+  private final Map<Integer, Long> heldUntil = new HashMap<>();
+  private final Map<String, Long> avoidedUntil = new HashMap<>();
+
+  private record Member(int shard, String node) {}
+
+  /** The voters of some new shards, each with its leader first. */
+  public static List<List<String>> place(ClusterState state, int count) {
+    Occupancy occupancy = new Occupancy(state);
+    return Stream.generate(occupancy::placeNew).limit(count).toList();
+  }
+
+  /**
+   * The next step that takes a shard off a node, given a state without that node; null if no node
+   * can take over.
+   */
+  public static @Nullable Step evacuate(ClusterState state, ShardState shard, String node) {
+    return new ReplicaRules(new Occupancy(state), targets(state, NodeState::votes))
+        .replace(shard, node, "node " + node + " leaves the cluster")
+        .orElse(null);
+  }
+
+  /** The step that moves a shard's leadership off a drained node; null if there is none. */
+  public static @Nullable Step drain(ClusterState state, ShardState shard) {
+    return new LeaderRules(new Occupancy(state)).drain(shard).orElse(null);
+  }
+
+  /**
+   * The next step, or null if nothing is to be done now. Call it every few seconds, and after each
+   * step.
+   *
+   * @param nowMillis of any clock that does not go back
+   */
+  public @Nullable Step next(ClusterState state, long nowMillis) {
+    Occupancy occupancy = new Occupancy(state);
+    observe(state, occupancy, nowMillis);
+    if (ShardSetting.SHARD_BALANCING.in(state.settings()) == 0) {
+      return null;
+    }
+    List<ShardState> led =
+        state.shards().stream()
+            .filter(shard -> shard.leader() != null && !pausedUntil.containsKey(shard.shard()))
+            .toList();
+    List<ShardState> healthy =
+        led.stream()
+            .filter(
+                shard -> shard.voters().stream().allMatch(node -> occupancy.serves(shard, node)))
+            .toList();
+    Predicate<NodeState> welcome = node -> !avoidedUntil.containsKey(node.id());
+    List<String> readers = targets(state, welcome);
+    ReplicaRules replicas =
+        new ReplicaRules(occupancy, targets(state, welcome.and(NodeState::votes)));
+    LeaderRules leaders = new LeaderRules(occupancy);
+    int patience = ShardSetting.SHARD_REPLACE_SECONDS.in(state.settings());
+    int maxCopies = ShardSetting.MAX_COPIES.in(state.settings());
+    return first(
+            led, shard -> first(shard.members(), node -> repair(shard, node, replicas, patience)))
+        .or(() -> first(led, replicas::complete))
+        .or(() -> first(led, leaders::drain))
+        .or(() -> first(notHeld(healthy), replicas::spread))
+        .or(() -> first(healthy, shard -> load.copy(shard, maxCopies, occupancy, readers)))
+        .or(() -> replicas.level(notHeld(healthy)))
+        .or(() -> leaders.level(notHeld(led)))
+        .or(() ->
+            healthy.size() == state.shards().size() ? load.split(healthy, state) : Optional.empty())
+        .orElse(null);
+  }
+
+  /** Notes that a step has failed, so that other shards and other nodes are tried first. */
+  public void failed(Step step, long nowMillis) {
+    pausedUntil.put(step.shard(), nowMillis + FAILED_SHARD_MILLIS);
+    if (step.to() != null && step.action() != Step.Action.MOVE_LEADER) {
+      avoidedUntil.put(step.to(), nowMillis + FAILED_TARGET_MILLIS);
+    }
+  }
+
+  /** Leaves a shard where an administrator has put it for ten minutes, unless it needs repair. */
+  public void hold(int shard, long nowMillis) {
+    heldUntil.put(shard, nowMillis + HOLD_MILLIS);
+  }
+
+  private void observe(ClusterState state, Occupancy occupancy, long nowMillis) {
+    Stream.of(pausedUntil, heldUntil, avoidedUntil)
+        .forEach(ends -> ends.values().removeIf(end -> end <= nowMillis));
+    outOfService.observe(
+        state.shards().stream()
+            .flatMap(shard ->
+                shard.members().stream()
+                    .filter(node -> !occupancy.serves(shard, node))
+                    .map(node -> new Member(shard.shard(), node))),
+        nowMillis);
+    load.observe(state, nowMillis);
+  }
+
+  private Optional<Step> repair(
+      ShardState shard, String node, ReplicaRules replicas, int patienceSeconds) {
+    if (!replicas.occupancy().isMember(node)) {
+      return replicas.replace(shard, node, "node " + node + " has left the cluster");
+    }
+    return outOfService.hasLasted(new Member(shard.shard(), node), patienceSeconds * 1000L)
+        ? replicas.replace(
+            shard,
+            node,
+            "the replica on node %s has been out of service for %d s"
+                .formatted(node, patienceSeconds))
+        : Optional.empty();
+  }
+
+  private List<ShardState> notHeld(List<ShardState> shards) {
+    return shards.stream().filter(shard -> !heldUntil.containsKey(shard.shard())).toList();
+  }
+
+  private static List<String> targets(ClusterState state, Predicate<NodeState> condition) {
+    return state.nodes().stream()
+        .filter(condition.and(NodeState::isAvailable))
+        .map(NodeState::id)
+        .toList();
+  }
+
+  private static <T> Optional<Step> first(List<T> items, Function<T, Optional<Step>> rule) {
+    return items.stream().map(rule).flatMap(Optional::stream).findFirst();
+  }
+}

@@ -1,0 +1,24 @@
+package io.phenixdb.cluster.balance;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The nodes and the shards of a cluster at one moment.
+ *
+ * @param shards from shard 1 on; shard 0 is on every node and is not balanced
+ * @param settings those of {@link io.phenixdb.storage.catalog.ShardSetting} that were set, by their
+ *     labels
+ * @param maySplit false while rows move between shards, and at the greatest number of shards
+ */
+public record ClusterState(
+    List<NodeState> nodes,
+    List<ShardState> shards,
+    Map<String, String> settings,
+    boolean maySplit) {
+  public ClusterState {
+    nodes = List.copyOf(nodes);
+    shards = List.copyOf(shards);
+    settings = Map.copyOf(settings);
+  }
+}

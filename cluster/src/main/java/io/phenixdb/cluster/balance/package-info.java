@@ -1,0 +1,9 @@
+/**
+ * Decides where the replicas and leaders of shards lie. A {@link
+ * io.phenixdb.cluster.balance.ClusterState} and the time enter, and a {@link
+ * io.phenixdb.cluster.balance.Step} leaves. Nothing here uses the network, a clock or Ratis.
+ */
+@NullMarked
+package io.phenixdb.cluster.balance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,70 @@
+package io.phenixdb.parser.statement;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ALTER DATABASE MOVE SHARD number {FROM 'node' | LEADER} TO 'node'}. */
+public final class MoveShard extends Statement {
+  private final int shard;
+  private final @Nullable SqlNode from;
+  private final SqlNode to;
+
+  /** Creates the node. */
+  public MoveShard(SqlParserPos position, int shard, @Nullable SqlNode from, SqlNode to) {
+    super(position);
+    this.shard = shard;
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Returns the number of the shard. */
+  public int shard() {
+    return shard;
+  }
+
+  /** Returns a string literal, or null if the leadership moves. */
+  public @Nullable SqlNode from() {
+    return from;
+  }
+
+  /** Returns a string literal. */
+  public SqlNode to() {
+    return to;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER DATABASE";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(from, to);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new MoveShard(position, shard, children.findNode(0), children.node(1));
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(shard);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword("ALTER DATABASE MOVE SHARD");
+    writer.literal(Integer.toString(shard));
+    Texts.clause(writer, "FROM", from);
+    Texts.clause(writer, from == null ? "LEADER TO" : "TO", to);
+  }
+}
