@@ -51,8 +51,8 @@ class LinearizableReadTest {
           nodes.log(0).client().division().getGroup().getGroupId().getUuid().toString();
       List<NodeList> voters = List.of(nodes.log(0).knownNodes());
       try (PeerConnections peers = new PeerConnections(null)) {
-        TermQuorum quorum = new TermQuorum("n1", cluster, peers);
-        TermQuorum foreign = new TermQuorum("n1", "another", peers);
+        TermQuorum quorum = new TermQuorum("n1", cluster, 0, peers);
+        TermQuorum foreign = new TermQuorum("n1", "another", 0, peers);
         LocalNodes.waitUntil(() -> quorum.confirm(nodes.term(0), voters).join());
         assertFalse(quorum.confirm(0, voters).join());
         assertFalse(foreign.confirm(nodes.term(0), voters).join());

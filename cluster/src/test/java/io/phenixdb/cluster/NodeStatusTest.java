@@ -37,7 +37,7 @@ class NodeStatusTest {
     DatabaseException refused =
         assertThrows(
             DatabaseException.class,
-            () -> new DatabaseCopy(options, null).fromAny(sources, () -> {}));
+            () -> new DatabaseCopy(ReplicaSite.first(options), null).fromAny(sources, () -> {}));
     assertEquals(SqlState.FEATURE_NOT_SUPPORTED, refused.state());
   }
 }
