@@ -168,6 +168,9 @@ public final class EmbeddedDatabase implements Database {
             : options.storage().shared() == null
                 ? new SessionRegistry(countFailure)
                 : SessionRegistry.ofNode(countFailure);
+    if (options.storage().shared() != null) {
+      registry.channels().connectTo(engine);
+    }
     registry.publish(name);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());
     SampledStatistics statistics = new SampledStatistics(engine, foreignServers);
@@ -255,7 +258,7 @@ public final class EmbeddedDatabase implements Database {
     this.aggregates = new Scheduler(countFailure);
     engine.policiesAreAppliedBy(
         () -> closed.get() ? 0 : policies.run() + monitor.placement().apply());
-    engine.shards().decodeTasksBy(new FragmentDecoder(runner, memory, temporaryFolder, workers));
+    engine.decodeTasksBy(new FragmentDecoder(runner, memory, temporaryFolder, workers));
     engine.retentionAppliesRules(new RetentionRowRules(services));
     EngineMeters.bind(meters, engine, registry::size);
     EngineMeters.bindMemory(meters, memory);

@@ -26,6 +26,10 @@ public enum LeaderNeed {
     }
     boolean mayWrite = !session.readOnly();
     LeaderNeed otherwise = mayWrite && !session.autoCommit() ? PREFERRED : NONE;
+    if (plan.body() instanceof PreparedPlan.ModificationBody
+        && session.catalog().sharding().hasShards()) {
+      return otherwise; // Every node coordinates changes of rows.
+    }
     if (plan.mayWrite()) {
       return mayWrite ? REQUIRED : NONE;
     }

@@ -184,8 +184,11 @@ final class StatementExecutor {
       List<? extends @Nullable Object> values,
       Limits limits,
       Cancellation cancellation) {
+    // A turn must not be held across the network.
     boolean brief =
-        prepared.body() instanceof ModificationBody modification && modification.brief();
+        prepared.body() instanceof ModificationBody modification
+            && modification.brief()
+            && !services.engine().writesOnEveryNode();
     // Before the snapshot is taken: one that had waited would be old, and in conflict with more.
     try (WriterTurns.Turn turn = services.writerTurns().begin(brief)) {
       return execute(prepared, values, limits, cancellation, turn);
@@ -298,7 +301,9 @@ final class StatementExecutor {
     }
     boolean writes =
         plan.writes()
-            || (plan.mayWrite() && !transactions.readOnly() && services.engine().mayWrite());
+            || (plan.mayWrite()
+                && !transactions.readOnly()
+                && (services.engine().mayWrite() || services.engine().writesOnEveryNode()));
     StatementUnit unit = transactions.begin(writes);
     if (writes) {
       unit.transaction()

@@ -417,6 +417,9 @@ final class TransactionScope {
   private Transaction beginNew(IsolationLevel level, boolean onlyRead) {
     catchUp();
     Transaction transaction = engine.begin(level, onlyRead);
+    if (onlyRead && !latest && staleMillis > 0) {
+      transaction.allowStaleness(staleMillis);
+    }
     transaction.setSession(sessionId);
     transaction.enforceForeignKeys(foreignKeys);
     Durability wanted = durability;

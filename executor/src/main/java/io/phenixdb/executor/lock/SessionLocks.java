@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ public final class SessionLocks {
   private final long sessionId;
   private final Consumer<Runnable> atTransactionEnd;
   private final LongSupplier timeoutMillis;
+  private BooleanSupplier elsewhere = () -> false;
 
   /** How often the session holds each lock, beside the holds of its transaction. */
   private final Map<AdvisoryLocks.Request, Integer> held = new HashMap<>();
@@ -37,6 +39,11 @@ public final class SessionLocks {
     this.timeoutMillis = timeoutMillis;
   }
 
+  /** Refuses locks while another node keeps those that writers rely on. */
+  public void refuseWhile(BooleanSupplier keptElsewhere) {
+    elsewhere = keptElsewhere;
+  }
+
   /**
    * Takes a lock; tells whether it has.
    *
@@ -46,6 +53,11 @@ public final class SessionLocks {
    */
   public boolean take(
       AdvisoryLocks.Key key, boolean shared, boolean ofTransaction, @Nullable Runnable check) {
+    if (elsewhere.getAsBoolean()) {
+      throw new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION,
+          "advisory locks are kept by the leader; connect to the one that sys.nodes names, or start the nodes with --forward-writes");
+    }
     AdvisoryLocks.Request request = new AdvisoryLocks.Request(sessionId, key, shared);
     if (check != null) {
       long limit = timeoutMillis.getAsLong();

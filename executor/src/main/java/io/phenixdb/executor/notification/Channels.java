@@ -1,5 +1,7 @@
 package io.phenixdb.executor.notification;
 
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.wire.Codecs;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -8,11 +10,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Who listens to which channels of a database. Thread-safe. */
 public final class Channels {
   private final Map<Inbox, Set<String>> listeners = new ConcurrentHashMap<>();
+
+  private volatile Consumer<Sent> relay = _ -> {};
+
+  /** The notifications of one transaction. */
+  private record Sent(List<Notification> notifications) {}
+
+  /** Exchanges notifications with the other nodes, where all of them can commit transactions. */
+  public void connectTo(StorageEngine engine) {
+    Codecs codecs = new Codecs();
+    engine.onBroadcast(message -> deliver(codecs.decode(Sent.class, message, engine.catalog())));
+    relay = sent -> engine.broadcast(() -> codecs.encode(Sent.class, sent, engine.catalog()));
+  }
 
   /** Sends what comes on a channel to an inbox from now on. */
   public void listen(String channel, Inbox inbox) {
@@ -44,10 +59,17 @@ public final class Channels {
 
   /** Hands out what one transaction has sent, equal ones once. */
   public void send(Collection<Notification> notifications) {
-    Set<Notification> distinct = new LinkedHashSet<>(notifications);
+    if (!notifications.isEmpty()) {
+      Sent sent = new Sent(List.copyOf(new LinkedHashSet<>(notifications)));
+      deliver(sent);
+      relay.accept(sent);
+    }
+  }
+
+  private void deliver(Sent sent) {
     listeners.forEach((inbox, channels) -> {
       boolean any = false;
-      for (Notification notification : distinct) {
+      for (Notification notification : sent.notifications()) {
         if (channels.contains(notification.channel())) {
           inbox.put(notification);
           any = true;

@@ -77,6 +77,7 @@ public final class ShardGatherOperator implements Operator {
       return ShardRuns.start(whole, 1, false, _ -> whole.open(transaction, 0));
     }
     int[] shards = selector.select(parameters, context);
+    transaction.connectTo(shards);
     FragmentTask task = task(parameters, Math.max(1, shards.length), readsAhead, context);
     assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
     return ShardRuns.start(

@@ -9,7 +9,6 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.database.DatabaseFiles;
-import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -65,24 +64,12 @@ final class RemoteShards {
     return proxy(
         StorageEngine.class,
         engine,
-        (_, _, original) ->
-            switch (original.call()) {
-              case Transaction transaction -> transaction(transaction);
-              case ShardControl control -> control(control);
-              case null -> null;
-              case Object other -> other;
-            });
-  }
-
-  private ShardControl control(ShardControl control) {
-    return proxy(
-        ShardControl.class,
-        control,
         (method, arguments, original) -> {
           if (method.equals("decodeTasksBy")) {
             decoder = (ShardTask.Decoder) arguments[0];
           }
-          return original.call();
+          Object result = original.call();
+          return result instanceof Transaction transaction ? transaction(transaction) : result;
         });
   }
 

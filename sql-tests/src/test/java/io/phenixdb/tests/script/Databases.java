@@ -10,7 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A fresh database in memory, reached by one of the two ways. Closed by its user. */
+/** A fresh database, reached in one of several ways. Closed by its user. */
 final class Databases implements AutoCloseable {
   private final AutoCloseable server;
   private final String url;
@@ -27,19 +27,29 @@ final class Databases implements AutoCloseable {
     EMBEDDED,
     REMOTE,
     /** Embedded, with every table distributed over four shards. */
-    SHARDED
+    SHARDED,
+    /** As SHARDED, on a cluster of three nodes, through the leader of shard 0. */
+    CLUSTER;
+
+    boolean hasShards() {
+      return this == SHARDED || this == CLUSTER;
+    }
   }
 
   static Databases open(Way way, String name) throws SQLException {
     return switch (way) {
       case EMBEDDED -> new Databases(() -> {}, "jdbc:phenix:mem:" + name);
-      case SHARDED -> {
-        Databases sharded = open(Way.EMBEDDED, name + "-sharded");
-        try (Statement statement = sharded.keeper.createStatement()) {
-          statement.execute("ALTER DATABASE ADD SHARDS 4");
-          statement.execute("ALTER SYSTEM SET distribute_new_tables = on");
-        }
-        yield sharded;
+      case SHARDED -> open(Way.EMBEDDED, name + "-sharded").withShards();
+      case CLUSTER -> {
+        ThreeNodes nodes = new ThreeNodes();
+        PhenixServer server = PhenixServer.start(nodes.leader(), ServerOptions.onLoopback(0));
+        yield new Databases(
+                () -> {
+                  server.close();
+                  nodes.close();
+                },
+                server.jdbcUrl())
+            .withShards();
       }
       case REMOTE -> {
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
@@ -52,6 +62,14 @@ final class Databases implements AutoCloseable {
             server.jdbcUrl());
       }
     };
+  }
+
+  private Databases withShards() throws SQLException {
+    try (Statement statement = keeper.createStatement()) {
+      statement.execute("ALTER DATABASE ADD SHARDS 4");
+      statement.execute("ALTER SYSTEM SET distribute_new_tables = on");
+    }
+    return this;
   }
 
   Connection connect() throws SQLException {

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -41,12 +42,32 @@ class SqlScriptTest {
     return tests(Way.SHARDED);
   }
 
+  /** Each script needs a new cluster, so all of them run only with {@code -Dphenix.test.scale}. */
+  @Tag("long")
+  @TestFactory
+  Stream<DynamicTest> scriptsHaveTheirResultsOnTheShardsOfACluster() throws Exception {
+    Set<String> some =
+        Set.of(
+            "constraint-kinds",
+            "history",
+            "ordered-indexes",
+            "referential-actions",
+            "row-security-search",
+            "text-variants",
+            "vector-filters");
+    boolean all =
+        Integer.getInteger("phenix.test.scale", 1) > 1
+            || System.getProperty("phenix.script") != null;
+    return tests(Way.CLUSTER)
+        .filter(test -> all || some.contains(test.getDisplayName().replace(".sqltest", "")));
+  }
+
   private static Stream<DynamicTest> tests(Way way) throws Exception {
     List<DynamicTest> tests = new ArrayList<>();
     for (Path file : scripts()) {
       SqlScript script = SqlScript.parse(file.getFileName().toString(), Files.readString(file));
       assertFalse(script.blocks().isEmpty(), script.name());
-      if (way != Way.SHARDED || script.runsOnShards()) {
+      if (!way.hasShards() || script.runsOnShards()) {
         tests.add(DynamicTest.dynamicTest(script.name(), () -> run(script, way)));
       }
     }
@@ -73,7 +94,7 @@ class SqlScriptTest {
       List<Executable> checks = new ArrayList<>();
       for (Block block : script.blocks()) {
         Outcome outcome = Outcomes.run(connection, block.sql());
-        if (way != Way.SHARDED) {
+        if (!way.hasShards()) {
           checks.add(() -> check(script, block, outcome));
         } else if (!script.unshardedLines().contains(block.line())) {
           checks.add(() -> check(script, block.inAnyOrder(), outcome));

@@ -171,7 +171,9 @@ public final class BackupRestore {
         return table == null ? null : table.name().schema();
       });
     }
-    long reached = copyLog(base);
+    // The logs of a cluster's shards go on beyond their common moment.
+    boolean sharded = extent == Extent.DATABASE && manifest.shards() > 0;
+    long reached = copyLog(base, sharded ? commonEnd() : request.untilMillis());
     Set<String> lost = new HashSet<>();
     for (BackupFiles.Item item : items.values()) {
       if (!copyFile(item)) {
@@ -212,18 +214,21 @@ public final class BackupRestore {
     return shards.stream().reduce(own, BackupReport::and);
   }
 
+  /** The moment to which all shards are restored; null for the ends of their logs. */
+  private @Nullable Long commonEnd() {
+    return request.untilMillis() == null && request.logFolders().isEmpty()
+        ? Long.valueOf(contents.bases().getLast().takenMillis())
+        : request.untilMillis();
+  }
+
   /** A shard's backup may go further than that of shard 0, if a later backup was not completed. */
   private BackupReport restoreShard(int shard) throws IOException {
-    Long until = request.untilMillis();
-    if (until == null && request.logFolders().isEmpty()) {
-      until = contents.bases().getLast().takenMillis();
-    }
     Request own =
         new Request(
             Sharding.folder(request.backup(), shard),
             Sharding.folder(request.directory(), shard),
             request.logFolders().stream().map(folder -> logOfShard(folder, shard)).toList(),
-            until);
+            commonEnd());
     return new BackupRestore(encryption, own, BackupFile.read(disk, own.backup()), progress)
         .restore(Extent.OTHER_SHARD);
   }
@@ -266,8 +271,7 @@ public final class BackupRestore {
   }
 
   /** Writes the log after the base; returns the timestamp of its last commit. */
-  private long copyLog(Base base) throws IOException {
-    Long until = request.untilMillis();
+  private long copyLog(Base base, @Nullable Long until) throws IOException {
     long limit = until == null ? Long.MAX_VALUE : CommitTime.lastOf(until);
     List<Path> folders = new ArrayList<>();
     folders.add(request.backup().resolve("log"));

@@ -1,8 +1,10 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.distributed.ClusterNode;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.error.DatabaseException;
@@ -14,7 +16,9 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What an open database has to do with the other machines, if there are any. Thread-safe. */
@@ -36,6 +40,8 @@ final class ClusterParticipation {
   /** A moment of {@link System#nanoTime} up to which every acknowledged commit is here. */
   private final AtomicReference<@Nullable Long> completeAtNanos = new AtomicReference<>();
 
+  private volatile @Nullable ClusterNode node;
+
   ClusterParticipation(StorageDatabase.Parts parts) {
     this.shared = parts.options().shared();
     this.log = parts.log();
@@ -52,6 +58,43 @@ final class ClusterParticipation {
             + " without encryption_key, or restore a backup and begin a new cluster with it");
   }
 
+  /** Names this node's part in transactions across shards. */
+  void setNode(ClusterNode part) {
+    node = part;
+  }
+
+  private @Nullable ClusterNode shardedNode() {
+    return transactions.isCoordinated() ? node : null;
+  }
+
+  long clock() {
+    return shardedNode() instanceof ClusterNode part ? part.clock().now() : 0;
+  }
+
+  void observeClock(long timestamp) {
+    if (shardedNode() instanceof ClusterNode part) {
+      part.observeClient(timestamp);
+    }
+  }
+
+  void broadcast(Supplier<byte[]> message) {
+    if (shardedNode() instanceof ClusterNode part) {
+      part.broadcast(message.get());
+    }
+  }
+
+  void onBroadcast(Consumer<byte[]> receiver) {
+    if (node instanceof ClusterNode part) {
+      part.onBroadcast(receiver);
+    }
+  }
+
+  void decodeTasksBy(ShardTask.Decoder decoder) {
+    if (node instanceof ClusterNode part) {
+      part.decodeTasksBy(decoder);
+    }
+  }
+
   /** Asks the others, unless they were asked lately: no clocks of two machines are compared. */
   void catchUp(long staleMillis) {
     if (!catchUp(staleMillis, CATCH_UP_MILLIS)) {
@@ -59,6 +102,9 @@ final class ClusterParticipation {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "this node does not reach most of the others, so it cannot tell the latest state; it tells"
               + " what it has with read_consistency = local and max_staleness = 0");
+    }
+    if (shardedNode() instanceof ClusterNode part) {
+      part.observeAllShards(staleMillis / 2);
     }
     if (shared != null && staleMillis == 0) {
       checkpointer.awaitMoves();

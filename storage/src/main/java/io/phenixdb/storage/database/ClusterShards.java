@@ -34,6 +34,7 @@ final class ClusterShards implements ShardControl {
   private final StorageDatabase first;
   private final ShardHosting hosting;
   private final LocalReplicas local;
+  private final ClusterShardSet set;
 
   /** Held while the number of shards changes. */
   private final Object growing = new Object();
@@ -43,6 +44,7 @@ final class ClusterShards implements ShardControl {
     this.hosting = hosting;
     this.local =
         new LocalReplicas(first, (shard, reason) -> grow(map -> map.splitting(shard), reason));
+    this.set = new ClusterShardSet(first, this);
   }
 
   /**
@@ -50,6 +52,7 @@ final class ClusterShards implements ShardControl {
    */
   void start() {
     hosting.attach(local);
+    set.start();
     first.start(() -> replicas().forEach(StorageDatabase::releaseLog));
     first.background().schedule("shard-manifest", MANIFEST_PAUSE, _ -> checkpointOnceSharded());
   }
@@ -61,6 +64,10 @@ final class ClusterShards implements ShardControl {
     }
     first.parts().checkpointer().checkpoint();
     return null;
+  }
+
+  ClusterShardSet set() {
+    return set;
   }
 
   ShardNodes nodes() {
@@ -125,26 +132,30 @@ final class ClusterShards implements ShardControl {
   private void tryGrow(UnaryOperator<ShardMap> change, String reason) {
     first.checkWritable();
     first.cluster().requireLeader();
-    DatabaseState.Published start = first.state().published();
+    DatabaseState.Published start = set.settledState();
     ShardMap before = start.catalog().sharding().map();
     ShardMap after = change.apply(before);
     hosting.create(before.count() + 1, after.count(), local.seed(start));
-    coordinate();
+    set.coordinated(() -> commit(new CatalogChange.SetShardMap(after, reason), start));
+  }
+
+  private void commit(CatalogChange change, DatabaseState.Published start) {
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
       if (transaction.catalog().version() != start.catalog().version()) {
         throw new DatabaseException(
             SqlState.SERIALIZATION_FAILURE,
             "the catalog was changed while the shards were created; run the statement again");
       }
-      transaction.change(new CatalogChange.SetShardMap(after, reason));
+      transaction.change(change);
       transaction.commit();
     }
   }
 
-  private void coordinate() {}
-
   @Override
-  public void rebalance(Progress progress) {}
+  public void rebalance(Progress progress) {
+    first.cluster().requireLeader();
+    set.moves().finish(progress);
+  }
 
   @Override
   public List<ShardInfo> list() {
@@ -196,11 +207,12 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public List<ShardMove> moves() {
-    return List.of();
+    return set.moves().history();
   }
 
   /** Closes the replicas from shard 1 on; shard 0 closes afterwards. */
   void close() {
+    set.node().close();
     hosting.close();
   }
 }

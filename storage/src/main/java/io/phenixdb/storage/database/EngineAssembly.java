@@ -153,6 +153,7 @@ final class EngineAssembly {
                 opened.place(),
                 continueAfterOthers,
                 new Replica.Gifts(
+                    options.directory(),
                     folder -> database.backup(folder.toString(), (done, total) -> {}),
                     opened.encryption()::handOver,
                     content -> SegmentRepair.find(content, state, opened.depot()))));

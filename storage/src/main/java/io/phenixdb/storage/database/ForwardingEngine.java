@@ -12,6 +12,7 @@ import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableStorage;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An engine that passes each call on to whichever engine its subclass chooses. */
@@ -298,5 +300,30 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public ShardControl shards() {
     return call(StorageEngine::shards);
+  }
+
+  @Override
+  public long clock() {
+    return call(engine -> engine.clock());
+  }
+
+  @Override
+  public void observeClock(long timestamp) {
+    run(engine -> engine.observeClock(timestamp));
+  }
+
+  @Override
+  public void decodeTasksBy(ShardTask.Decoder decoder) {
+    register(engine -> engine.decodeTasksBy(decoder));
+  }
+
+  @Override
+  public void broadcast(Supplier<byte[]> message) {
+    run(engine -> engine.broadcast(message));
+  }
+
+  @Override
+  public void onBroadcast(Consumer<byte[]> receiver) {
+    register(engine -> engine.onBroadcast(receiver));
   }
 }

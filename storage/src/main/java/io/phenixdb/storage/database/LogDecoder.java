@@ -90,7 +90,7 @@ final class LogDecoder implements CommitLog.LogConsumer {
       case PLACE -> begun = SharedPlace.of(content);
       case ALIGN -> target.alignment(position, RowBoundaries.of(content));
       case PREPARE -> {} // Recovery has cut the log before any commit that is incomplete.
-      case ABORT ->
+      case ABORT, INTENT, DECISION, CEILING ->
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "the log holds a record of type "

@@ -80,7 +80,7 @@ final class ReopenableEngine extends ForwardingEngine {
       Opening opening = current;
       opening.calls.incrementAndGet();
       try {
-        return call.apply(opening.database);
+        return call.apply(opening.database.facade());
       } catch (DatabaseException e) {
         if (!opening.retired || e.state() != SqlState.SERIALIZATION_FAILURE) {
           throw e;

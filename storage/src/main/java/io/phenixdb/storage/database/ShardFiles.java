@@ -113,7 +113,7 @@ record ShardFiles(StorageDatabase.Parts first) {
     }
   }
 
-  private static void delete(Disk disk, Path path) throws IOException {
+  static void delete(Disk disk, Path path) throws IOException {
     if (disk.isFolder(path)) {
       for (Path entry : disk.entries(path)) {
         delete(disk, entry);

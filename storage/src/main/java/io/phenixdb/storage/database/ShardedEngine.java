@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Sharding;
@@ -29,12 +31,13 @@ import io.phenixdb.storage.report.SegmentInfo;
 import io.phenixdb.storage.report.TierMove;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,19 +46,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardedEngine extends ForwardingEngine {
   private final StorageDatabase first;
-  private final Shards shards;
+  private final ShardSet shards;
 
-  private ShardedEngine(StorageDatabase first) {
+  ShardedEngine(StorageDatabase first, ShardSet shards) {
     this.first = first;
-    this.shards = new Shards(first);
+    this.shards = shards;
+    first.tiering().ageMovesAreMadeBy(this::moveByAge);
   }
 
   /** Opens the other shards of a database and starts them all. It closes shard 0 if that fails. */
   static ShardedEngine open(StorageDatabase first) {
-    ShardedEngine engine = new ShardedEngine(first);
-    first.tiering().ageMovesAreMadeBy(engine::moveByAge);
+    Shards shards = new Shards(first);
+    ShardedEngine engine = new ShardedEngine(first, shards);
     try {
-      engine.shards.start();
+      shards.start();
       return engine;
     } catch (RuntimeException | Error e) {
       engine.close();
@@ -65,7 +69,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   /** The engine of one shard. */
   StorageDatabase shard(int number) {
-    return shards.engines().get(number);
+    return requireNonNull(shards.engine(number));
   }
 
   @Override
@@ -78,6 +82,7 @@ final class ShardedEngine extends ForwardingEngine {
     registration.accept(first);
   }
 
+  /** Asks the engines in this process. */
   private <T> List<T> ofAll(Function<StorageDatabase, T> call) {
     return shards.engines().stream().map(call).toList();
   }
@@ -87,8 +92,13 @@ final class ShardedEngine extends ForwardingEngine {
   }
 
   /** Asks the shards that have a table's rows, counting a replicated table once. */
-  private <T> List<T> ofTable(long tableId, Function<StorageDatabase, T> call) {
-    return isAtHome(tableId) ? List.of(call.apply(first)) : ofAll(call);
+  private <T> List<T> ofTable(long tableId, Function<ShardEngine, T> call) {
+    return isAtHome(tableId) ? List.of(call.apply(first)) : shards.report(call);
+  }
+
+  private void runOnAll(Consumer<ShardEngine> work) {
+    IntStream.rangeClosed(0, catalog().sharding().map().count())
+        .forEach(shard -> shards.runOn(shard, work));
   }
 
   private boolean isAtHome(long tableId) {
@@ -99,7 +109,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public ShardControl shards() {
-    return shards;
+    return shards.control();
   }
 
   @Override
@@ -120,7 +130,10 @@ final class ShardedEngine extends ForwardingEngine {
       int[] columns,
       long sessionId) {
     IntFunction<@Nullable PointReader> readers =
-        number -> shard(number).pointReader(catalog, table, keyColumns, columns, sessionId);
+        number ->
+            shards.engine(number) instanceof StorageDatabase engine
+                ? engine.pointReader(catalog, table, keyColumns, columns, sessionId)
+                : null;
     if (!catalog.sharding().hasShards()) {
       return readers.apply(0);
     }
@@ -150,15 +163,16 @@ final class ShardedEngine extends ForwardingEngine {
     if (isAtHome(table.id())) {
       return first.moveTo(table, rowIds, target, reason, progress);
     }
-    long moved = 0;
-    for (Map.Entry<Integer, RowIdSet> part : ShardRowIds.split(rowIds).entrySet()) {
-      StorageDatabase engine = shard(part.getKey());
-      long before = moved;
-      moved +=
-          engine.moveTo(
-              table, part.getValue(), target, reason, rows -> progress.accept(before + rows));
-    }
-    return moved;
+    AtomicLong moved = new AtomicLong();
+    ShardRowIds.split(rowIds)
+        .forEach((shard, local) -> {
+          RowMove move = new RowMove(table.id(), local, target, reason);
+          shards.runOn(
+              shard,
+              engine ->
+                  moved.addAndGet(engine.move(move, rows -> progress.accept(moved.get() + rows))));
+        });
+    return moved.get();
   }
 
   private long moveByAge(RowMove move) {
@@ -170,14 +184,14 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public List<TableStorage> storageOf(long tableId) {
-    return ofTable(tableId, engine -> engine.storageOf(tableId)).stream()
-        .flatMap(List::stream)
-        .toList();
+    return isAtHome(tableId)
+        ? first.storageOf(tableId)
+        : concatenated(engine -> engine.storageOf(tableId));
   }
 
   @Override
   public void requireEmptyTier(String name) {
-    shards.engines().forEach(engine -> engine.requireEmptyTier(name));
+    runOnAll(engine -> engine.requireEmptyTier(name));
   }
 
   @Override
@@ -192,7 +206,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public void checkpoint() {
-    shards.engines().forEach(StorageDatabase::checkpoint);
+    shards.checkpoint();
   }
 
   @Override
@@ -207,7 +221,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public void awaitArranged(long indexId, IndexBuildWait wait) {
-    shards.engines().forEach(engine -> engine.awaitArranged(indexId, wait));
+    runOnAll(engine -> engine.awaitArranged(indexId, wait));
   }
 
   @Override
@@ -219,9 +233,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public long rowCount(long tableId) {
-    return isAtHome(tableId)
-        ? first.rowCount(tableId)
-        : shards.engines().stream().mapToLong(engine -> engine.rowCount(tableId)).sum();
+    return isAtHome(tableId) ? first.rowCount(tableId) : shards.rowCount(tableId);
   }
 
   @Override
@@ -270,7 +282,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public DerivedIndexInfo derivedIndex(long objectId) {
-    return ShardReports.derivedIndex(ofAll(engine -> engine.derivedIndex(objectId)));
+    return ShardReports.derivedIndex(shards.report(engine -> engine.derivedIndex(objectId)));
   }
 
   @Override

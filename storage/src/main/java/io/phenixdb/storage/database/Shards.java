@@ -11,23 +11,20 @@ import io.phenixdb.storage.report.BackupReport;
 import io.phenixdb.storage.report.ShardInfo;
 import io.phenixdb.storage.report.ShardMove;
 import io.phenixdb.storage.report.ShardUsage;
-import io.phenixdb.storage.shard.Rebalancer;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.transaction.ShardGroup;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The open shards of one database, and how more are added. Thread-safe. */
-final class Shards implements ShardControl {
-  private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
-  private static final Duration BLOCKED_PAUSE = Duration.ofMillis(20);
+final class Shards implements ShardControl, ShardSet {
 
   /** How often a change of the shard map is tried while others change the catalog. */
   private static final int ATTEMPTS = 10;
@@ -36,7 +33,7 @@ final class Shards implements ShardControl {
   private final ShardFiles files;
   private final ShardGroup group;
   private final ShardCoordinator coordinator;
-  private final Rebalancer rebalancer;
+  private final RowMoves moves;
 
   /** Exclusive for changes of the list of shards; shared by backups. */
   private final ReadWriteLock changing = new ReentrantReadWriteLock();
@@ -49,11 +46,7 @@ final class Shards implements ShardControl {
     this.files = new ShardFiles(first.parts());
     this.group = new ShardGroup(first.parts().transactions());
     this.coordinator = new ShardCoordinator(group);
-    this.rebalancer =
-        new Rebalancer(
-            coordinator,
-            (shard, move) -> engines().get(shard).move(move, _ -> {}),
-            first.parts().options().clock());
+    this.moves = new RowMoves(first, this);
     this.engines = List.of(first);
   }
 
@@ -74,11 +67,43 @@ final class Shards implements ShardControl {
   }
 
   /** The engines by the numbers of their shards; shard 0 alone in a database without shards. */
-  List<StorageDatabase> engines() {
+  @Override
+  public List<StorageDatabase> engines() {
     return engines;
   }
 
-  ShardCoordinator coordinator() {
+  @Override
+  public StorageDatabase engine(int shard) {
+    return engines.get(shard);
+  }
+
+  @Override
+  public ShardControl control() {
+    return this;
+  }
+
+  @Override
+  public void runOn(int shard, Consumer<ShardEngine> work) {
+    work.accept(engine(shard));
+  }
+
+  @Override
+  public <T> List<T> report(Function<ShardEngine, T> statistics) {
+    return engines.stream().map(statistics).toList();
+  }
+
+  @Override
+  public long rowCount(long tableId) {
+    return engines.stream().mapToLong(engine -> engine.rowCount(tableId)).sum();
+  }
+
+  @Override
+  public void checkpoint() {
+    engines.forEach(StorageDatabase::checkpoint);
+  }
+
+  @Override
+  public ShardCoordinator coordinator() {
     return coordinator;
   }
 
@@ -98,18 +123,7 @@ final class Shards implements ShardControl {
     }
     first.parts().transactions().coordinateBy(coordinator);
     coordinating = true;
-    if (first.parts().options().background()) {
-      first.background().schedule("rebalancing", IDLE_PAUSE, _ -> rebalanceInBackground());
-    }
-  }
-
-  private Duration rebalanceInBackground() {
-    coordinator.retain(first.catalog());
-    return switch (rebalancer.step()) {
-      case DONE -> IDLE_PAUSE;
-      case ADVANCED -> Duration.ZERO;
-      case BLOCKED -> BLOCKED_PAUSE;
-    };
+    moves.start();
   }
 
   @Override
@@ -174,17 +188,7 @@ final class Shards implements ShardControl {
 
   @Override
   public void rebalance(Progress progress) {
-    long before = rebalancer.history().rows();
-    while (first.catalog().sharding().hasShards()
-        && progress.moved(rebalancer.history().rows() - before)) {
-      switch (rebalancer.step()) {
-        case DONE -> {
-          return;
-        }
-        case ADVANCED -> {}
-        case BLOCKED -> LockSupport.parkNanos(BLOCKED_PAUSE.toNanos());
-      }
-    }
+    moves.finish(progress);
   }
 
   @Override
@@ -202,11 +206,11 @@ final class Shards implements ShardControl {
 
   @Override
   public List<ShardMove> moves() {
-    return rebalancer.history().all();
+    return moves.history();
   }
 
-  /** Backs up all shards as of one moment. */
-  BackupReport backup(String location, BackupProgress progress) {
+  @Override
+  public BackupReport backup(String location, BackupProgress progress) {
     changing.readLock().lock();
     try {
       return engines.size() == 1
@@ -218,7 +222,8 @@ final class Shards implements ShardControl {
   }
 
   /** Closes shard 0 last: its lock keeps other processes out of the whole directory. */
-  void close() {
+  @Override
+  public void close() {
     try {
       if (engines.size() > 1) {
         first.background().close();

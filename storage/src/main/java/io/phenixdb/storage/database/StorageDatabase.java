@@ -18,6 +18,7 @@ import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardHosting;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -61,10 +62,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One open database: the engine that {@link DatabaseFiles} wires together. Thread-safe. */
-final class StorageDatabase implements StorageEngine {
+final class StorageDatabase implements StorageEngine, ShardEngine {
 
   private static final String MAINTENANCE = "maintenance";
   private static final long MAINTENANCE_PAUSE_MILLIS = 500;
@@ -103,6 +105,7 @@ final class StorageDatabase implements StorageEngine {
   private WarmStart warmStart = new WarmStart(List.of());
   private volatile @Nullable Catalog foundCatalog;
   private volatile @Nullable ClusterShards clusterShards;
+  private volatile StorageEngine facade = this;
   private boolean closed;
 
   /** What the composition root has made. */
@@ -211,6 +214,8 @@ final class StorageDatabase implements StorageEngine {
     if (shared.hosting() instanceof ShardHosting hosting) {
       ClusterShards shards = new ClusterShards(this, hosting);
       clusterShards = shards;
+      facade = new ShardedEngine(this, shards.set());
+      cluster.setNode(shards.set().node());
       shards.start();
       return;
     }
@@ -218,6 +223,38 @@ final class StorageDatabase implements StorageEngine {
       NoShards.require(this);
     }
     start(this::releaseLog);
+  }
+
+  /**
+   * The engine that the sessions of a node use: with all shards of the cluster, if it can have any.
+   */
+  StorageEngine facade() {
+    return facade;
+  }
+
+  @Override
+  public long clock() {
+    return cluster.clock();
+  }
+
+  @Override
+  public void observeClock(long timestamp) {
+    cluster.observeClock(timestamp);
+  }
+
+  @Override
+  public void decodeTasksBy(ShardTask.Decoder decoder) {
+    cluster.decodeTasksBy(decoder);
+  }
+
+  @Override
+  public void broadcast(Supplier<byte[]> message) {
+    cluster.broadcast(message);
+  }
+
+  @Override
+  public void onBroadcast(Consumer<byte[]> receiver) {
+    cluster.onBroadcast(receiver);
   }
 
   ClusterParticipation cluster() {
@@ -400,7 +437,8 @@ final class StorageDatabase implements StorageEngine {
     return move(new RowMove(table.id(), rowIds, target, reason), progress);
   }
 
-  long move(RowMove move, LongConsumer progress) {
+  @Override
+  public long move(RowMove move, LongConsumer progress) {
     checkWritable();
     long moved = tiering.move(move, progress);
     storeRemotely();

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Replication and cluster membership, as seen from one node. Thread-safe. */
@@ -63,4 +64,26 @@ public interface ClusterControl {
    * @param action takes the catalog as it was before anybody could write here
    */
   void whenLeading(Consumer<Catalog> action);
+
+  /**
+   * With shards in a cluster, a timestamp above all that this node has committed or read; else 0.
+   */
+  long clock();
+
+  /**
+   * Makes this node's next snapshots contain what another node had when it returned a {@link
+   * #clock}.
+   */
+  void observeClock(long timestamp);
+
+  /** Names the decoder of the tasks that other nodes send to the shards of this one. */
+  void decodeTasksBy(ShardTask.Decoder decoder);
+
+  /**
+   * With shards in a cluster, sends a message to the other nodes that respond; else does nothing.
+   */
+  void broadcast(Supplier<byte[]> message);
+
+  /** Names who takes the messages that other nodes broadcast. */
+  void onBroadcast(Consumer<byte[]> receiver);
 }

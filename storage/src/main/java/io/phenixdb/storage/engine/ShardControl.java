@@ -31,9 +31,6 @@ public interface ShardControl {
   /** Returns when all rows are on their shards. A background thread moves them, too. */
   void rebalance(Progress progress);
 
-  /** Names the decoder of the tasks that other nodes send to the shards of this one. */
-  default void decodeTasksBy(ShardTask.Decoder decoder) {}
-
   /** All shards from 0 on; none for a database without shards. */
   List<ShardInfo> list();
 

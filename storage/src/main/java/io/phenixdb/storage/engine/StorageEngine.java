@@ -48,6 +48,11 @@ public interface StorageEngine
    */
   boolean mayWrite();
 
+  /** Whether it has shards in a cluster, where nodes other than the leader can change rows too. */
+  default boolean writesOnEveryNode() {
+    return catalog().sharding().hasShards() && shards().self() != null;
+  }
+
   /** Makes every commit durable that was acknowledged before, whatever its durability. */
   void sync();
 

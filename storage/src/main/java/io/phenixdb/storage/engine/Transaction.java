@@ -151,6 +151,15 @@ public interface Transaction extends AutoCloseable {
     return new int[] {0};
   }
 
+  /** Contacts shards that are about to be read, all at once instead of one after the other. */
+  default void connectTo(int[] shards) {}
+
+  /**
+   * Lets an unused read-only transaction take a snapshot up to that old, so that any replica of a
+   * shard can serve it.
+   */
+  default void allowStaleness(long millis) {}
+
   /**
    * Runs a task on the node that has a shard. Different shards may be run and read by different
    * threads at once, while the transaction's thread does nothing else. The caller closes the

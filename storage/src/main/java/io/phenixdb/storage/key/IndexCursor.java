@@ -3,7 +3,7 @@ package io.phenixdb.storage.key;
 import org.jspecify.annotations.Nullable;
 
 /** Reads row ids in the order of their keys. Confined to one thread. */
-public abstract sealed class IndexCursor permits KeyCursor, MergedCursor {
+public abstract sealed class IndexCursor permits KeyCursor, MergedCursor, PagedCursor {
   /**
    * Reads the next visible rows.
    *

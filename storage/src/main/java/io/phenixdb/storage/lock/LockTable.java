@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -289,6 +290,23 @@ public final class LockTable {
           locks.put(queue.claim(), queue);
         }
       }
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Reports the edges of the wait-for graph, as pairs of a waiting caller and one in its way. */
+  public void forEachWait(BiConsumer<Object, Object> edges) {
+    mutex.lock();
+    try {
+      waitingCallers.forEach((caller, waiter) -> {
+        if (!waiter.granted.isDone()) {
+          waiter
+              .queue
+              .before(waiter.holder, waiter)
+              .forEach(blocker -> edges.accept(caller, blocker.caller()));
+        }
+      });
     } finally {
       mutex.unlock();
     }

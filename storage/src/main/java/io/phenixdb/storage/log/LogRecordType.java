@@ -17,7 +17,13 @@ public enum LogRecordType {
   /** The next rows of all tables begin new chunks; in databases on several machines alone. */
   ALIGN(18),
   /** Where the records up to the next COMMIT, SEQUENCE or ALIGN stand in the shared log. */
-  PLACE(19);
+  PLACE(19),
+  /** A commit across shards of a cluster, whose part follows; in shared logs alone. */
+  INTENT(20),
+  /** Whether an intent is committed or aborted; in shared logs alone. */
+  DECISION(21),
+  /** The timestamp above which later leaders commit; in shared logs alone. */
+  CEILING(22);
 
   private final int code;
 

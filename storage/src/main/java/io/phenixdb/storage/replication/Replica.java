@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Records are gathered until one says that it is the last of what belongs together.
  *   <li>What this machine had before it was opened again is passed over: the PLACE records of its
  *       own log tell how far that went.
+ *   <li>A part of a commit across shards waits for its decision in the {@link ApplyQueue}.
  *   <li>The rest is written into its own log. What this machine has proposed itself waits in the
  *       {@link CommitSequencer}, ready to be applied; what others have proposed is decoded.
  * </ol>
@@ -49,12 +50,14 @@ public final class Replica implements SharedLog.Reader {
   private final CommitSequencer sequencer;
   private final Runnable continueAfterOthers;
   private final Gifts gifts;
-  private final CommitParts parts;
+  private final DistributedCommits distributed;
   private final EntryReader records = new EntryReader();
   private final Executor later =
       CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS);
 
-  private SharedPlace applied;
+  private CommitParts parts;
+  private @Nullable Intent intent;
+  private volatile SharedPlace applied;
   private long streamTerm;
 
   private volatile long ledTerm;
@@ -62,11 +65,13 @@ public final class Replica implements SharedLog.Reader {
   /**
    * What other machines may have of the database.
    *
+   * @param directory of the database, for the {@link CommitLedger}; null in memory
    * @param backup writes one into a new folder
    * @param keys that a backup needs besides the master key
    * @param files finds one by its content
    */
   public record Gifts(
+      @Nullable Path directory,
       Consumer<Path> backup,
       Supplier<byte[]> keys,
       Function<String, @Nullable InputStream> files) {}
@@ -94,6 +99,10 @@ public final class Replica implements SharedLog.Reader {
     this.continueAfterOthers = continueAfterOthers;
     this.gifts = gifts;
     this.parts = new CommitParts(state.scratchFiles());
+    this.distributed = log.distributed();
+    if (gifts.directory() != null) {
+      distributed.load(gifts.directory(), shared.id());
+    }
   }
 
   @Override
@@ -106,62 +115,82 @@ public final class Replica implements SharedLog.Reader {
     if (term != streamTerm) {
       streamTerm = term;
       records.clear();
+      intent = null;
       parts.clear();
     }
     int ordinal = 0;
     LogRecord next = records.next(entry);
     while (next != null) {
-      parts.add(ANYWHERE, next);
+      if (next.type() == LogRecordType.INTENT) {
+        intent = Intent.of(next);
+      } else {
+        parts.add(ANYWHERE, next);
+      }
       if (records.wasLast()) {
-        SharedPlace place = new SharedPlace(shared.id(), index, ordinal++);
-        if (place.isAfter(applied)) {
-          take(term, next.type(), place);
-          applied = place;
-        }
-        parts.clear();
+        take(term, parts, new SharedPlace(shared.id(), index, ordinal++));
+        parts = new CommitParts(state.scratchFiles());
+        intent = null;
       }
       next = records.next(entry);
     }
   }
 
-  private void take(long term, LogRecordType type, SharedPlace place) {
+  private void take(long term, CommitParts unit, SharedPlace place) {
     CompletableFuture<LogPosition> proposed = log.takeProposed(term);
-    if (type == LogRecordType.ABORT) {
-      return;
+    LogRecordType type = unit.last().type();
+    if (type == LogRecordType.DECISION || type == LogRecordType.CEILING) {
+      distributed.accept(unit.last());
+      if (proposed != null) {
+        proposed.complete(ANYWHERE);
+      }
+    } else if (type != LogRecordType.ABORT) {
+      if (place.isAfter(applied)) {
+        distributed.queue().add(intent, proposed, () -> apply(unit, place, proposed));
+      }
+      if (intent != null) {
+        distributed.logged(intent);
+      }
     }
+  }
+
+  private void apply(
+      CommitParts unit, SharedPlace place, @Nullable CompletableFuture<LogPosition> proposed) {
     if (proposed != null) {
       // The sequencer applies it, on this thread or on another that is about to.
       LogPosition written;
       try {
-        written = log.write(place, parts);
+        written = log.write(place, unit);
       } catch (RuntimeException | Error e) {
+        log.endTerm(log.leadingTerm()); // It must serve no snapshot without this commit.
         proposed.completeExceptionally(ReplicatedLog.unknown());
         throw e;
       }
       boolean unused = proposed.complete(written);
-    } else if (type == LogRecordType.COMMIT) {
-      follow(place);
+    } else if (unit.last().type() == LogRecordType.COMMIT) {
+      follow(unit, place);
     } else {
-      sequencer.follow(() -> log.write(place, parts), effect(type));
+      sequencer.follow(() -> log.write(place, unit), effect(unit.last()));
     }
+    applied = place;
   }
 
   /** Decodes first: what this release cannot read must not get into its own log. */
-  private void follow(SharedPlace place) {
-    CommitEffects effects = sequencer.quiesced(() -> parts.effects(state.published().catalog()));
+  private void follow(CommitParts unit, SharedPlace place) {
+    CommitEffects effects = sequencer.quiesced(() -> unit.effects(state.published().catalog()));
     Runnable afterwards = sequencer.prepareKeys(effects.catalogChanges());
-    sequencer.follow(() -> log.write(place, parts), position -> commit(effects));
+    sequencer.follow(() -> log.write(place, unit), position -> commit(effects));
     if (afterwards != null) {
       log.sync();
       afterwards.run();
     }
   }
 
-  private Consumer<LogPosition> effect(LogRecordType type) {
+  private Consumer<LogPosition> effect(LogRecord content) {
+    LogRecordType type = content.type();
     return switch (type) {
-      case SEQUENCE -> position -> state.restoreSequence(EffectsCodec.decodeSequence(parts.last()));
-      case ALIGN -> position -> sequencer.aligned(position, RowBoundaries.of(parts.last()));
-      case COMMIT, PART, ABORT, PREPARE, PLACE ->
+      case SEQUENCE -> position -> state.restoreSequence(EffectsCodec.decodeSequence(content));
+      case ALIGN -> position -> sequencer.aligned(position, RowBoundaries.of(content));
+      case COMMIT, PART, ABORT, PREPARE, PLACE, INTENT, DECISION, CEILING ->
           throw new DatabaseException(
               SqlState.DATA_CORRUPTED,
               "the shared log is damaged: a record of type " + type + " ends a commit");
@@ -184,6 +213,11 @@ public final class Replica implements SharedLog.Reader {
   @Override
   public void lead(long term) {
     log.begin(term);
+    log.elect(term);
+    distributed.queue().add(null, null, () -> acceptCommits(term));
+  }
+
+  private void acceptCommits(long term) {
     sequencer.quiesced(() -> {
       continueAfterOthers.run();
       state.renewSequences();
@@ -206,13 +240,24 @@ public final class Replica implements SharedLog.Reader {
 
   @Override
   public boolean keep() {
+    if (intent != null
+        || !parts.isEmpty()
+        || !records.isEmpty()
+        || !distributed.queue().isEmpty()) {
+      return false;
+    }
     log.sync();
-    return parts.isEmpty() && records.isEmpty();
+    if (gifts.directory() != null) {
+      distributed.save(gifts.directory(), shared.id());
+    }
+    return true;
   }
 
   @Override
   public byte[] copyTo(Path folder) {
+    distributed.awaitDecided();
     gifts.backup().accept(folder);
+    distributed.save(folder, shared.id());
     return gifts.keys().get();
   }
 

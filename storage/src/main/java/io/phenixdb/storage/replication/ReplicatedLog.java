@@ -37,6 +37,7 @@ public final class ReplicatedLog implements CommitLog {
   private final CommitLog own;
   private final SharedLog shared;
   private final EntryCipher sealing;
+  private final DistributedCommits distributed = new DistributedCommits(this);
   private final List<RoleListener> listeners = new ArrayList<>();
 
   /** Guards what follows. */
@@ -48,7 +49,11 @@ public final class ReplicatedLog implements CommitLog {
   /** Handed to the shared log, in this order, and not yet seen in it. */
   private final Deque<Proposal> proposed = new ArrayDeque<>();
 
-  private long term;
+  private volatile long term;
+
+  /** Whether it is the Raft leader; it is {@code leading} once all earlier entries are applied. */
+  private volatile boolean elected;
+
   private volatile boolean leading;
   private boolean closed;
   private @Nullable Thread proposer;
@@ -103,6 +108,40 @@ public final class ReplicatedLog implements CommitLog {
   public CompletableFuture<LogPosition> enqueueLarge(
       Iterator<LogRecord> commit, Durability durability) {
     return propose(commit);
+  }
+
+  /** Its part in commits across shards. */
+  public DistributedCommits distributed() {
+    return distributed;
+  }
+
+  /** Appends a record that is not for the machine's own log; 40001 unless it is elected. */
+  CompletableFuture<?> control(LogRecord content) {
+    Proposal proposal;
+    synchronized (lock) {
+      proposal = new Proposal(term, List.of(content).iterator(), new CompletableFuture<>());
+      if (elected && !closed) {
+        queue.add(proposal);
+        lock.notifyAll();
+        return proposal.future();
+      }
+    }
+    fail(List.of(proposal));
+    return proposal.future();
+  }
+
+  boolean isElected() {
+    return elected;
+  }
+
+  long leadingTerm() {
+    long current = term;
+    return leading ? current : 0;
+  }
+
+  private void stepDown() {
+    elected = false;
+    leading = false;
   }
 
   private CompletableFuture<LogPosition> propose(Iterator<LogRecord> records) {
@@ -221,10 +260,10 @@ public final class ReplicatedLog implements CommitLog {
     }
   }
 
-  private void endTerm(long ended) {
+  void endTerm(long ended) {
     synchronized (lock) {
       if (term == ended) {
-        leading = false;
+        stepDown();
       }
     }
   }
@@ -244,10 +283,19 @@ public final class ReplicatedLog implements CommitLog {
 
   /** This machine may append from now on. */
   void lead(long newTerm) {
-    tell(Role.LEADER, newTerm);
+    if (elected && term == newTerm) {
+      tell(Role.LEADER, newTerm);
+    }
+    synchronized (lock) {
+      leading |= elected && term == newTerm;
+    }
+  }
+
+  /** This machine may decide the intents of earlier leaders from now on. */
+  void elect(long newTerm) {
     synchronized (lock) {
       term = newTerm;
-      leading = true;
+      elected = true;
       if (proposer == null) {
         proposer = Thread.ofPlatform().daemon().name("phenix-propose").start(this::proposeAll);
       }
@@ -259,7 +307,7 @@ public final class ReplicatedLog implements CommitLog {
     List<Proposal> unseen;
     long ended;
     synchronized (lock) {
-      leading = false;
+      stepDown();
       ended = term;
       unseen = List.copyOf(queue);
       queue.clear();
@@ -273,7 +321,7 @@ public final class ReplicatedLog implements CommitLog {
     List<Proposal> lost = new ArrayList<>();
     synchronized (lock) {
       if (newTerm > term) {
-        leading = false;
+        stepDown();
         lost.addAll(proposed);
         lost.addAll(queue);
         proposed.clear();
@@ -408,13 +456,14 @@ public final class ReplicatedLog implements CommitLog {
     List<Proposal> lost = new ArrayList<>();
     synchronized (lock) {
       closed = true;
-      leading = false;
+      stepDown();
       lost.addAll(queue);
       queue.clear();
       lock.notifyAll();
     }
     fail(lost);
     shared.close();
+    distributed.queue().close();
     synchronized (lock) {
       lost = List.copyOf(proposed);
       proposed.clear();

@@ -102,7 +102,7 @@ final class GatheredGraphs {
       long[] rowIds =
           ShardedTableReader.gather(
               transaction.routing().of(table).shards(),
-              shard -> transaction.branches().on(shard).ownRowIds(table));
+              shard -> transaction.branches().on(shard).operations().ownRowIds(table));
       return rowIds.length == 0
           ? UncommittedRows.NONE
           : UncommittedRows.of(reader(tableId), rowIds);

@@ -84,14 +84,19 @@ record PartitionedWrites(Branches branches, Router router) {
                 : ShardRowIds.shard(rowIds[row]));
     List<RowGroup> leaving = RowGroup.of(sources);
     // All leave first, since one may take the key that another had.
-    leaving.forEach(group -> branches.on(group.shard()).release(table(), group.localIds(rowIds)));
+    leaving.forEach(group ->
+        branches.on(group.shard()).operations().release(table(), group.localIds(rowIds), false));
     for (RowGroup source : leaving) {
       Batch rows = wholeRows(source.shard(), source.localIds(rowIds));
       long[] moved = new long[source.size()];
       for (RowGroup target :
           RowGroup.of(Arrays.stream(source.positions()).map(row -> targets[row]).toArray())) {
         target.scatter(
-            branches.on(target.shard()).receive(table(), target.select(rows), unchecked), moved);
+            branches
+                .on(target.shard())
+                .operations()
+                .receive(table(), target.select(rows), unchecked),
+            moved);
       }
       for (int i = 0; i < moved.length; i++) {
         rowIds[source.positions()[i]] = moved[i];
@@ -118,7 +123,7 @@ record PartitionedWrites(Branches branches, Router router) {
         Batch own = group.select(values);
         Arrays.stream(router.shards())
             .filter(shard -> shard != group.shard())
-            .forEach(shard -> branches.on(shard).requireAbsent(table(), key, own));
+            .forEach(shard -> branches.consult(shard).requireAbsent(table(), key, own));
       }
     }
   }

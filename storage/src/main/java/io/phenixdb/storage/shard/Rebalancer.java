@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
@@ -193,9 +194,10 @@ public final class Rebalancer {
               rowIds.length);
       transaction.enforceForeignKeys(false); // No key appears or disappears.
       new PartitionedWrites(transaction.branches(), router).move(rowIds, targets, new BitSet());
-      transaction.commit();
+      transaction.commit(
+          CommitWait.SLEEPING,
+          () -> tiers.add(transaction.branches().begun(), table, portion.place()));
       pass.moved = true;
-      tiers.add(transaction.branches().begun(), table, portion.place());
       history.add(table.id(), pass.shard, targets, requireNonNull(pass.distribution.moving()));
     }
   }

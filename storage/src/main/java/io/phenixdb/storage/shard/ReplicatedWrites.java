@@ -1,20 +1,17 @@
 package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.transaction.Branch;
+import io.phenixdb.storage.transaction.BranchOperations;
 import io.phenixdb.storage.transaction.Branches;
-import io.phenixdb.storage.transaction.ConstraintScope;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Writes to a table that every shard has a copy of. Shard 0 takes the locks, checks the constraints
@@ -26,7 +23,7 @@ record ReplicatedWrites(Branches branches, Router router) {
   }
 
   private TableReader original() {
-    return branches.on(0).consult().reader(table());
+    return branches.consult(0).rows().reader(table());
   }
 
   /** Inserts into the table or its history. */
@@ -53,7 +50,7 @@ record ReplicatedWrites(Branches branches, Router router) {
 
   /** Gives all rows to the shards from one on, which have none yet. */
   void fill(int firstShard) {
-    branches.on(0).dependOn(table());
+    branches.on(0).operations().dependOn(table());
     Batches.forEach(
         original(),
         ScanRequest.of(Batches.allColumns(table())),
@@ -61,15 +58,20 @@ record ReplicatedWrites(Branches branches, Router router) {
             router
                 .others()
                 .filter(shard -> shard >= firstShard)
-                .forEach(shard -> branches.on(shard).receiveChecked(table(), rows)));
+                .forEach(shard -> send(rows, shard)));
   }
 
   private long[] copy(long[] rowIds) {
     if (rowIds.length > 0) {
       Batch rows = Batches.peek(original(), rowIds, Batches.allColumns(table()));
-      router.others().forEach(shard -> branches.on(shard).receiveChecked(table(), rows));
+      router.others().forEach(shard -> send(rows, shard));
     }
     return rowIds;
+  }
+
+  /** The constraints of the rows hold already. */
+  private void send(Batch rows, int shard) {
+    long[] unused = branches.on(shard).operations().receive(table(), rows, new BitSet());
   }
 
   private List<Integer> primaryKey() {
@@ -95,15 +97,12 @@ record ReplicatedWrites(Branches branches, Router router) {
   }
 
   private void releaseCopies(Batch keys, boolean removesKeys) {
-    ColumnVector[] values = Batches.columns(keys);
-    for (Branch branch : router.others().mapToObj(branches::on).toList()) {
-      ConstraintScope.KeyLookup copies = branch.consult().lookup(table(), primaryKey());
-      long[] rowIds =
-          IntStream.range(0, keys.size()).mapToLong(row -> copies.find(values, row)).toArray();
+    for (BranchOperations branch : router.others().mapToObj(branches::consult).toList()) {
+      long[] rowIds = branch.rows().lookup(table(), primaryKey()).find(keys);
       if (Arrays.stream(rowIds).anyMatch(rowId -> rowId == 0)) {
         throw withoutKey(); // The key is a new column, which is still NULL.
       }
-      branch.releaseCopies(table(), rowIds, removesKeys);
+      branch.release(table(), rowIds, removesKeys);
     }
   }
 }

@@ -1,57 +1,63 @@
 package io.phenixdb.storage.shard;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.transaction.ShardGroup;
+import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads single rows, outside of transactions, from the shard that their key selects. */
+/**
+ * Reads single rows, outside of transactions, from the shard that their key selects. Keys of shards
+ * that another node leads are left undecided.
+ */
 final class RoutedPointReader implements PointReader {
-  private final ShardGroup group;
+  private final ShardDirectory shards;
   private final Router router;
   private final List<Integer> keyColumns;
+  private final IntFunction<@Nullable PointReader> ofShard;
+  private final @Nullable PointReader[] readers = new PointReader[ShardMap.MAX_SHARDS + 1];
 
-  /** One for each of the router's shards. */
-  private final List<PointReader> readers;
+  /** Of shard 0, which every node has; it tells when the catalog changes. */
+  private final PointReader home;
 
   private PointReader last;
 
   private RoutedPointReader(
-      ShardGroup group, Router router, List<Integer> keyColumns, List<PointReader> readers) {
-    this.group = group;
+      ShardDirectory shards,
+      Router router,
+      List<Integer> keyColumns,
+      IntFunction<@Nullable PointReader> ofShard,
+      PointReader home) {
+    this.shards = shards;
     this.router = router;
     this.keyColumns = keyColumns;
-    this.readers = readers;
-    this.last = readers.getFirst();
+    this.ofShard = ofShard;
+    this.home = home;
+    this.last = home;
   }
 
-  /** A reader, or null unless every shard has one. */
+  /** A reader, or null if the table has none for the key. */
   static @Nullable PointReader of(
-      ShardGroup group,
+      ShardDirectory shards,
       Router router,
       List<Integer> keyColumns,
       IntFunction<@Nullable PointReader> ofShard) {
-    List<PointReader> readers = new ArrayList<>();
-    for (int shard : router.shards()) {
-      PointReader reader = ofShard.apply(shard);
-      if (reader == null) {
-        return null;
-      }
-      readers.add(reader);
-    }
-    return new RoutedPointReader(group, router, keyColumns, readers);
+    return ofShard.apply(0) instanceof PointReader home
+        ? new RoutedPointReader(shards, router, keyColumns, ofShard, home)
+        : null;
   }
 
   @Override
   public boolean isOutdated() {
-    return last.isOutdated();
+    return home.isOutdated() || last.isOutdated();
   }
 
   @Override
@@ -62,21 +68,27 @@ final class RoutedPointReader implements PointReader {
   @Override
   public int read(@Nullable Transaction transaction, long key, @Nullable ColumnVector[] columns) {
     DataType type = router.table().columns().get(keyColumns.getFirst()).type();
-    return transaction != null
-        ? UNDECIDED
-        : route(new LongColumn(type, new long[] {key}, null, 1)).read(null, key, columns);
+    return transaction == null && route(new LongColumn(type, new long[] {key}, null, 1))
+        ? last.read(null, key, columns)
+        : UNDECIDED;
   }
 
   @Override
   public int read(
       @Nullable Transaction transaction, ColumnVector[] key, @Nullable ColumnVector[] columns) {
-    return transaction != null ? UNDECIDED : route(key).read(null, key, columns);
+    return transaction == null && route(key) ? last.read(null, key, columns) : UNDECIDED;
   }
 
-  private PointReader route(ColumnVector... key) {
+  /** Makes the reader of a key's shard the last one, if this node can serve it. */
+  private boolean route(ColumnVector... key) {
     int shard = router.shardsOf(keyColumns, key, 0)[0];
-    group.awaitNewest(shard);
-    last = readers.get(shard - router.shards()[0]);
-    return last;
+    if (!shards.servesNewest(shard)) {
+      return false;
+    }
+    if (!(readers[shard] instanceof PointReader known) || known.isOutdated()) {
+      readers[shard] = ofShard.apply(shard);
+    }
+    last = requireNonNullElse(readers[shard], home);
+    return readers[shard] != null;
   }
 }

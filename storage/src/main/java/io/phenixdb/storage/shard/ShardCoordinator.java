@@ -6,7 +6,10 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.transaction.ShardGroup;
+import io.phenixdb.storage.transaction.ConstraintRows;
+import io.phenixdb.storage.transaction.ConstraintScope;
+import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -14,18 +17,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Begins the transactions of a database with shards, and holds what they share. Thread-safe. */
 public final class ShardCoordinator implements TransactionSystem.Coordinator {
-  private final ShardGroup group;
+  private final ShardDirectory shards;
   private final CellIndexes cells = new CellIndexes();
   private final GatheredGraphs graphs;
 
-  /** A coordinator of the shards of a group, however many that has at the time. */
-  public ShardCoordinator(ShardGroup group) {
-    this.group = group;
-    this.graphs = new GatheredGraphs(group.factory());
+  /** A coordinator of some shards, however many there are at the time. */
+  public ShardCoordinator(ShardDirectory shards) {
+    this.shards = shards;
+    this.graphs = new GatheredGraphs(shards.home().factory());
   }
 
-  ShardGroup group() {
-    return group;
+  ShardDirectory shards() {
+    return shards;
+  }
+
+  /** The scope of a branch on this node whose coordinator is on another. */
+  public ConstraintScope scope(LocalBranch branch, ConstraintRows rows) {
+    return new ShardScope(
+        branch.shard(), rows, table -> new Router(table, branch.catalog(), cells));
   }
 
   CellIndexes cells() {
@@ -50,7 +59,8 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
   /**
    * A reader of single rows, or null if the key that is looked up does not determine the shard.
    *
-   * @param readers the reader of each shard, or null where its catalog is another one
+   * @param readers the reader of each shard, or null where this node has no replica with that
+   *     catalog
    */
   public @Nullable PointReader pointReader(
       CatalogVersion catalog,
@@ -59,7 +69,7 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
       IntFunction<@Nullable PointReader> readers) {
     Router router = new Router(table, catalog, cells);
     return router.isAtHome() || router.isDeterminedBy(keyColumns)
-        ? RoutedPointReader.of(group, router, keyColumns, readers)
+        ? RoutedPointReader.of(shards, router, keyColumns, readers)
         : null;
   }
 }

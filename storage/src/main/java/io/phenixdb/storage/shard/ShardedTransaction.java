@@ -1,12 +1,14 @@
 package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -32,11 +34,14 @@ import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.VectorReader;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.ShardAccess;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -49,19 +54,21 @@ final class ShardedTransaction implements Transaction {
   private final ShardCoordinator coordinator;
   private final Routing routing;
   private final Branches branches;
+  private final ShardAccess access;
   private final ShardedWrites writes;
+  private RowRules rowRules = RowRules.NONE;
 
   ShardedTransaction(
       ShardCoordinator coordinator, IsolationLevel isolation, boolean readOnly, boolean recorded) {
     this.coordinator = coordinator;
     this.routing = new Routing(this::branches, coordinator.cells());
+    this.access = coordinator.shards().access();
     this.branches =
         new Branches(
-            coordinator.group(),
-            isolation,
-            readOnly,
-            recorded,
-            shard -> new ShardScope(this, shard));
+            coordinator.shards().home(),
+            access,
+            new Branches.Mode(isolation, readOnly, recorded),
+            shard -> new ShardScope(shard, new ShardedRows(this, shard), routing::of));
     this.writes = new ShardedWrites(branches, routing);
   }
 
@@ -77,8 +84,14 @@ final class ShardedTransaction implements Transaction {
     return branches.on(shard).transaction();
   }
 
-  private void onBegun(Consumer<Transaction> action) {
-    branches.begun().forEach(branch -> action.accept(branch.transaction()));
+  RowRules rowRules() {
+    return rowRules;
+  }
+
+  /** Whether some shards are read in this process, which other threads and graphs require. */
+  private boolean areLocal(int... shards) {
+    branches.beginOn(shards);
+    return Arrays.stream(shards).allMatch(shard -> branches.on(shard) instanceof LocalBranch);
   }
 
   /** A serializable read also depends on the rows that a new distribution would put elsewhere. */
@@ -108,6 +121,9 @@ final class ShardedTransaction implements Transaction {
   @Override
   public @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
     Router router = forReading(table);
+    if (!areLocal(router.shardsOf(request.ranges()))) {
+      return null;
+    }
     if (router.isAtHome()) {
       return on(0).partition(table, request, most);
     }
@@ -123,6 +139,9 @@ final class ShardedTransaction implements Transaction {
   @Override
   public @Nullable TableReader readElsewhere(TableDefinition table) {
     Router router = routing.newRouter(table);
+    if (!areLocal(router.shards())) {
+      return null;
+    }
     if (router.isAtHome()) {
       return on(0).readElsewhere(table);
     }
@@ -138,11 +157,12 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public BatchCursor run(int shard, ShardTask task) {
-    return task.open(on(shard), shard);
+    return branches.on(shard).run(task);
   }
 
   private boolean readsCommitted(TableDefinition table) {
     return branches.begun().stream()
+        .filter(LocalBranch.class::isInstance)
         .allMatch(branch -> branch.transaction().readElsewhere(table) != null);
   }
 
@@ -165,6 +185,7 @@ final class ShardedTransaction implements Transaction {
   @Override
   public GraphReader read(PropertyGraphDefinition graph) {
     return graph.tableIds().stream().allMatch(tableId -> forReading(tableId).isAtHome())
+            && areLocal(0)
         ? on(0).read(graph)
         : coordinator.graphs().read(graph, this);
   }
@@ -187,7 +208,7 @@ final class ShardedTransaction implements Transaction {
   @Override
   public void truncate(TableDefinition table) {
     Batches.forEach(
-        new ShardScope(this, 0).reader(table),
+        new ShardedRows(this, 0).reader(table),
         ScanRequest.of(ScanRequest.ROW_ID),
         rows -> delete(table, ((LongColumn) rows.column(0)).values(), rows.size()));
   }
@@ -199,7 +220,9 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public boolean hasRowsOf(long tableId) {
-    return branches.begun().stream().anyMatch(branch -> branch.transaction().hasRowsOf(tableId));
+    return branches.begun().stream()
+        .anyMatch(
+            branch -> branch.status().position() > 0 && branch.transaction().hasRowsOf(tableId));
   }
 
   @Override
@@ -228,28 +251,30 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void enforceForeignKeys(boolean enforced) {
-    onBegun(branch -> branch.enforceForeignKeys(enforced));
+    Settings old = branches.settings();
+    branches.configure(new Settings(old.sessionId(), enforced, old.modes(), old.durability()));
   }
 
   @Override
   public void setConstraintModes(ConstraintModes modes) {
-    onBegun(branch -> branch.setConstraintModes(modes));
+    Settings old = branches.settings();
+    branches.configure(new Settings(old.sessionId(), old.foreignKeys(), modes, old.durability()));
   }
 
   @Override
   public void checkImmediateConstraints() {
-    onBegun(Transaction::checkImmediateConstraints);
+    branches.begun().forEach(branch -> branch.transaction().checkImmediateConstraints());
   }
 
   @Override
   public void setRowRules(RowRules rules) {
-    onBegun(branch -> branch.setRowRules(rules));
+    rowRules = rules;
   }
 
   @Override
   public void setSequence(long sequenceId, long value, boolean taken) {
     on(0).setSequence(sequenceId, value, taken);
-    coordinator.group().awaitDecided(0); // Recovery keeps nothing after an undecided commit.
+    coordinator.shards().awaitHomeDecided();
   }
 
   @Override
@@ -265,7 +290,22 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public long commit(CommitWait wait) {
-    return branches.commit(wait, routing::validate);
+    return commit(wait, () -> {});
+  }
+
+  /** Commits, and then runs an action that may still ask the branches. */
+  long commit(CommitWait wait, Runnable committed) {
+    return branches.commit(wait, routing::validate, committed);
+  }
+
+  @Override
+  public void allowStaleness(long millis) {
+    branches.startAt(access.snapshot(millis));
+  }
+
+  @Override
+  public void connectTo(int[] shards) {
+    branches.beginOn(shards);
   }
 
   @Override
@@ -298,41 +338,40 @@ final class ShardedTransaction implements Transaction {
     branches.rollback();
   }
 
-  // ---- What the branch on shard 0 does for the whole transaction ----
-
   @Override
   public long id() {
-    return branches.home().id();
+    return branches.id();
   }
 
   @Override
   public long name() {
-    return branches.home().name();
+    return branches.name();
   }
 
   @Override
   public IsolationLevel isolation() {
-    return branches.home().isolation();
+    return branches.mode().isolation();
   }
 
   @Override
   public boolean readOnly() {
-    return branches.home().readOnly();
+    return branches.mode().readOnly();
   }
 
   @Override
   public void setSession(long sessionId) {
-    branches.home().setSession(sessionId);
+    Settings old = branches.settings();
+    branches.configure(new Settings(sessionId, old.foreignKeys(), old.modes(), old.durability()));
   }
 
   @Override
   public long snapshotTimestamp() {
-    return branches.home().snapshotTimestamp();
+    return branches.snapshot().timestamp();
   }
 
   @Override
   public void adoptSnapshot(long timestamp, Catalog catalog) {
-    branches.home().adoptSnapshot(timestamp, catalog);
+    branches.startAt(new DatabaseState.Published(timestamp, (CatalogVersion) catalog));
   }
 
   @Override
@@ -342,27 +381,28 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public ConstraintModes constraintModes() {
-    return branches.home().constraintModes();
+    return requireNonNullElse(branches.settings().modes(), ConstraintModes.DECLARED);
   }
 
   @Override
   public Durability durability() {
-    return branches.home().durability();
+    return branches.settings().durability();
   }
 
   @Override
   public void setDurability(Durability durability) {
-    branches.home().setDurability(durability);
+    Settings old = branches.settings();
+    branches.configure(new Settings(old.sessionId(), old.foreignKeys(), old.modes(), durability));
   }
 
   @Override
   public void setCaller(Object caller, LockWait wait, boolean ofOneStatement) {
-    branches.home().setCaller(caller, wait, ofOneStatement);
+    access.setCaller(caller, wait, ofOneStatement);
   }
 
   @Override
   public Catalog catalog() {
-    return branches.home().catalog();
+    return branches.catalog();
   }
 
   @Override

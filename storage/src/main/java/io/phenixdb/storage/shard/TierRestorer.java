@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.transaction.Branch;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,7 @@ final class TierRestorer {
   void add(List<Branch> branches, TableDefinition table, TierPlace place) {
     if (place.tier() != Tier.HOT) {
       for (Branch branch : branches) {
-        branch
-            .committedRowIds(table)
+        Arrays.stream(branch.operations().committedRowIds(table.id()))
             .forEach(rowId ->
                 arrived
                     .computeIfAbsent(

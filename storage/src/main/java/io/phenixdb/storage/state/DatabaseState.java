@@ -68,6 +68,8 @@ public final class DatabaseState {
   public record Published(long timestamp, CatalogVersion catalog) {}
 
   private final NamedCommits namedCommits = new NamedCommits();
+  private final CatalogHistory catalogs = new CatalogHistory();
+  private volatile @Nullable CompletableFuture<?> lastCeiling;
 
   /** The state of an empty database. */
   public DatabaseState(CommitLog log, DerivedIndexFactory factory) {
@@ -194,6 +196,7 @@ public final class DatabaseState {
    */
   public void startFollowing(IndexFollowers.SavedIndexes saved) {
     following = true;
+    keepForOtherNodes(published.timestamp(), published.catalog());
     // What has ended by now is not given to them, so they need not be told that it is dead.
     tables.values().forEach(store -> store.purge(published.timestamp()));
     followers.reconcile(published.catalog(), published.timestamp(), saved);
@@ -282,14 +285,40 @@ public final class DatabaseState {
     if (following && catalog != before) {
       followers.adopt(ready.derived());
       followers.reconcile(catalog, effects.commitTimestamp());
+      keepForOtherNodes(effects.commitTimestamp(), catalog);
     }
     published = new Published(effects.commitTimestamp(), catalog);
     namedCommits.add(effects.transactionId(), effects.commitTimestamp());
     commits.signal();
   }
 
+  /**
+   * With shards in a cluster, the snapshots of other nodes arrive here some time after they began.
+   */
+  private void keepForOtherNodes(long timestamp, CatalogVersion catalog) {
+    if (log.isShared()) {
+      catalogs.add(timestamp, catalog, oldestSnapshot);
+      if (catalog.sharding().hasShards() && !snapshots.hasHorizon()) {
+        snapshots.advanceHorizon(timestamp);
+      }
+    }
+  }
+
+  /** In a cluster, the catalog of a snapshot whose commits are applied; null if it is too old. */
+  public @Nullable CatalogVersion catalogAt(long timestamp) {
+    return catalogs.at(timestamp);
+  }
+
+  /** In a cluster, waits until a quorum has the ceilings of all sequence values taken so far. */
+  public void awaitSharedCeilings() {
+    if (log.isShared() && lastCeiling instanceof CompletableFuture<?> logged) {
+      QuorumWait.await(logged, "the sequences of shard 0");
+    }
+  }
+
   /** This machine appends to the log after others have: the ceilings that it wrote may be lost. */
   public void renewSequences() {
+    lastCeiling = null;
     sequences.values().forEach(SequenceState::renew);
   }
 
@@ -338,10 +367,11 @@ public final class DatabaseState {
     sequences.keySet().removeIf(id -> after.sequence(id) == null);
   }
 
-  private CompletableFuture<?> logCeiling(SequenceAdvance advance) {
+  private synchronized CompletableFuture<?> logCeiling(SequenceAdvance advance) {
     CompletableFuture<?> logged =
         log.append(List.of(EffectsCodec.encodeSequence(advance, published.catalog().version())));
     loggedCeilings.incrementAndGet();
+    lastCeiling = logged;
     return logged;
   }
 

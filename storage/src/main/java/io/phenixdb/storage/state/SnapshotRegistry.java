@@ -33,6 +33,9 @@ public final class SnapshotRegistry {
   private final AtomicLong rewinds = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
+  /** The oldest snapshot that another node may still bring. */
+  private volatile long horizon = Long.MAX_VALUE;
+
   private record Deferred(long sequence, Runnable action) {}
 
   /** One live snapshot. */
@@ -122,6 +125,11 @@ public final class SnapshotRegistry {
 
   /** The oldest live snapshot, or the given newest timestamp when there is none. */
   public long oldest(long newest) {
+    return oldestPinned(Math.min(newest, horizon));
+  }
+
+  /** As {@link #oldest}, without the snapshots of other nodes. */
+  public long oldestPinned(long newest) {
     while (true) {
       long before = rewinds.get();
       long oldest = least(pin -> pin.snapshot, newest);
@@ -130,6 +138,23 @@ public final class SnapshotRegistry {
         return oldest;
       }
     }
+  }
+
+  /** Whether row versions are kept for the snapshots of other nodes. */
+  public boolean hasHorizon() {
+    return horizon != Long.MAX_VALUE;
+  }
+
+  /**
+   * Keeps what snapshots from a timestamp on can see, even before they are pinned. It never falls.
+   */
+  public synchronized void advanceHorizon(long timestamp) {
+    horizon = hasHorizon() ? Math.max(horizon, timestamp) : timestamp;
+  }
+
+  /** Whether row versions of another node's snapshot may be gone. It must be pinned before. */
+  public boolean isBehindHorizon(long snapshot) {
+    return hasHorizon() && snapshot < horizon;
   }
 
   /** The least value of any live pin, or a bound if that is less. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.text;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongToDoubleFunction;
@@ -12,6 +13,7 @@ import java.util.function.LongToDoubleFunction;
 public final class QueryWeights {
   private final Map<String, Double> weights = new HashMap<>();
   private final Map<TextQuery.Variants, Weighted> variants = new HashMap<>();
+  private final double averageLength;
   private final Bm25 bm25;
 
   /** How many texts have words. */
@@ -28,8 +30,20 @@ public final class QueryWeights {
   /** Words that count as one, and what they count. */
   public record Weighted(Spellings spellings, double weight) {}
 
-  private QueryWeights(TextQuery query, Counts counts, LongToDoubleFunction weight, Bm25 bm25) {
-    this.bm25 = bm25;
+  /** The weights as plain values, for another node. */
+  public record Values(Map<String, Double> words, List<Weighted> variants, double averageLength) {}
+
+  /** The weights that {@link #values} has returned. */
+  public QueryWeights(Values values) {
+    this.averageLength = values.averageLength();
+    this.bm25 = new Bm25(averageLength);
+    weights.putAll(values.words());
+    values.variants().forEach(each -> variants.put(each.spellings().variants(), each));
+  }
+
+  private QueryWeights(
+      TextQuery query, Counts counts, LongToDoubleFunction weight, double averageLength) {
+    this(new Values(Map.of(), List.of(), averageLength));
     collect(query, counts, weight);
   }
 
@@ -44,14 +58,14 @@ public final class QueryWeights {
         query,
         counts,
         withWord -> Bm25.weight(texts, withWord),
-        new Bm25(texts == 0 ? 0 : (double) words / texts));
+        texts == 0 ? 0 : (double) words / texts);
   }
 
   /**
    * Weights that do not depend on other texts: each word counts the same, and so does each length.
    */
   public static QueryWeights plain(TextQuery query) {
-    return new QueryWeights(query, word -> 0, withWord -> 1, new Bm25(Double.POSITIVE_INFINITY));
+    return new QueryWeights(query, word -> 0, withWord -> 1, Double.POSITIVE_INFINITY);
   }
 
   private void collect(TextQuery query, Counts counts, LongToDoubleFunction weight) {
@@ -75,6 +89,11 @@ public final class QueryWeights {
         clauses.mustNot().forEach(part -> collect(part, counts, weight));
       }
     }
+  }
+
+  /** These weights as plain values. */
+  public Values values() {
+    return new Values(Map.copyOf(weights), List.copyOf(variants.values()), averageLength);
   }
 
   /** Whether a word is one of the query's. */

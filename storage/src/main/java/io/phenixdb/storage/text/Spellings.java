@@ -20,7 +20,11 @@ public final class Spellings {
 
   private final ByteRunAutomaton automaton;
 
-  Spellings(TextQuery.Variants variants) {
+  private final TextQuery.Variants variants;
+
+  /** The automaton of some variants. */
+  public Spellings(TextQuery.Variants variants) {
+    this.variants = variants;
     List<Automaton> words =
         variants.words().stream()
             .map(word ->
@@ -31,6 +35,11 @@ public final class Spellings {
     // The words and their lengths are bounded where queries are read.
     automaton =
         new ByteRunAutomaton(Operations.determinize(Operations.union(words), Integer.MAX_VALUE));
+  }
+
+  /** What it was made of. */
+  public TextQuery.Variants variants() {
+    return variants;
   }
 
   /** Whether a word counts. */

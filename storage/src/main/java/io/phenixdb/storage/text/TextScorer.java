@@ -28,6 +28,11 @@ public final class TextScorer {
     addPrefixes(query, prefixes);
   }
 
+  /** What splits the texts into words. */
+  public TextAnalyzer analyzer() {
+    return analyzer;
+  }
+
   /** Adds how words may begin that a query looks for. */
   static void addPrefixes(TextQuery part, List<String> prefixes) {
     switch (part) {

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardMap;
@@ -7,36 +9,44 @@ import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.SnapshotRegistry;
-import io.phenixdb.storage.transaction.ForeignKeys.Release;
+import io.phenixdb.storage.transaction.BranchOperations.Settings;
+import io.phenixdb.storage.transaction.BranchOperations.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The branches of one distributed transaction: their common snapshot, catalog and savepoints, and
- * their commit. The branch on shard 0 always exists, and the others begin at their first use.
- * Confined to the transaction's thread, except that parallel readers may call {@link #on}.
+ * their commit. Each begins at its first use. Confined to the transaction's thread, except that
+ * parallel readers may call {@link #on}.
  */
 public final class Branches {
-  private final ShardGroup group;
   private final TransactionSystem system;
-  private final SnapshotRegistry.Pin pin;
+  private final ShardAccess access;
+  private final Mode mode;
   private final IntFunction<ConstraintScope> scopes;
-  private final Branch home;
+  private final SnapshotRegistry.Pin pin;
   private final AtomicReferenceArray<@Nullable Branch> byShard =
       new AtomicReferenceArray<>(ShardMap.MAX_SHARDS + 1);
   private final Participation participation = new Participation();
+
+  /** The shards on which constraints have looked for rows. They take part in the commit. */
+  private final BitSet consulted = new BitSet();
 
   /** The positions of the branches by their sum, for each position that was asked for. */
   private final NavigableMap<Integer, int[]> marks = new TreeMap<>();
@@ -44,74 +54,155 @@ public final class Branches {
   /** In the order of their shards. */
   private volatile List<Branch> begun = List.of();
 
+  private DatabaseState.Published snapshot;
+  private long firstSnapshot;
+  private Settings settings;
+  private long id;
   private boolean ended;
+
+  /**
+   * What kind of transaction it is.
+   *
+   * @param recorded false for work of the engine itself
+   */
+  public record Mode(IsolationLevel isolation, boolean readOnly, boolean recorded) {}
 
   /**
    * Begins a transaction.
    *
-   * @param recorded false for work of the engine itself
+   * @param system of shard 0 on this node
    * @param scopes what the constraints of each shard's branch see
    */
   public Branches(
-      ShardGroup group,
-      IsolationLevel isolation,
-      boolean readOnly,
-      boolean recorded,
+      TransactionSystem system,
+      ShardAccess access,
+      Mode mode,
       IntFunction<ConstraintScope> scopes) {
-    this.group = group;
-    this.system = group.member(0).system;
+    this.system = system;
+    this.access = access;
+    this.mode = mode;
     this.scopes = scopes;
+    this.id = system.ids().next();
+    this.settings = new Settings(0, true, null, system.durability());
     this.pin = system.state().snapshots().pin(() -> 0);
     try {
-      DatabaseState.Published snapshot = group.snapshot();
-      pin.moveTo(snapshot.timestamp());
-      EngineTransaction.Options options =
-          new EngineTransaction.Options(system.ids().next(), isolation, readOnly, recorded);
-      this.home = register(0, system.begin(options, pin, snapshot.catalog()));
+      this.snapshot = access.snapshot(0);
     } catch (RuntimeException e) {
       system.state().snapshots().unpin(pin);
       throw e;
     }
+    this.firstSnapshot = snapshot.timestamp();
+    pin.moveTo(firstSnapshot);
   }
 
-  private Branch register(int shard, EngineTransaction local) {
-    local.setScope(scopes.apply(shard));
-    Branch branch = new Branch(shard, local);
-    List<Branch> all = new ArrayList<>(begun);
-    all.add(branch);
-    all.sort(Comparator.comparingInt(Branch::shard));
-    begun = all;
-    byShard.set(shard, branch);
-    return branch;
+  /** As {@link Transaction#id}. */
+  public long id() {
+    return id;
   }
 
-  /** The branch on shard 0, which also has the sequences and the settings of the transaction. */
+  /** As {@link Transaction#name}. Shard 0 answers for the outcome. */
+  public long name() {
+    id = home().name();
+    return id;
+  }
+
+  /** What it was begun with. */
+  public Mode mode() {
+    return mode;
+  }
+
+  /** The current snapshot. */
+  public DatabaseState.Published snapshot() {
+    return snapshot;
+  }
+
+  /** The settings of all branches. */
+  public Settings settings() {
+    return settings;
+  }
+
+  /** Changes the settings of all branches. */
+  public void configure(Settings changed) {
+    settings = changed;
+    begun.forEach(branch -> branch.operations().configure(changed));
+  }
+
+  /** What the constraints of a shard's branch see. */
+  public ConstraintScope scope(int shard) {
+    return scopes.apply(shard);
+  }
+
+  /** The branch on shard 0, which also has the sequences. */
   public Transaction home() {
-    return home.local();
+    return on(0).transaction();
   }
 
   /** The catalog with the transaction's changes. */
   public CatalogVersion catalog() {
-    return home.local().writeSet().catalog();
+    return byShard.get(0) instanceof LocalBranch home ? home.catalog() : snapshot.catalog();
   }
 
-  /** The committed catalog of the snapshot. */
+  /** The committed catalog that those changes were made to. */
   public CatalogVersion committedCatalog() {
-    return home.local().writeSet().base();
+    return byShard.get(0) instanceof LocalBranch home
+        ? home.local().writeSet().base()
+        : snapshot.catalog();
   }
 
   /** The branch on a shard. */
   public Branch on(int shard) {
-    return byShard.get(shard) instanceof Branch branch ? branch : begin(shard);
-  }
-
-  private synchronized Branch begin(int shard) {
     if (byShard.get(shard) instanceof Branch branch) {
       return branch;
     }
-    home.local().checkActive();
-    group.awaitApplied(shard, pin.snapshot());
-    return register(shard, home.local().branch(group.member(shard).system, shard));
+    beginOn(shard);
+    return requireNonNull(byShard.get(shard));
+  }
+
+  /** Begins the branches on some shards that have none yet. */
+  public synchronized void beginOn(int... shards) {
+    int[] missing = Arrays.stream(shards).filter(shard -> byShard.get(shard) == null).toArray();
+    if (missing.length == 0) {
+      return;
+    }
+    checkActive();
+    BranchOperations.Start start =
+        new BranchOperations.Start(
+            mode.isolation(),
+            mode.readOnly(),
+            mode.recorded(),
+            firstSnapshot,
+            Snapshot.of(snapshot),
+            settings);
+    try {
+      access.forEach(missing, shard -> byShard.set(shard, access.begin(shard, start, this)));
+    } finally {
+      listBegun();
+    }
+  }
+
+  private void listBegun() {
+    List<Branch> all = new ArrayList<>();
+    for (int shard = 0; shard < byShard.length(); shard++) {
+      if (byShard.get(shard) instanceof Branch branch) {
+        all.add(branch);
+      }
+    }
+    begun = all;
+  }
+
+  private void drop(Branch branch) {
+    access.end(branch);
+    byShard.set(branch.shard(), null);
+    listBegun();
+  }
+
+  /**
+   * The branch on a shard for a constraint. The shard then takes part in the commit, to check it
+   * again.
+   */
+  public BranchOperations consult(int shard) {
+    consulted.set(shard);
+    return on(shard).operations();
   }
 
   /** The branches that have begun. */
@@ -119,13 +210,32 @@ public final class Branches {
     return begun;
   }
 
-  /** Changes the catalog on all shards. The rows of all shards are checked against the change. */
+  private void checkActive() {
+    if (ended) {
+      throw new DatabaseException(
+          SqlState.INVALID_TRANSACTION_STATE, "transaction " + id + " has ended; begin a new one");
+    }
+    system.checkOpen();
+  }
+
+  /**
+   * Changes the catalog on all shards. The rows of all shards are checked against the change.
+   *
+   * @throws DatabaseException 25006 on a node that does not lead shard 0
+   */
   public void change(CatalogChange change) {
+    if (system.sequencer().notLeading() != null || !(on(0) instanceof LocalBranch home)) {
+      throw new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION,
+          "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes");
+    }
     ShardMap map =
         change instanceof CatalogChange.SetShardMap set ? set.map() : catalog().sharding().map();
-    IntStream.rangeClosed(1, map.count()).forEach(this::on);
-    home.local().change(change);
-    begun.stream().skip(1).forEach(branch -> branch.local().adopt(change, catalog()));
+    beginOn(IntStream.rangeClosed(1, map.count()).toArray());
+    home.transaction().change(change);
+    begun.stream()
+        .skip(1)
+        .forEach(branch -> branch.operations().adopt(change, catalog().version()));
   }
 
   /**
@@ -134,40 +244,62 @@ public final class Branches {
    * @param validation as for {@link #commit}, before the snapshot moves
    */
   public void startStatement(Consumer<CatalogVersion> validation) {
-    home.local().checkActive();
-    home.local().traces().endStatement();
-    if (home().isolation().hasStatementSnapshots()) {
-      DatabaseState.Published newest = newSnapshot();
-      validation.accept(newest.catalog());
-      begun.forEach(branch -> branch.local().requireNoLostRace());
-      pin.moveTo(newest.timestamp());
-      begun.forEach(branch -> branch.local().continueWith(newest.catalog()));
+    checkActive();
+    if (byShard.get(0) instanceof LocalBranch home) {
+      home.local().traces().endStatement();
     }
+    if (mode.isolation().hasStatementSnapshots()) {
+      DatabaseState.Published newest = access.snapshot(0);
+      validation.accept(newest.catalog());
+      moveTo(newest);
+      begun.forEach(branch -> branch.operations().startStatement(Snapshot.of(newest)));
+    }
+  }
+
+  private void moveTo(DatabaseState.Published other) {
+    if (other.timestamp() < snapshot.timestamp()) {
+      system.state().snapshots().rewind(pin, other.timestamp());
+    }
+    snapshot = other;
+    pin.moveTo(other.timestamp());
   }
 
   /** As {@link Transaction#startAgain}. */
   public void startAgain() {
-    participation.end();
-    DatabaseState.Published newest = newSnapshot();
-    pin.moveTo(newest.timestamp());
-    begun.forEach(branch -> branch.local().startAgain(newest.catalog()));
-    marks.clear();
+    startAt(access.snapshot(0));
   }
 
-  private DatabaseState.Published newSnapshot() {
-    DatabaseState.Published newest = group.snapshot();
-    begun.forEach(branch -> group.awaitApplied(branch.shard(), newest.timestamp()));
-    return newest;
+  /** Forgets all work, and goes on at a snapshot. An older one must be pinned by somebody else. */
+  public void startAt(DatabaseState.Published other) {
+    participation.end();
+    moveTo(other);
+    firstSnapshot = other.timestamp();
+    consulted.clear();
+    marks.clear();
+    for (Branch branch : begun) {
+      try {
+        branch.operations().startAgain(Snapshot.of(other));
+      } catch (DatabaseException e) {
+        if (branch.shard() == 0 && isNamed()) {
+          throw e;
+        }
+        drop(branch); // Its shard has another leader, where it begins again.
+      }
+    }
+  }
+
+  private boolean isNamed() {
+    return (id & NamedCommits.NAMED) != 0;
   }
 
   /**
    * As {@link Transaction#position}. Branches only grow between rollbacks, so their sum is unique.
    */
   public int position() {
-    int[] positions = new int[begun.getLast().shard() + 1];
+    int[] positions = new int[begun.isEmpty() ? 0 : begun.getLast().shard() + 1];
     int sum = 0;
     for (Branch branch : begun) {
-      positions[branch.shard()] = branch.local().position();
+      positions[branch.shard()] = branch.status().position();
       sum += positions[branch.shard()];
     }
     marks.put(sum, positions);
@@ -184,58 +316,34 @@ public final class Branches {
 
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
+    checkActive();
     int[] positions = positionsAt(position);
-    begun.forEach(branch -> branch.local().rollbackTo(positions[branch.shard()]));
+    for (Branch branch : begun) {
+      try {
+        if (branch.status().position() != positions[branch.shard()]) {
+          branch.transaction().rollbackTo(positions[branch.shard()]);
+        }
+      } catch (DatabaseException e) {
+        // A lost branch fails its next use and the commit; the others are still rolled back.
+        if (e.state() != SqlState.SERIALIZATION_FAILURE) {
+          throw e;
+        }
+      }
+    }
     marks.tailMap(position, false).clear();
     participation.rollbackTo(position);
   }
 
   /** As {@link Transaction#participant}. */
   public Participant participant(Supplier<Participant> first) {
-    home.local().checkActive();
+    checkActive();
     return participation.get(first);
   }
 
   /** As {@link Transaction#completeStatement}. */
   public void completeStatement(int position) {
-    home.local().checkActive();
-    int[] start = positionsAt(position);
-    if (home.local().enforcesForeignKeys()) {
-      applyActions(start.clone());
-      begun.forEach(
-          branch -> new ForeignKeys(branch.local()).requireParents(start[branch.shard()]));
-    }
-    for (Branch branch : begun) {
-      PeriodKeys.complete(branch.local(), start[branch.shard()]);
-      Exclusions.completeStatement(branch.local(), start[branch.shard()]);
-    }
-  }
-
-  /** An action may end rows on any shard, so it repeats until no branch has new operations. */
-  private void applyActions(int[] done) {
-    for (List<Release> next = nextReleases(done); !next.isEmpty(); next = nextReleases(done)) {
-      next.getFirst().keys().applyActions(next);
-    }
-  }
-
-  /** The next release of any branch. For an update, also its parts on the other shards. */
-  private List<Release> nextReleases(int[] done) {
-    List<Release> releases = new ArrayList<>();
-    for (Branch branch : begun) {
-      if (new ForeignKeys(branch.local()).nextRelease(done[branch.shard()]) instanceof Release next
-          && (releases.isEmpty() || isOneUpdate(releases.getFirst(), next))) {
-        releases.add(next);
-        done[branch.shard()] = next.position() + 1;
-      }
-    }
-    return releases;
-  }
-
-  private boolean isOneUpdate(Release first, Release other) {
-    return first.firstNew() >= 0
-        && other.firstNew() >= 0
-        && first.parent().id() == other.parent().id()
-        && catalog().sharding().isPartitioned(first.parent().id());
+    checkActive();
+    new StatementChecks(this).complete(positionsAt(position));
   }
 
   /**
@@ -243,27 +351,64 @@ public final class Branches {
    *
    * @param validation given the newest catalog while no participant can change it; raises 40001 if
    *     the transaction has placed or sought rows in a way that no longer holds
+   * @param committed run after a successful commit, while the branches can still be asked
    */
-  public long commit(CommitWait wait, Consumer<CatalogVersion> validation) {
-    home.local().checkActive();
+  public long commit(CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
+    checkActive();
     try {
-      begun.forEach(branch -> branch.local().checkDeferred());
-      return participation.exists()
-          ? participation.commitBefore(() -> commitBranches(wait, validation))
-          : commitBranches(wait, validation);
+      begun.stream()
+          .filter(branch -> branch.status().constrained())
+          .forEach(branch -> branch.operations().checkDeferred());
+      LongSupplier commit = () -> commitBranches(wait, validation, committed);
+      return participation.exists() ? participation.commitBefore(commit) : commit.getAsLong();
     } finally {
       rollback();
     }
   }
 
-  private long commitBranches(CommitWait wait, Consumer<CatalogVersion> validation) {
+  private long commitBranches(
+      CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
     try {
-      return begun.stream().allMatch(branch -> branch.local().writeSet().isEmpty())
-          ? home.local().commit(wait)
-          : new JointCommit(group, home, begun).run(wait, validation);
+      long timestamp = snapshot.timestamp();
+      if (begun.stream().anyMatch(branch -> branch.status().writes())) {
+        timestamp = commitWrites(wait, validation);
+      } else if (isNamed()) {
+        home().commit();
+      } else if (mode.recorded()) {
+        system.countCommit();
+      }
+      committed.run();
+      return timestamp;
     } finally {
       end();
     }
+  }
+
+  private long commitWrites(CommitWait wait, Consumer<CatalogVersion> validation) {
+    long start = System.nanoTime();
+    boolean crossChecked = !consulted.isEmpty();
+    if (access.commitsSequences() || isNamed()) {
+      consult(0);
+    }
+    List<Branch> participants =
+        begun.stream()
+            .filter(branch -> consulted.get(branch.shard()) || branch.status().participates())
+            .toList();
+    CommitSequencer counting = system.sequencer();
+    Runnable afterwards =
+        byShard.get(0) instanceof LocalBranch home
+            ? counting.prepareOwnKeys(home.local().writeSet())
+            : null;
+    long timestamp;
+    try {
+      timestamp =
+          access.commit(new ShardAccess.Commit(participants, crossChecked, wait, validation));
+    } catch (DatabaseException e) {
+      counting.countFailure(e);
+      throw e;
+    }
+    counting.finish(afterwards, start);
+    return timestamp;
   }
 
   /** As {@link Transaction#rollback}. */
@@ -276,7 +421,9 @@ public final class Branches {
 
   private void end() {
     ended = true;
-    begun.reversed().forEach(branch -> branch.local().end());
+    begun.reversed().forEach(access::end);
+    access.finish();
+    system.state().snapshots().unpin(pin);
     participation.end();
   }
 }

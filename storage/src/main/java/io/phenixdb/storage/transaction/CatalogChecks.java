@@ -16,7 +16,7 @@ import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.table.IndexColumns;
-import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
+import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import java.util.List;
 import java.util.Objects;
@@ -158,7 +158,11 @@ final class CatalogChecks {
 
   private void forEachBatch(TableDefinition table, int[] columns, Consumer<Batch> consumer) {
     try (BatchCursor cursor =
-        transaction.scope().reader(table).scan(ScanRequest.of(columns), new ScanStatistics())) {
+        transaction
+            .scope()
+            .rows()
+            .reader(table)
+            .scan(ScanRequest.of(columns), new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         consumer.accept(batch);
       }
@@ -210,14 +214,6 @@ final class CatalogChecks {
     forEachBatch(
         reference.child(),
         toArray(reference.key().columns()),
-        batch -> {
-          ColumnVector[] columns = TransactionReader.columns(batch);
-          ColumnVector[] ordered = reference.inParentOrder(columns);
-          for (int row = 0; row < batch.size(); row++) {
-            if (reference.needsParent(columns, row) && parents.find(ordered, row) == 0) {
-              throw reference.missing(columns, row);
-            }
-          }
-        });
+        batch -> reference.require(parents, batch));
   }
 }

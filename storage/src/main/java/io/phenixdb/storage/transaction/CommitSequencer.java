@@ -17,6 +17,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.report.EngineMetrics;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.NamedCommits;
+import io.phenixdb.storage.state.QuorumWait;
 import io.phenixdb.storage.state.TimestampSource;
 import io.phenixdb.storage.table.TableStore;
 import java.util.HashMap;
@@ -86,7 +87,8 @@ public final class CommitSequencer {
     this.timestamps = timestamps;
     this.effectsBuilder = new EffectsBuilder(state);
     this.lockRules = new LockRules(state, recentLocks);
-    this.validator = new CommitValidator(state, writesInFlight, lockRules, this::drain);
+    this.validator =
+        new CommitValidator(state, writesInFlight, lockRules, this::drainForValidation);
   }
 
   /**
@@ -163,8 +165,8 @@ public final class CommitSequencer {
   }
 
   private InFlight propose(EngineTransaction transaction, CommitWait wait) {
-    transaction.system().requireUnsharded();
     validator().validate(transaction);
+    transaction.system().requireUnsharded();
     Staged staged =
         stage(
             transaction,
@@ -403,6 +405,16 @@ public final class CommitSequencer {
     broken = failed;
     unapplied = failed;
     return failed;
+  }
+
+  /** A commit in flight may depend on a shard that is unavailable, so that wait is bounded. */
+  private void drainForValidation() {
+    for (InFlight flight : inFlight) {
+      if (flight.prepared && !QuorumWait.completes(flight.future, QuorumWait.LIMIT_MILLIS)) {
+        throw QuorumWait.unavailable("an earlier commit across shards");
+      }
+    }
+    drain();
   }
 
   /** Applies all commits in flight; the caller holds the sequencer's lock. */

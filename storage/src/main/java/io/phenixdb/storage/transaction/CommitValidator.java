@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockStrength;
@@ -15,6 +15,7 @@ import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,20 +50,70 @@ final class CommitValidator {
     this.drain = drain;
   }
 
-  /** A transaction, or one of its branches, with the validator of its engine. */
-  record Party(CommitValidator validator, EngineTransaction transaction) {
-    boolean contended(long tableId) {
-      return validator.contended(tableId, transaction);
+  /** This engine as a party to the commit of a transaction. */
+  CommitParty party(EngineTransaction transaction) {
+    return new Party(transaction);
+  }
+
+  private final class Party implements CommitParty {
+    private final EngineTransaction transaction;
+
+    Party(EngineTransaction transaction) {
+      this.transaction = transaction;
     }
 
-    /** Whether a row with the key will stand in this engine once the transaction has committed. */
-    boolean stands(long tableId, KeyProbe probe, ColumnVector[] key, int row) {
-      return validator.stands(tableId, probe, key, row, transaction.writeSet());
+    @Override
+    public boolean contended(long tableId) {
+      return CommitValidator.this.contended(tableId, transaction);
     }
 
-    /** Whether a commit in flight brings a row with the key. */
-    boolean expects(long tableId, KeyProbe probe, ColumnVector[] key, int row) {
-      return validator.inFlight.bringKey(tableId, probe, key, row, validator.encoder);
+    @Override
+    public BitSet existing(TableDefinition table, List<Integer> ordinals, Batch keys) {
+      if (inFlight.removeKeys(table.id())) {
+        drain.run();
+      }
+      return find(table, ordinals, keys);
+    }
+
+    @Override
+    public BitSet referring(TableDefinition table, List<Integer> ordinals, Batch keys) {
+      if (inFlight.concern(table.id())) {
+        drain.run();
+      }
+      return find(table, ordinals, keys);
+    }
+
+    private BitSet find(TableDefinition table, List<Integer> ordinals, Batch keys) {
+      KeyProbe probe = new KeyProbe(table, ordinals);
+      ColumnVector[] key = TransactionReader.columns(keys);
+      BitSet found = new BitSet();
+      for (int row = 0; row < keys.size(); row++) {
+        boolean stands = stands(table.id(), probe, key, row, transaction.writeSet());
+        if (!stands && inFlight.bringKey(table.id(), probe, key, row, encoder)) {
+          drain.run(); // That commit may be replacing the row at this moment, or may still abort.
+          stands = stands(table.id(), probe, key, row, transaction.writeSet());
+        }
+        found.set(row, stands);
+      }
+      return found;
+    }
+
+    @Override
+    public void requireUnique(TableDefinition table, KeyDefinition key, Batch values) {
+      if (!contended(table.id())) {
+        return;
+      }
+      KeyProbe probe = new KeyProbe(table, key.columns());
+      ColumnVector[] columns = TransactionReader.columns(values);
+      TableWriteSet own = transaction.writeSet().find(table.id());
+      for (int row = 0; row < values.size(); row++) {
+        if (inFlight.bringKey(table.id(), probe, columns, row, encoder)) {
+          drain.run(); // That commit may still abort.
+        }
+        if (isCommitted(table.id(), probe, columns, row, own)) {
+          throw UniqueKeys.violation(table, key, columns, row);
+        }
+      }
     }
   }
 
@@ -73,33 +124,23 @@ final class CommitValidator {
    */
   void validate(EngineTransaction transaction) {
     drainFor(transaction);
-    validate(transaction, List.of(new Party(this, transaction)));
+    validate(transaction, CommitParty.NONE);
   }
 
-  /** Applies the commits in flight that the branches of a transaction cannot be checked against. */
-  static void drain(List<Party> parties) {
-    for (Party party : parties) {
-      parties.forEach(other -> party.validator().drainFor(other.transaction()));
-    }
-  }
-
-  /**
-   * Checks the branches of a transaction, whose sequencers are all locked. They include every shard
-   * on which a constraint has looked for rows.
-   *
-   * @throws DatabaseException 40001, 23505, 23503
-   */
-  static void validate(List<Party> parties) {
-    parties.forEach(party -> party.validator().validate(party.transaction(), parties));
-  }
-
-  private void drainFor(EngineTransaction transaction) {
+  /** Applies the commits in flight that a transaction cannot be checked against. */
+  void drainFor(EngineTransaction transaction) {
     if (mustDrain(transaction)) {
       drain.run();
     }
   }
 
-  private void validate(EngineTransaction transaction, List<Party> parties) {
+  /**
+   * Checks a branch after {@link #drainFor}.
+   *
+   * @param others includes every other shard on which a constraint has looked for rows
+   * @throws DatabaseException 40001, 23505, 23503
+   */
+  void validate(EngineTransaction transaction, CommitParty others) {
     WriteSet writes = transaction.writeSet();
     lockRules.check(transaction);
     CatalogVersion latest = state.published().catalog();
@@ -138,41 +179,38 @@ final class CommitValidator {
       if (contended(own.tableId(), transaction)) {
         checkEnded(own, table);
         if (own.hasNewKeys()) {
-          table.keys().forEach(key -> checkKey(own, table, key, own));
+          table.keys().forEach(key -> checkKey(own, table, key, party(transaction)));
         }
         if (PeriodKeys.areOn(table)) {
           PeriodKeys.validate(state, own, table);
         }
         Exclusions.validate(state, transaction, own, table);
       }
-      if (parties.size() > 1) {
-        checkOtherShards(own, table, transaction, parties);
+      boolean alone = others == CommitParty.NONE;
+      if (!alone && own.standingCount() > 0) {
+        checkOtherShards(own, table, transaction, others);
       }
       if (transaction.enforcesForeignKeys() && !transaction.scope().isCopy(table)) {
-        new ReferenceValidation(state, transaction, parties).check(own, table);
+        CommitParty all =
+            alone ? party(transaction) : new CommitParty.All(List.of(party(transaction), others));
+        new ReferenceValidation(state, transaction, all).check(own, table);
       }
     }
   }
 
   /** The constraints that rows on other shards can violate. */
   private void checkOtherShards(
-      TableWriteSet own,
-      TableDefinition table,
-      EngineTransaction transaction,
-      List<Party> parties) {
-    for (Party other : parties) {
-      if (other.validator() == this || own.standingCount() == 0 || !other.contended(table.id())) {
-        continue;
-      }
-      if (PeriodKeys.spanShards(transaction.scope(), table)
-          || Exclusions.spanShards(transaction, table)) {
-        throw conflict("table " + table.name() + " on another shard");
-      }
-      TableWriteSet there = other.transaction().writeSet().find(table.id());
-      for (KeyDefinition key : table.keys()) {
-        if (own.hasNewKeys() && !transaction.scope().isColocated(table, key.columns())) {
-          other.validator().checkKey(own, table, key, there);
-        }
+      TableWriteSet own, TableDefinition table, EngineTransaction transaction, CommitParty others) {
+    if ((PeriodKeys.spanShards(transaction.scope(), table)
+            || Exclusions.spanShards(transaction, table))
+        && others.contended(table.id())) {
+      throw conflict("table " + table.name() + " on another shard");
+    }
+    for (KeyDefinition key : table.keys()) {
+      if (own.hasNewKeys()
+          && !transaction.scope().isColocated(table, key.columns())
+          && others.contended(table.id())) {
+        checkKey(own, table, key, others);
       }
     }
   }
@@ -211,15 +249,6 @@ final class CommitValidator {
       }
       if (PeriodKeys.areOn(table) || !writes.catalog().constraintIndexesOf(table.id()).isEmpty()) {
         concerned.add(own.tableId());
-      }
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        if (own.standingCount() > 0 && inFlight.removeKeys(key.referencedTableId())) {
-          return true;
-        }
-      }
-      if (own.removesKeys()) {
-        ForeignKeys.to(writes.catalog(), table)
-            .forEach(reference -> concerned.add(reference.child().id()));
       }
     }
     return concerned.stream().anyMatch(inFlight::concern);
@@ -273,29 +302,17 @@ final class CommitValidator {
     }
   }
 
-  /**
-   * Checks new rows against the committed rows of this engine.
-   *
-   * @param local what the transaction has written to the table in this engine, or null
-   */
-  private void checkKey(
-      TableWriteSet own,
-      TableDefinition table,
-      KeyDefinition definition,
-      @Nullable TableWriteSet local) {
-    KeyProbe probe = new KeyProbe(table, definition.columns());
+  /** Checks new rows against the rows that others have committed. */
+  private static void checkKey(
+      TableWriteSet own, TableDefinition table, KeyDefinition key, CommitParty party) {
     for (int i = 0; i < own.chunkCount(); i++) {
-      StandingRows rows = own.standingRows(i, table);
-      if (rows == null) {
-        continue;
-      }
-      ColumnVector[] key =
-          UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), definition.columns());
-      for (int row = 0; row < rows.rows().size(); row++) {
-        if (inFlight.bringKey(table.id(), probe, key, row, encoder)
-            || isCommitted(table.id(), probe, key, row, local)) {
-          throw UniqueKeys.violation(table, definition, key, row);
-        }
+      if (own.standingRows(i, table) instanceof StandingRows rows) {
+        party.requireUnique(
+            table,
+            key,
+            Batch.of(
+                rows.rows().size(),
+                UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), key.columns())));
       }
     }
   }

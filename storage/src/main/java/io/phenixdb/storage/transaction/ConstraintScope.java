@@ -1,9 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.TableReader;
 import java.util.List;
 
 /**
@@ -11,25 +8,10 @@ import java.util.List;
  * shards. Confined to the transaction's thread.
  */
 public interface ConstraintScope {
-  /** Finds visible rows by the values of some columns. Its row ids are those of {@link #reader}. */
-  interface KeyLookup {
-    /** The row with a unique key, or 0. */
-    long find(ColumnVector[] key, int row);
+  /** The rows. */
+  ConstraintRows rows();
 
-    /** All rows with a key. */
-    long[] findAll(ColumnVector[] key, int row);
-  }
-
-  /** The whole transaction, through which referential actions write. */
-  Transaction transaction();
-
-  /** A table in the transaction. What it reads is no part of a serializable read set. */
-  TableReader reader(TableDefinition table);
-
-  /** A lookup by some columns of a table. */
-  KeyLookup lookup(TableDefinition table, List<Integer> ordinals);
-
-  /** The id that {@link #reader} has for a row of this engine. */
+  /** The id that {@link #rows} has for a row of this engine. */
   default long rowId(long localRowId) {
     return localRowId;
   }

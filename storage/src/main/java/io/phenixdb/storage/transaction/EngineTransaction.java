@@ -73,6 +73,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private RowRules rowRules = RowRules.NONE;
   private final Participation participation = new Participation();
   private @Nullable ConstraintScope scope;
+  private boolean branch;
   private boolean ended;
 
   /** What a transaction is begun with. */
@@ -102,21 +103,10 @@ final class EngineTransaction implements Transaction, RowSource {
     this.traces = new ReadTraces(id, recorded, system, writes);
   }
 
-  /** A branch of this transaction on another shard, with the same snapshot, locks and settings. */
-  EngineTransaction branch(TransactionSystem other, int shard) {
-    EngineTransaction branch =
-        new EngineTransaction(
-            new Options(id, isolation, readOnly, recorded),
-            other,
-            pin,
-            writes.base(),
-            new TransactionLocks(locks, shard));
-    branch.firstSnapshot = firstSnapshot;
-    branch.foreignKeys = foreignKeys;
-    branch.constraintModes = constraintModes;
-    branch.modesChanged = modesChanged;
-    branch.rowRules = rowRules;
-    return branch;
+  /** Makes it a branch of a distributed transaction, which began at a snapshot. */
+  void becomeBranch(long begunAt) {
+    branch = true;
+    firstSnapshot = begunAt;
   }
 
   /** Where its constraints look for rows. */
@@ -274,7 +264,8 @@ final class EngineTransaction implements Transaction, RowSource {
           "the transaction is read only and cannot write; in a database that was opened with readOnly"
               + " all are");
     }
-    DatabaseException refused = system.sequencer().notLeading();
+    // A branch learns of a new leader at its commit, which the client can retry.
+    DatabaseException refused = branch ? null : system.sequencer().notLeading();
     if (refused != null) {
       throw refused;
     }
@@ -551,13 +542,23 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
     checkActive();
-    return sequences.find(sequenceId).take(count);
+    long first = sequences.find(sequenceId).take(count);
+    awaitCeilings();
+    return first;
   }
 
   @Override
   public void advanceSequence(long sequenceId, long value) {
     checkActive();
     sequences.find(sequenceId).advanceBeyond(value);
+    awaitCeilings();
+  }
+
+  /** The values may be committed in another shard's log, which does not wait for this one. */
+  private void awaitCeilings() {
+    if (branch) {
+      state.awaitSharedCeilings();
+    }
   }
 
   @Override

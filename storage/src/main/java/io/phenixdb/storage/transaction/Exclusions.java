@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -65,7 +64,7 @@ final class Exclusions {
                         .constraintModes()
                         .defers(table, index.name().name(), constraint.deferred());
             if (atCommit ? constraint.deferrable() : !deferred) {
-              new ExclusionCheck(scope.reader(table), index)
+              new ExclusionCheck(scope.rows().reader(table), index)
                   .check(rowIds, new Visible(scope, table));
             }
           }
@@ -78,9 +77,7 @@ final class Exclusions {
     for (int i = position; i < writes.position(); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted
           && !writes.catalog().constraintIndexesOf(inserted.table().tableId()).isEmpty()) {
-        IntStream.range(inserted.from(), inserted.to())
-            .filter(inserted.table()::standing)
-            .mapToLong(TableWriteSet::rowId)
+        Arrays.stream(inserted.standingRowIds())
             .forEach(
                 written.computeIfAbsent(inserted.table().tableId(), id -> LongStream.builder()));
       }
@@ -92,7 +89,7 @@ final class Exclusions {
   static void checkAll(
       EngineTransaction transaction, TableDefinition table, IndexDefinition index) {
     Visible rows = new Visible(transaction.scope(), table);
-    new ExclusionCheck(transaction.scope().reader(table), index).check(rows.all(), rows);
+    new ExclusionCheck(transaction.scope().rows().reader(table), index).check(rows.all(), rows);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
@@ -136,13 +133,18 @@ final class Exclusions {
       implements ExclusionCheck.Rows {
     @Override
     public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
-      return scope.lookup(table, ordinals)::findAll;
+      ConstraintRows.KeyLookup lookup = scope.rows().lookup(table, ordinals);
+      return (key, row) ->
+          lookup.findAll(Batch.of(key[0].size(), key).select(new int[] {row}, 1))[0];
     }
 
     @Override
     public long[] all() {
       return rowIds(
-              scope.reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics()))
+              scope
+                  .rows()
+                  .reader(table)
+                  .scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics()))
           .build()
           .toArray();
     }

@@ -14,7 +14,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
+import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
@@ -60,21 +60,36 @@ final class ForeignKeys {
     }
 
     KeyLookup parents(ConstraintScope scope) {
-      return scope.lookup(parent, parentKey().columns());
+      return scope.rows().lookup(parent, parentKey().columns());
     }
 
     KeyLookup children(ConstraintScope scope) {
-      return scope.lookup(child, key.columns());
+      return scope.rows().lookup(child, key.columns());
     }
 
     /** Columns in the order of the foreign key, put into the order of the parent's key. */
-    ColumnVector[] inParentOrder(ColumnVector[] columns) {
-      ColumnVector[] ordered = new ColumnVector[columns.length];
+    Batch inParentOrder(Batch keys) {
       List<Integer> order = parentKey().columns();
-      for (int i = 0; i < ordered.length; i++) {
-        ordered[i] = columns[key.referencedColumns().indexOf(order.get(i))];
+      int[] positions = new int[order.size()];
+      Arrays.setAll(positions, i -> key.referencedColumns().indexOf(order.get(i)));
+      return keys.project(positions);
+    }
+
+    /** Whether new rows may refer to other keys than the committed versions that they replace. */
+    boolean mayBeSetBy(Operation.Inserted inserted) {
+      return !(inserted.changed() instanceof BitSet changed)
+          || key.columns().stream().anyMatch(changed::get);
+    }
+
+    /** Raises 23503 unless the values of the foreign key have their parents. */
+    void require(KeyLookup parents, Batch keys) {
+      ColumnVector[] columns = TransactionReader.columns(keys);
+      long[] found = parents.find(inParentOrder(keys));
+      for (int row = 0; row < keys.size(); row++) {
+        if (needsParent(columns, row) && found[row] == 0) {
+          throw missing(columns, row);
+        }
       }
-      return ordered;
     }
 
     DatabaseException missing(ColumnVector[] columns, int row) {
@@ -191,19 +206,18 @@ final class ForeignKeys {
    * @param firstNew the ordinal of the new version of the first row, or -1
    * @param position of the operation in the write set
    */
-  record Release(
-      ForeignKeys keys,
-      TableDefinition parent,
-      Operation.Ended ended,
-      int firstNew,
-      int position) {}
+  record Release(TableDefinition parent, Operation.Ended ended, int firstNew, int position) {}
 
   private void applyActions(int position) {
     // Actions append operations of their own, which are looked at in turn.
     for (Release next = nextRelease(position);
         next != null;
         next = nextRelease(next.position() + 1)) {
-      applyActions(List.of(next));
+      for (Reference reference : to(transaction.writeSet().catalog(), next.parent())) {
+        if (rechecked == null || isDue(reference)) {
+          actions(reference, next).forEach(Runnable::run);
+        }
+      }
     }
   }
 
@@ -221,25 +235,10 @@ final class ForeignKeys {
                     && writes.operation(i + 1) instanceof Operation.Inserted next
                 ? next.from()
                 : -1;
-        return new Release(this, parent, ended, (int) firstNew, i);
+        return new Release(parent, ended, (int) firstNew, i);
       }
     }
     return null;
-  }
-
-  /**
-   * Runs the referential actions for releases of one table. An action may give rows the old key of
-   * another parent, so all referring rows are found first.
-   */
-  void applyActions(List<Release> releases) {
-    for (Reference reference : to(transaction.writeSet().catalog(), releases.getFirst().parent())) {
-      if (rechecked == null || isDue(reference)) {
-        List<Runnable> actions = new ArrayList<>();
-        releases.forEach(
-            each -> actions.addAll(each.keys().actions(reference, each.ended(), each.firstNew())));
-        actions.forEach(Runnable::run);
-      }
-    }
   }
 
   /** Checks that the rows written since a position have their parents (23503). */
@@ -269,12 +268,12 @@ final class ForeignKeys {
 
   /**
    * The actions for rows that refer to ended ones. Only NO ACTION accepts another parent that has
-   * taken over the key of an updated one.
-   *
-   * @param firstNew the ordinal of the new version of the first row, or -1
+   * taken over the key of an updated one. An action may give rows the old key of another parent, so
+   * all referring rows are found first.
    */
-  private List<Runnable> actions(Reference reference, Operation.Ended ended, int firstNew) {
-    long[] rowIds = ended.rowIds();
+  List<Runnable> actions(Reference reference, Release release) {
+    int firstNew = release.firstNew();
+    long[] rowIds = release.ended().rowIds();
     Batch keys =
         transaction
             .reader(reference.parent())
@@ -284,27 +283,34 @@ final class ForeignKeys {
                 toArray(reference.key().referencedColumns()),
                 new ScanStatistics());
     ColumnVector[] columns = TransactionReader.columns(keys);
-    ColumnVector[] parentOrder = reference.inParentOrder(columns);
     KeyLookup parents = reference.parents(scope);
-    KeyLookup children = reference.children(scope);
-    List<Runnable> actions = new ArrayList<>();
+    long[] holders = parents.find(reference.inParentOrder(keys));
     boolean followsRow =
         firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
-    for (int row = 0; row < rowIds.length; row++) {
-      long holder = parents.find(parentOrder, row);
-      boolean released =
-          holder == 0
-              || (followsRow
-                  && holder != scope.rowId(TableWriteSet.rowId(firstNew + row))
-                  && holder
-                      != parents.find(
-                          reference.inParentOrder(newKey(reference, firstNew + row)), 0));
-      if (released && children.findAll(columns, row) instanceof long[] found && found.length > 0) {
-        int at = row;
-        actions.add(() -> act(reference, firstNew < 0 ? -1 : firstNew + at, found, columns, at));
-      }
-    }
-    return actions;
+    int[] released =
+        IntStream.range(0, rowIds.length)
+            .filter(row ->
+                holders[row] == 0
+                    || (followsRow
+                        && holders[row] != scope.rowId(TableWriteSet.rowId(firstNew + row))
+                        && holders[row]
+                            != parents
+                                .find(
+                                    reference.inParentOrder(
+                                        Batch.of(1, newKey(reference, firstNew + row))))[0]))
+            .toArray();
+    long[][] users = reference.children(scope).findAll(keys.select(released, released.length));
+    return IntStream.range(0, released.length)
+        .filter(i -> users[i].length > 0)
+        .<Runnable>mapToObj(i ->
+            () ->
+                act(
+                    reference,
+                    firstNew < 0 ? -1 : firstNew + released[i],
+                    users[i],
+                    columns,
+                    released[i]))
+        .toList();
   }
 
   private static ReferentialAction onUpdate(Reference reference) {
@@ -324,7 +330,7 @@ final class ForeignKeys {
       case RESTRICT -> throw reference.stillUsed(columns, row);
       case CASCADE -> {
         if (successor < 0) {
-          transaction.rowRules().delete(scope.transaction(), reference.child(), users);
+          scope.rows().delete(reference.child(), users);
         } else {
           refer(reference, users, key.columns(), newKey(reference, successor), false);
         }
@@ -369,7 +375,7 @@ final class ForeignKeys {
     for (int i = 0; i < all.length; i++) {
       all[i] = i;
     }
-    Batch old = scope.reader(child).fetch(users, users.length, all, new ScanStatistics());
+    Batch old = scope.rows().reader(child).fetch(users, users.length, all, new ScanStatistics());
     ColumnVector[] changed = TransactionReader.columns(old);
     for (int i = 0; i < ordinals.size(); i++) {
       DataType type = child.columns().get(ordinals.get(i)).type();
@@ -385,15 +391,9 @@ final class ForeignKeys {
     }
     Batch rows = Batch.of(users.length, changed);
     RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
-    transaction
-        .rowRules()
-        .update(
-            scope.transaction(),
-            change,
-            users,
-            change.hasRules()
-                ? transaction.rowRules().apply(scope.transaction(), change, rows)
-                : rows);
+    scope
+        .rows()
+        .update(change, users, change.hasRules() ? scope.rows().applyRules(change, rows) : rows);
   }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */
@@ -410,40 +410,27 @@ final class ForeignKeys {
 
   private long[] unreferenced(Reference reference, long[] rowIds) {
     int[] key = toArray(reference.key().referencedColumns());
-    ColumnVector[] keys =
-        TransactionReader.columns(
-            scope
-                .reader(reference.parent())
-                .fetch(rowIds, rowIds.length, key, new ScanStatistics()));
-    KeyLookup children = reference.children(scope);
+    Batch keys =
+        scope
+            .rows()
+            .reader(reference.parent())
+            .fetch(rowIds, rowIds.length, key, new ScanStatistics());
+    long[][] children = reference.children(scope).findAll(keys);
     return IntStream.range(0, rowIds.length)
-        .filter(row -> children.findAll(keys, row).length == 0)
+        .filter(row -> children[row].length == 0)
         .mapToLong(row -> rowIds[row])
         .toArray();
   }
 
   private void require(Reference reference, Operation.Inserted inserted) {
-    BitSet changed = inserted.changed();
-    if (changed != null && reference.key().columns().stream().noneMatch(changed::get)) {
-      return; // The rows refer to what they referred to when they were committed.
-    }
-    TransactionReader child = transaction.reader(reference.child());
-    long[] rowIds = new long[inserted.to() - inserted.from()];
-    int count = 0;
-    for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
-      if (inserted.table().standing(ordinal)) {
-        rowIds[count++] = TableWriteSet.rowId(ordinal);
-      }
-    }
-    Batch keys =
-        child.fetch(rowIds, count, toArray(reference.key().columns()), new ScanStatistics());
-    ColumnVector[] columns = TransactionReader.columns(keys);
-    ColumnVector[] parentOrder = reference.inParentOrder(columns);
-    KeyLookup parents = reference.parents(scope);
-    for (int row = 0; row < count; row++) {
-      if (reference.needsParent(columns, row) && parents.find(parentOrder, row) == 0) {
-        throw reference.missing(columns, row);
-      }
+    if (reference.mayBeSetBy(inserted)) {
+      long[] rowIds = inserted.standingRowIds();
+      Batch keys =
+          transaction
+              .reader(reference.child())
+              .fetch(
+                  rowIds, rowIds.length, toArray(reference.key().columns()), new ScanStatistics());
+      reference.require(reference.parents(scope), keys);
     }
   }
 

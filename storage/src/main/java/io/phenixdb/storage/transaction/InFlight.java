@@ -28,6 +28,9 @@ final class InFlight {
   /** Whether other shards take part, so that recovery may discard it and all that follows. */
   boolean distributed;
 
+  /** Whether it waits for shards in other Raft groups. Guarded by the sequencer's lock. */
+  boolean prepared;
+
   @Nullable DatabaseException failure;
 
   /** Completed with {@code done}, or when its thread is not to wait any longer. */

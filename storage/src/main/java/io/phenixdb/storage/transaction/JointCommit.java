@@ -4,11 +4,8 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.LogPosition;
-import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.transaction.CommitSequencer.Staged;
-import io.phenixdb.storage.transaction.CommitValidator.Party;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,23 +28,17 @@ import java.util.function.Consumer;
  */
 final class JointCommit {
   private final ShardGroup group;
-  private final EngineTransaction home;
-  private final long unsafeCeilings;
-  private final List<Branch> participants;
 
-  JointCommit(ShardGroup group, Branch home, List<Branch> begun) {
+  private final long unsafeCeilings;
+  private final List<LocalBranch> participants;
+
+  JointCommit(ShardGroup group, List<LocalBranch> participants, long unsafeCeilings) {
     this.group = group;
-    this.home = home.local();
-    this.unsafeCeilings = group.unsafeCeilings();
-    // Shard 0 has the sequences, and answers for the outcome of a named transaction.
-    boolean needsHome = unsafeCeilings > 0 || (this.home.id() & NamedCommits.NAMED) != 0;
-    this.participants =
-        begun.stream()
-            .filter(branch -> branch.participates() || (needsHome && branch.shard() == 0))
-            .toList();
+    this.participants = participants;
+    this.unsafeCeilings = unsafeCeilings;
   }
 
-  private static CommitSequencer sequencer(Branch branch) {
+  private static CommitSequencer sequencer(LocalBranch branch) {
     return branch.local().system().sequencer();
   }
 
@@ -57,56 +48,51 @@ final class JointCommit {
 
   /** Commits, and returns the timestamp. */
   long run(CommitWait wait, Consumer<CatalogVersion> validation) {
-    long start = System.nanoTime();
-    CommitSequencer counting = home.system().sequencer();
     participants.forEach(branch -> sequencer(branch).makeRoom(branch.local().writeSet()));
-    Runnable afterwards = counting.prepareOwnKeys(home.writeSet());
     List<InFlight> flights;
+    participants.forEach(branch -> sequencer(branch).lock().lock());
     try {
-      participants.forEach(branch -> sequencer(branch).lock().lock());
-      try {
-        validate(validation);
-        flights = log(wait);
-      } finally {
-        participants.forEach(branch -> sequencer(branch).lock().unlock());
-      }
-      await(flights, wait);
-    } catch (DatabaseException e) {
-      counting.countFailure(e);
-      throw e;
+      validate(validation);
+      flights = log(wait);
+    } finally {
+      participants.forEach(branch -> sequencer(branch).lock().unlock());
     }
+    await(flights, wait);
     if (flights.getFirst().durability == Durability.ON) {
       group.ceilingsAreSafe(unsafeCeilings);
     }
-    counting.finish(afterwards, start);
+
     return flights.getFirst().timestamp;
   }
 
   private void validate(Consumer<CatalogVersion> validation) {
-    List<Party> parties =
-        participants.stream()
-            .map(branch -> new Party(sequencer(branch).validator(), branch.local()))
-            .toList();
-    CommitValidator.drain(parties);
+    participants.forEach(branch -> sequencer(branch).validator().drainFor(branch.local()));
     CatalogVersion latest = catalog(participants.getFirst());
-    for (Branch branch : participants) {
+    for (LocalBranch branch : participants) {
       // Only a shard that is being added can have missed a change.
       if (catalog(branch).version() != latest.version()) {
         throw CommitValidator.conflict("the catalog");
       }
     }
     validation.accept(latest);
-    CommitValidator.validate(parties);
+    List<CommitParty> parties =
+        participants.stream()
+            .map(branch -> sequencer(branch).validator().party(branch.local()))
+            .toList();
+    for (int i = 0; i < parties.size(); i++) {
+      LocalBranch branch = participants.get(i);
+      sequencer(branch).validator().validate(branch.local(), CommitParty.others(parties, i));
+    }
   }
 
-  private static CatalogVersion catalog(Branch branch) {
+  private static CatalogVersion catalog(LocalBranch branch) {
     return branch.local().system().state().published().catalog();
   }
 
   private List<InFlight> log(CommitWait wait) {
     boolean ownMoment =
         participants.stream().anyMatch(branch -> CommitTimes.areIn(branch.local().writeSet()));
-    long timestamp = group.announce(participants, home.id(), ownMoment);
+    long timestamp = group.announce(participants, participants.getFirst().local().id(), ownMoment);
     List<Staged> staged = new ArrayList<>();
     try {
       participants.forEach(
@@ -128,7 +114,7 @@ final class JointCommit {
 
   private InFlight logOnOne(Staged staged) {
     CommitSequencer sequencer = sequencer(participants.getFirst());
-    Durability durability = home.durability();
+    Durability durability = staged.transaction().durability();
     return sequencer.track(staged, sequencer.enqueue(staged, null, durability), durability, false);
   }
 
@@ -141,7 +127,7 @@ final class JointCommit {
     List<CompletableFuture<LogPosition>> logged = new ArrayList<>();
     List<CompletableFuture<?>> conditions = new ArrayList<>();
     for (int i = 0; i < staged.size(); i++) {
-      Branch branch = participants.get(i);
+      LocalBranch branch = participants.get(i);
       logged.add(enqueue(branch, staged.get(i), names));
       conditions.add(logged.getLast());
       conditions.add(group.member(branch.shard()).decided);
@@ -150,7 +136,7 @@ final class JointCommit {
         CompletableFuture.allOf(conditions.toArray(CompletableFuture[]::new));
     List<InFlight> flights = new ArrayList<>();
     for (int i = 0; i < staged.size(); i++) {
-      Branch branch = participants.get(i);
+      LocalBranch branch = participants.get(i);
       CompletableFuture<LogPosition> own = logged.get(i);
       group.member(branch.shard()).decided = decided;
       flights.add(
@@ -162,7 +148,7 @@ final class JointCommit {
 
   /** Other shards may have their part by now, so a failure must reach them as one of the log. */
   private static CompletableFuture<LogPosition> enqueue(
-      Branch branch, Staged staged, Participants names) {
+      LocalBranch branch, Staged staged, Participants names) {
     try {
       return sequencer(branch).enqueue(staged, names.toRecord(staged.effects()), Durability.ON);
     } catch (RuntimeException | OutOfMemoryError e) {

@@ -15,7 +15,7 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.ConstraintScope.KeyLookup;
+import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
@@ -85,7 +85,7 @@ final class PeriodKeys {
       Operation.Inserted inserted) {
     int[] ordinals = ordinals(table, time, key);
     ConstraintScope scope = transaction.scope();
-    KeyLookup rows = scope.lookup(table, keyColumns(ordinals));
+    KeyLookup rows = scope.rows().lookup(table, keyColumns(ordinals));
     int[] period = {ordinals[ordinals.length - 2], ordinals[ordinals.length - 1]};
     TransactionReader reader = transaction.reader(table);
     for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
@@ -99,9 +99,9 @@ final class PeriodKeys {
       if (ForeignKeys.anyNull(keys, 0)) {
         continue;
       }
-      long[] others = rows.findAll(keys, 0);
+      long[] others = rows.findAll(Batch.of(1, keys))[0];
       Batch periods =
-          scope.reader(table).fetch(others, others.length, period, new ScanStatistics());
+          scope.rows().reader(table).fetch(others, others.length, period, new ScanStatistics());
       for (int other = 0; other < others.length; other++) {
         if (others[other] != scope.rowId(own[0])
             && overlap(row, 0, periods.column(0), periods.column(1), other)) {

@@ -3,16 +3,15 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.table.ColumnSelection;
-import io.phenixdb.storage.table.RowBlock;
-import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.transaction.CommitValidator.Party;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
-import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
-import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.transaction.WriteSet.Operation;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Checks both sides of foreign keys at a commit, where the other side has changed since the
@@ -22,13 +21,13 @@ import java.util.function.Predicate;
  * @param parties the engines that may hold the other side
  */
 record ReferenceValidation(
-    DatabaseState state, EngineTransaction transaction, List<Party> parties) {
+    DatabaseState state, EngineTransaction transaction, CommitParty parties) {
   /** Checks what was written to one table (23503). */
   void check(TableWriteSet own, TableDefinition table) {
     WriteSet writes = transaction.writeSet();
     if (own.standingCount() > 0) {
       for (Reference reference : ForeignKeys.of(writes.catalog(), table)) {
-        if (contended(reference.parent())) {
+        if (parties.contended(reference.parent().id())) {
           checkParentsStand(reference, own);
         }
       }
@@ -36,73 +35,77 @@ record ReferenceValidation(
     if (own.removesKeys()) {
       for (Reference reference : ForeignKeys.to(state.published().catalog(), table)) {
         TableDefinition child = reference.child();
-        if (!child.equals(writes.base().table(child.id())) || contended(child)) {
+        if (!child.equals(writes.base().table(child.id())) || parties.contended(child.id())) {
           checkNoChildren(reference, own);
         }
       }
     }
   }
 
-  private boolean contended(TableDefinition table) {
-    return any(party -> party.contended(table.id()));
-  }
-
-  private boolean any(Predicate<Party> condition) {
-    for (Party party : parties) {
-      if (condition.test(party)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
+  /**
+   * A row that keeps its reference is skipped. Its old version protects the parent, whose shard
+   * need not be among the parties.
+   */
   private void checkParentsStand(Reference reference, TableWriteSet own) {
-    long parentId = reference.parent().id();
-    KeyProbe probe = new KeyProbe(reference.parent(), reference.parentKey().columns());
-    for (int i = 0; i < own.chunkCount(); i++) {
-      StandingRows rows = own.standingRows(i, reference.child());
-      if (rows == null) {
-        continue;
-      }
-      ColumnVector[] columns =
-          UniqueKeys.keyColumns(TransactionReader.columns(rows.rows()), reference.key().columns());
-      ColumnVector[] key = reference.inParentOrder(columns);
-      for (int at = 0; at < rows.rows().size(); at++) {
-        int row = at;
-        // No commit in flight removes keys here, but one may be replacing the row at this moment.
-        if (!ForeignKeys.anyNull(columns, row)
-            && !any(party -> party.expects(parentId, probe, key, row))
-            && !any(party -> party.stands(parentId, probe, key, row))) {
-          throw reference.missing(columns, row);
-        }
-      }
-    }
+    boolean isNew =
+        own.base() instanceof TableDefinition base
+            && !base.foreignKeys().contains(reference.key())
+            && !reference.key().notValid();
+    long[] rowIds =
+        transaction.writeSet().since(0).stream()
+            .flatMapToLong(operation ->
+                operation instanceof Operation.Inserted inserted
+                        && inserted.table() == own
+                        && (isNew || reference.mayBeSetBy(inserted))
+                    ? Arrays.stream(inserted.standingRowIds())
+                    : LongStream.empty())
+            .toArray();
+    forEachKeys(
+        reference.child(),
+        rowIds,
+        reference.key().columns(),
+        keys -> {
+          ColumnVector[] columns = TransactionReader.columns(keys);
+          BitSet found = parents(reference, keys);
+          for (int row = 0; row < keys.size(); row++) {
+            if (!found.get(row) && !ForeignKeys.anyNull(columns, row)) {
+              throw reference.missing(columns, row);
+            }
+          }
+        });
   }
 
   private void checkNoChildren(Reference reference, TableWriteSet own) {
-    TableStore store = state.table(own.tableId());
-    if (store == null) {
-      return;
-    }
-    KeyProbe parentProbe = new KeyProbe(reference.parent(), reference.parentKey().columns());
-    KeyProbe childProbe = new KeyProbe(reference.child(), reference.key().columns());
-    ColumnSelection referenced =
-        ColumnSelection.of(
-            reference.parent(),
-            reference.key().referencedColumns().stream().mapToInt(Integer::intValue).toArray());
     for (long[] ended : own.endedRows()) {
-      for (long rowId : ended) {
-        TableStore.Place place = store.place(rowId);
-        Batch row =
-            referenced.gather(
-                new RowBlock[] {place.block()}, new int[] {place.offset()}, new long[] {rowId}, 1);
-        ColumnVector[] columns = TransactionReader.columns(row);
-        ColumnVector[] key = reference.inParentOrder(columns);
-        if (!any(party -> party.stands(own.tableId(), parentProbe, key, 0))
-            && any(party -> party.stands(reference.child().id(), childProbe, columns, 0))) {
-          throw reference.stillUsed(columns, 0);
-        }
-      }
+      forEachKeys(
+          reference.parent(),
+          ended,
+          reference.key().referencedColumns(),
+          keys -> {
+            BitSet orphaned = parties.referring(reference.child(), reference.key().columns(), keys);
+            if (!orphaned.isEmpty()) {
+              orphaned.andNot(parents(reference, keys));
+            }
+            if (!orphaned.isEmpty()) {
+              throw reference.stillUsed(TransactionReader.columns(keys), orphaned.nextSetBit(0));
+            }
+          });
+    }
+  }
+
+  private BitSet parents(Reference reference, Batch keys) {
+    return parties.existing(
+        reference.parent(), reference.parentKey().columns(), reference.inParentOrder(keys));
+  }
+
+  private void forEachKeys(
+      TableDefinition table, long[] rowIds, List<Integer> ordinals, Consumer<Batch> action) {
+    int[] columns = ordinals.stream().mapToInt(Integer::intValue).toArray();
+    for (int from = 0; from < rowIds.length; from += Batch.TARGET_ROWS) {
+      long[] some =
+          Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + Batch.TARGET_ROWS));
+      action.accept(
+          transaction.reader(table).peek(some, some.length, columns, new ScanStatistics()));
     }
   }
 }

@@ -165,10 +165,7 @@ final class RowVersions {
             .filter(ordinal -> !table.columns().get(ordinal).isGenerated())
             .boxed()
             .toList();
-    return transaction
-        .rowRules()
-        .apply(
-            transaction.scope().transaction(), new RowRules.Change(table, given, false), current);
+    return transaction.scope().rows().applyRules(new RowRules.Change(table, given, false), current);
   }
 
   /** Writes old versions into the history. */

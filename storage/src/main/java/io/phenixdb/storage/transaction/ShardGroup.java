@@ -2,7 +2,6 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.effects.CommitTimestamp;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.TimestampSource;
 import java.util.List;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * their order. A snapshot is the newest timestamp that any shard has applied. Before a shard is
  * read, it must have applied its own commits up to that timestamp.
  */
-public final class ShardGroup {
+public final class ShardGroup implements ShardDirectory {
   private final TransactionSystem home;
   private volatile List<Member> members;
 
@@ -66,9 +65,14 @@ public final class ShardGroup {
     return members.get(shard);
   }
 
-  /** Makes the derived indexes of shard 0. */
-  public DerivedIndexFactory factory() {
-    return home.factory();
+  @Override
+  public TransactionSystem home() {
+    return home;
+  }
+
+  @Override
+  public ShardAccess access() {
+    return new GroupAccess(this);
   }
 
   /** The newest timestamp that any shard has applied. */
@@ -90,15 +94,16 @@ public final class ShardGroup {
   }
 
   /** Waits until a shard has applied its part of every commit that is visible on any shard. */
-  public void awaitNewest(int shard) {
-    Member member = member(shard);
-    awaitApplied(shard, member.pending.isEmpty() ? 0 : newest());
+  @Override
+  public boolean servesNewest(int shard) {
+    awaitApplied(shard, member(shard).pending.isEmpty() ? 0 : newest());
+    return true;
   }
 
-  /** Waits until every commit that a shard has logged so far is decided. */
-  public void awaitDecided(int shard) {
-    Map.Entry<Long, CompletableFuture<Void>> last = member(shard).pending.lastEntry();
-    awaitApplied(shard, last == null ? 0 : last.getKey());
+  @Override
+  public void awaitHomeDecided() {
+    Map.Entry<Long, CompletableFuture<Void>> last = member(0).pending.lastEntry();
+    awaitApplied(0, last == null ? 0 : last.getKey());
   }
 
   /** Waits until a shard has applied all of its commits up to a timestamp. */
@@ -114,7 +119,7 @@ public final class ShardGroup {
   }
 
   /** Draws a timestamp for a commit on some shards. Each must be told of its {@link #resolve}. */
-  synchronized long announce(List<Branch> branches, long transactionId, boolean ownMoment) {
+  synchronized long announce(List<LocalBranch> branches, long transactionId, boolean ownMoment) {
     long timestamp = home.sequencer().nextTimestamp(transactionId, ownMoment);
     for (Branch branch : branches) {
       member(branch.shard()).pending.put(timestamp, new CompletableFuture<>());

@@ -39,9 +39,11 @@ public final class TransactionSystem {
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
+  private final LongAdder branchReads = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
   private volatile @Nullable AccessRecorder learning;
   private volatile @Nullable Coordinator coordinator;
+  private volatile @Nullable Coordinator standby;
   private volatile boolean closed;
   private volatile boolean retired;
 
@@ -131,9 +133,10 @@ public final class TransactionSystem {
     }
     SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
     CatalogVersion catalog = catalogAt(pin);
-    if (catalog.sharding().hasShards()) { // They were added just now.
+    if (catalog.sharding().hasShards()) {
       state.snapshots().unpin(pin);
-      return Objects.requireNonNull(coordinator).begin(isolation, readOnly, recorded);
+      return Objects.requireNonNull(standby == null ? coordinator : standby)
+          .begin(isolation, readOnly, recorded);
     }
     return begin(
         new EngineTransaction.Options(ids.next(), isolation, readOnly, recorded), pin, catalog);
@@ -151,14 +154,42 @@ public final class TransactionSystem {
     Transaction begin(IsolationLevel isolation, boolean readOnly, boolean recorded);
   }
 
-  /** Leaves new transactions to a coordinator. Those that are open can no longer commit writes. */
-  public void coordinateBy(Coordinator sharded) {
-    var unused = sequencer.quiesced(() -> coordinator = sharded);
+  /** Leaves new transactions to a coordinator whenever the catalog has shards. */
+  public void coordinateShardsBy(Coordinator sharded) {
+    standby = sharded;
+  }
+
+  /** Whether transactions are begun by a coordinator. */
+  public boolean isCoordinated() {
+    return coordinator != null
+        || (standby != null && state.published().catalog().sharding().hasShards());
+  }
+
+  /** Counts a read that this replica of a shard serves. */
+  public void countBranchRead() {
+    branchReads.increment();
+  }
+
+  /** The snapshots and lookups by key that this replica of a shard has served. */
+  public long branchReads() {
+    return branchReads.sum();
+  }
+
+  /**
+   * Leaves new transactions to a coordinator even without shards, until it is called with null.
+   * Those that are open can no longer commit writes.
+   */
+  public void coordinateBy(@Nullable Coordinator sharded) {
+    var unused =
+        sequencer.quiesced(() -> {
+          coordinator = sharded;
+          return 0;
+        });
   }
 
   /** Raises 40001 if a transaction that knows nothing of shards must not go on. */
   void requireUnsharded() {
-    if (coordinator != null) {
+    if (isCoordinated()) {
       throw new DatabaseException(
           SqlState.SERIALIZATION_FAILURE,
           "shards were added to the database; run the transaction again");
@@ -207,7 +238,8 @@ public final class TransactionSystem {
     return published.catalog();
   }
 
-  DatabaseState state() {
+  /** The committed state. */
+  public DatabaseState state() {
     return state;
   }
 
@@ -215,11 +247,13 @@ public final class TransactionSystem {
     return sequencer;
   }
 
-  LockTable locks() {
+  /** The locks of its transactions. */
+  public LockTable locks() {
     return locks;
   }
 
-  DerivedIndexFactory factory() {
+  /** Makes the derived indexes. */
+  public DerivedIndexFactory factory() {
     return factory;
   }
 
@@ -262,6 +296,11 @@ public final class TransactionSystem {
   public void retire() {
     retired = true;
     closed = true;
+  }
+
+  /** Whether it is closed, or lacks a commit that could not be applied. */
+  public boolean isBroken() {
+    return closed || sequencer.broken() != null;
   }
 
   boolean isRetired() {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.state.SequenceState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,19 @@ final class WriteSet {
      * @param changed if all replace committed rows, the columns that may differ from those; or null
      */
     record Inserted(TableWriteSet table, int from, int to, @Nullable BitSet changed)
-        implements Operation {}
+        implements Operation {
+      /** Those of the rows that were not ended since. */
+      long[] standingRowIds() {
+        long[] rowIds = new long[to - from];
+        int count = 0;
+        for (int ordinal = from; ordinal < to; ordinal++) {
+          if (table.standing(ordinal)) {
+            rowIds[count++] = TableWriteSet.rowId(ordinal);
+          }
+        }
+        return count == rowIds.length ? rowIds : Arrays.copyOf(rowIds, count);
+      }
+    }
 
     /**
      * Rows were ended: own ones (negative ids) or committed ones.

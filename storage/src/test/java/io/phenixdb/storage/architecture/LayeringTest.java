@@ -67,9 +67,12 @@ class LayeringTest {
           "backup",
           "table",
           "state",
+          "rpc",
           "transaction",
           "shard",
           "replication",
+          "proxy",
+          "distributed",
           "database");
 
   private static JavaClasses classes;

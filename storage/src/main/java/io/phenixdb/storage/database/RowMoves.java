@@ -1,0 +1,70 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.shard.Rebalancer;
+import io.phenixdb.storage.shard.ShardCoordinator;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Drives the {@link Rebalancer}, in the background and for statements that wait for it.
+ * Thread-safe.
+ */
+final class RowMoves {
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
+  private static final Duration BLOCKED_PAUSE = Duration.ofMillis(20);
+
+  private final StorageDatabase first;
+  private final ShardCoordinator coordinator;
+  private final Rebalancer rebalancer;
+
+  RowMoves(StorageDatabase first, ShardSet shards) {
+    this.first = first;
+    this.coordinator = shards.coordinator();
+    this.rebalancer =
+        new Rebalancer(
+            coordinator,
+            (shard, move) -> shards.runOn(shard, engine -> engine.move(move, _ -> {})),
+            first.parts().options().clock());
+  }
+
+  void start() {
+    if (first.parts().options().background()) {
+      first.background().schedule("rebalancing", IDLE_PAUSE, _ -> stepInBackground());
+    }
+  }
+
+  /** In a cluster, the leader of shard 0 moves the rows. */
+  private Duration stepInBackground() {
+    coordinator.retain(first.catalog());
+    if (!first.mayWrite() || !first.catalog().sharding().hasShards()) {
+      return IDLE_PAUSE;
+    }
+    return switch (rebalancer.step()) {
+      case DONE -> IDLE_PAUSE;
+      case ADVANCED -> Duration.ZERO;
+      case BLOCKED -> BLOCKED_PAUSE;
+    };
+  }
+
+  /** As {@link ShardControl#rebalance}. */
+  void finish(ShardControl.Progress progress) {
+    long before = rebalancer.history().rows();
+    while (first.catalog().sharding().hasShards()
+        && progress.moved(rebalancer.history().rows() - before)) {
+      switch (rebalancer.step()) {
+        case DONE -> {
+          return;
+        }
+        case ADVANCED -> {}
+        case BLOCKED -> LockSupport.parkNanos(BLOCKED_PAUSE.toNanos());
+      }
+    }
+  }
+
+  List<ShardMove> history() {
+    return rebalancer.history().all();
+  }
+}

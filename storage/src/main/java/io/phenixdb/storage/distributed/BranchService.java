@@ -1,0 +1,69 @@
+package io.phenixdb.storage.distributed;
+
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.replication.Intent;
+import io.phenixdb.storage.rpc.Pipelined;
+import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.CommitParty;
+import io.phenixdb.storage.transaction.ConstraintRows;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/** A branch at its shard's leader, as the coordinator calls it. */
+interface BranchService {
+  /** Begins the branch; false if this node does not lead the shard. */
+  boolean begin(int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait);
+
+  Transaction transaction();
+
+  BranchOperations operations();
+
+  /** As {@link Transaction#setCaller}, with a caller that is unique in the cluster. */
+  @Pipelined
+  void setCaller(String caller, boolean ofOneStatement);
+
+  /** Runs an encoded {@link ShardTask}. */
+  BatchCursor run(byte[] task);
+
+  /**
+   * Commits a transaction that has no other participant, and returns its timestamp.
+   *
+   * @param catalogVersion that the coordinator has validated against
+   * @param newerCatalog validates against the shard's version if that is another
+   */
+  long commitAlone(long catalogVersion, LongConsumer newerCatalog);
+
+  /**
+   * Locks the shard's sequencer until {@link #log} or the end.
+   *
+   * @param validate whether to validate at once, without the other participants
+   */
+  Vote lock(long intentId, boolean validate);
+
+  /** This shard, for the validation of the others. */
+  CommitParty party();
+
+  /** Validates while all participants are locked. */
+  void validate(CommitParty others);
+
+  /**
+   * Appends the intent and the branch to the log and unlocks. It completes when a quorum has them.
+   */
+  CompletableFuture<Void> log(Intent intent);
+
+  /** All participants have logged. It completes when the branch is applied. */
+  CompletableFuture<Void> commit(Intent intent);
+
+  /** Ends the branch. One that is logged keeps its locks until it is decided. */
+  CompletableFuture<Void> end();
+
+  /**
+   * What a locked participant tells the coordinator.
+   *
+   * @param timestamp the least at which it can commit
+   * @param decidedThrough as {@link CommitLedger#decidedThrough}
+   */
+  record Vote(long timestamp, long catalogVersion, long decidedThrough) {}
+}

@@ -1,0 +1,182 @@
+package io.phenixdb.storage.distributed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.rpc.Conversation;
+import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.QuorumWait;
+import io.phenixdb.storage.transaction.Branch;
+import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.ShardAccess;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** One transaction's access to the shards of a cluster. */
+final class ClusterAccess implements ShardAccess {
+  private final ClusterNode node;
+
+  /** By shard. A branch that reads on a follower has none. */
+  private final Map<Integer, BranchService> services = new ConcurrentHashMap<>();
+
+  private final List<CompletableFuture<?>> ending = new ArrayList<>();
+  private Object caller = Thread.currentThread();
+  private LockWait wait = LockWait.SLEEPING;
+  private boolean ofOneStatement;
+  private boolean readsFollowers;
+  private volatile boolean holdsLocks;
+
+  ClusterAccess(ClusterNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public DatabaseState.Published snapshot(long staleMillis) {
+    readsFollowers |= staleMillis > 0;
+    return node.snapshots().take(staleMillis);
+  }
+
+  @Override
+  public Branch begin(int shard, BranchOperations.Start start, Branches transaction) {
+    if (readsFollowers
+        && start.readOnly()
+        && new FollowerReads(node).begin(shard, start) instanceof Branch follower) {
+      return follower;
+    }
+    Branch branch =
+        node.atLeader(
+            shard,
+            leader ->
+                leader.equals(node.nodes().self())
+                    ? beginHere(shard, start, transaction)
+                    : beginAt(leader, shard, start, transaction));
+    if (!start.readOnly()) {
+      holdsLocks = true;
+      tellCaller(service(branch));
+    }
+    return branch;
+  }
+
+  private @Nullable Branch beginHere(
+      int shard, BranchOperations.Start start, Branches transaction) {
+    HostedBranch hosted = new HostedBranch(node);
+    if (!hosted.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
+      return null;
+    }
+    services.put(shard, hosted);
+    return hosted.branch();
+  }
+
+  private @Nullable Branch beginAt(
+      String leader, int shard, BranchOperations.Start start, Branches transaction) {
+    Conversation conversation = node.rpc().open(leader, BranchService.class);
+    conversation.useCatalog(transaction::catalog);
+    BranchService service = conversation.service(BranchService.class);
+    Branch branch = null;
+    try {
+      if (service.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
+        branch =
+            new RemoteBranch(
+                shard,
+                conversation,
+                service.transaction(),
+                service.operations(),
+                transaction::catalog);
+        services.put(shard, service);
+      }
+    } catch (DatabaseException e) {
+      if (!conversation.hasEnded() || e.state() != SqlState.SERIALIZATION_FAILURE) {
+        throw e;
+      }
+    } finally {
+      if (branch == null) {
+        conversation.close();
+      }
+    }
+    return branch;
+  }
+
+  private BranchService service(Branch branch) {
+    return requireNonNull(services.get(branch.shard()));
+  }
+
+  private void awaitLock(CompletableFuture<Void> granted) {
+    node.deadlocks().await(caller, granted, wait);
+  }
+
+  @Override
+  public void forEach(int[] shards, IntConsumer step) {
+    node.inParallel(
+        Arrays.stream(shards).boxed().toList(),
+        shard -> {
+          step.accept(shard);
+          return shard;
+        });
+  }
+
+  @Override
+  public void setCaller(Object driving, LockWait waiting, boolean single) {
+    boolean changed = !driving.equals(caller) || single != ofOneStatement;
+    caller = driving;
+    wait = waiting;
+    ofOneStatement = single;
+    if (changed) {
+      services.values().forEach(this::tellCaller);
+    }
+  }
+
+  private void tellCaller(BranchService service) {
+    try {
+      service.setCaller(node.deadlocks().name(caller), ofOneStatement);
+    } catch (DatabaseException lost) {
+      // The branch fails at its next use.
+    }
+  }
+
+  /** A branch waits for the ceilings of sequences when it takes their values. */
+  @Override
+  public boolean commitsSequences() {
+    return false;
+  }
+
+  @Override
+  public long commit(Commit commit) {
+    long timestamp = new ClusterCommit(node, commit, this::service).run();
+    node.snapshots().committed(timestamp);
+    commit.participants().forEach(branch -> services.remove(branch.shard()));
+    return timestamp;
+  }
+
+  @Override
+  public void end(Branch branch) {
+    BranchService service = services.remove(branch.shard());
+    if (!(branch instanceof RemoteBranch remote)) {
+      if (service != null) {
+        ending.add(service.end());
+      } else if (branch.transaction().readOnly()) {
+        ((LocalBranch) branch).end();
+      }
+    } else if (service != null && holdsLocks) {
+      ending.add(
+          ClusterCommit.started(service::end)
+              .whenCompleteAsync((_, _) -> remote.conversation().close()));
+    } else {
+      remote.conversation().close();
+    }
+  }
+
+  @Override
+  public void finish() {
+    ending.forEach(ended -> QuorumWait.completes(ended, QuorumWait.LIMIT_MILLIS));
+  }
+}

@@ -1,0 +1,378 @@
+package io.phenixdb.storage.distributed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.engine.ShardNodes;
+import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.proxy.StorageProtocol;
+import io.phenixdb.storage.rpc.Protocol;
+import io.phenixdb.storage.rpc.RpcNode;
+import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.shard.ShardCoordinator;
+import io.phenixdb.storage.state.HybridClock;
+import io.phenixdb.storage.state.QuorumWait;
+import io.phenixdb.storage.transaction.ShardAccess;
+import io.phenixdb.storage.transaction.ShardDirectory;
+import io.phenixdb.storage.transaction.TransactionSystem;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's part in the transactions of a cluster with shards. It coordinates those of its own
+ * sessions, and hosts branches on the shards that it leads. Thread-safe.
+ */
+public final class ClusterNode implements ShardDirectory, AutoCloseable {
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+
+  /** How long something is waited for that the work can do without. */
+  private static final long BRIEF_MILLIS = 1_000;
+
+  private final ShardNodes nodes;
+  private final IntFunction<@Nullable LocalReplica> replicas;
+  private final HybridClock clock;
+
+  /** Its threads end when they are idle, so that work in progress can finish after the closing. */
+  private final Executor threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().daemon().name("phenix-shard-call-", 0).factory());
+
+  private final Map<Integer, ShardParticipant> participants = new ConcurrentHashMap<>();
+  private final ClusterSnapshots snapshots = new ClusterSnapshots(this);
+  private final SnapshotHorizon horizon = new SnapshotHorizon(this);
+  private final IntentRecovery recovery = new IntentRecovery(this);
+  private final DeadlockDetector deadlocks = new DeadlockDetector(this);
+  private final PeerService answers = new PeerService.Local(this);
+  private final ShardParticipant first;
+  private final RpcNode rpc;
+  private volatile @Nullable Long observedAtNanos;
+  private volatile Consumer<byte[]> broadcasts = _ -> {};
+  private final ShardCoordinator coordinator;
+  private final CompletableFuture<ShardTask.Decoder> tasks = new CompletableFuture<>();
+
+  /**
+   * A node that does nothing until it is started.
+   *
+   * @param replicas this node's open replica of a shard, or null; that of shard 0 never changes
+   * @param services further interfaces that nodes call on each other
+   */
+  public ClusterNode(
+      ShardNodes nodes,
+      IntFunction<@Nullable LocalReplica> replicas,
+      Clock wall,
+      List<Class<?>> services) {
+    this.nodes = nodes;
+    this.replicas = replicas;
+    this.clock = new HybridClock(wall);
+    this.first = new ShardParticipant(0, requireNonNull(replicas.apply(0)), clock);
+    Protocol protocol =
+        StorageProtocol.with(
+            Stream.concat(Stream.of(BranchService.class, PeerService.class), services.stream())
+                .toList());
+    this.rpc = new RpcNode(nodes, protocol, clock, threads);
+    this.coordinator = new ShardCoordinator(this);
+  }
+
+  /** Answers other nodes, and coordinates shard 0's transactions once the database has shards. */
+  public void start(Scheduler background) {
+    home().coordinateShardsBy(coordinator);
+    rpc.offer(BranchService.class, conversation -> HostedBranch.serving(this, conversation));
+    rpc.offer(PeerService.class, _ -> answers);
+    rpc.listen();
+    background.repeat("shard-heartbeats", RpcNode.HEARTBEAT_MILLIS, rpc::beat);
+    background.repeat("shard-recovery", IntentRecovery.SWEEP_MILLIS, recovery::sweep);
+    background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
+  }
+
+  /** Asks all nodes for their oldest snapshots, so that older row versions can be dropped. */
+  public void advanceHorizon() {
+    if (catalog().sharding().hasShards()) {
+      horizon.advance();
+    }
+  }
+
+  /** Names the decoder of the plan fragments that other nodes send. */
+  public void decodeTasksBy(ShardTask.Decoder decoder) {
+    tasks.complete(decoder);
+  }
+
+  /**
+   * Raises the clock above every commit acknowledged over {@code staleMillis} ago; 55000 without
+   * all shards.
+   */
+  public void observeAllShards(long staleMillis) {
+    long start = System.nanoTime();
+    if (observedAtNanos instanceof Long last
+        && start - last < TimeUnit.MILLISECONDS.toNanos(staleMillis)
+        && staleMillis > 0) {
+      return;
+    }
+    List<Integer> shards =
+        IntStream.rangeClosed(0, catalog().sharding().map().count()).boxed().toList();
+    inParallel(shards, shard -> askPatiently(shard, leader -> leader.confirmedClock(shard)))
+        .forEach(clock::observe);
+    observedAtNanos = start;
+  }
+
+  /**
+   * Raises the clock above a timestamp that a client has from another node. Clients are not trusted
+   * with the clock, so the nodes are asked instead; their replies carry their clocks.
+   */
+  public void observeClient(long timestamp) {
+    if (timestamp >= clock.now()) {
+      askAll(PeerService::oldestSnapshot);
+    }
+  }
+
+  /**
+   * Waits until this node's replica of a shard has all commits that will ever be at or before a
+   * timestamp.
+   */
+  public void awaitComplete(int shard, long timestamp) {
+    clock.observe(timestamp);
+    if (!(participant(shard) instanceof ShardParticipant replica)) {
+      throw noLeader(shard);
+    }
+    new FollowerReads(this).await(replica, timestamp);
+  }
+
+  /** Sends a message to the other nodes that respond, and waits briefly until they have it. */
+  public void broadcast(byte[] message) {
+    askAll(peer -> peer != answers && peer.deliver(message));
+  }
+
+  /** Names who takes the messages that other nodes broadcast. */
+  public void onBroadcast(Consumer<byte[]> receiver) {
+    broadcasts = receiver;
+  }
+
+  Consumer<byte[]> broadcasts() {
+    return broadcasts;
+  }
+
+  /** Begins the transactions. */
+  public ShardCoordinator coordinator() {
+    return coordinator;
+  }
+
+  /** The node's clock. */
+  public HybridClock clock() {
+    return clock;
+  }
+
+  /** The calls between nodes. */
+  public RpcNode rpc() {
+    return rpc;
+  }
+
+  @Override
+  public TransactionSystem home() {
+    return first.system();
+  }
+
+  @Override
+  public ShardAccess access() {
+    return new ClusterAccess(this);
+  }
+
+  @Override
+  public boolean servesNewest(int shard) {
+    if (participant(shard) instanceof ShardParticipant leader && leader.servesNewest()) {
+      leader.system().countBranchRead();
+      return true;
+    }
+    return false;
+  }
+
+  /** An abort discards nothing else in a Raft log, so there is nothing to wait for. */
+  @Override
+  public void awaitHomeDecided() {}
+
+  ShardNodes nodes() {
+    return nodes;
+  }
+
+  Executor threads() {
+    return threads;
+  }
+
+  ClusterSnapshots snapshots() {
+    return snapshots;
+  }
+
+  IntentRecovery recovery() {
+    return recovery;
+  }
+
+  DeadlockDetector deadlocks() {
+    return deadlocks;
+  }
+
+  ShardTask.Decoder tasks() {
+    return QuorumWait.await(tasks, "node " + nodes.self() + " to start");
+  }
+
+  /** This node's replica of shard 0. */
+  ShardParticipant first() {
+    return first;
+  }
+
+  @Nullable ShardParticipant participant(int shard) {
+    return shard == 0
+        ? first
+        : participants.compute(
+            shard,
+            (_, known) ->
+                switch (replicas.apply(shard)) {
+                  case null -> null;
+                  case LocalReplica replica
+                      when known != null && known.system() == replica.system() ->
+                      known;
+                  case LocalReplica replica -> new ShardParticipant(shard, replica, clock);
+                });
+  }
+
+  List<ShardParticipant> participants() {
+    return IntStream.rangeClosed(0, ShardMap.MAX_SHARDS)
+        .mapToObj(this::participant)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** This node's copy of the catalog. */
+  CatalogVersion catalog() {
+    return first.state().published().catalog();
+  }
+
+  /** This node's copy of the catalog, after a brief wait for it to reach a version. */
+  CatalogVersion awaitCatalog(long version) {
+    poll(() -> catalog().version() >= version, BRIEF_MILLIS);
+    return catalog();
+  }
+
+  static boolean poll(BooleanSupplier condition, long millis) {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - end >= 0) {
+        return false;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return true;
+  }
+
+  // ---- Calls to other nodes ----
+
+  /** The error of a call to a node that does not lead a shard. */
+  public static DatabaseException noLeader(int shard) {
+    return new DatabaseException(
+        SqlState.SERIALIZATION_FAILURE,
+        "shard " + shard + " has no known leader; run the transaction again");
+  }
+
+  /**
+   * Makes attempts at the presumed leader of a shard until one returns something.
+   *
+   * @throws DatabaseException 55000 if the shard stays without a leader
+   */
+  <T> T atLeader(int shard, Function<String, @Nullable T> attempt) {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
+    while (System.nanoTime() - end < 0) {
+      T result = nodes.leader(shard) instanceof String leader ? attempt.apply(leader) : null;
+      if (result != null) {
+        return result;
+      }
+      home().checkOpen();
+      nodes.refresh(shard);
+      LockSupport.parkNanos(RETRY_NANOS);
+    }
+    throw QuorumWait.unavailable("a leader of shard " + shard);
+  }
+
+  private <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
+    return node.equals(nodes.self()) ? call.apply(answers) : rpc.ask(node, PeerService.class, call);
+  }
+
+  /** Asks the presumed leader of a shard once. */
+  <T extends @Nullable Object> T askLeader(int shard, Function<PeerService, T> call) {
+    try {
+      if (nodes.leader(shard) instanceof String leader) {
+        return ask(leader, call);
+      }
+      throw noLeader(shard);
+    } catch (DatabaseException e) {
+      nodes.refresh(shard);
+      throw e;
+    }
+  }
+
+  /** Asks the leader of a shard, and its successors if it fails. */
+  <T> T askPatiently(int shard, Function<PeerService, T> call) {
+    return retryingAtLeader(shard, leader -> ask(leader, call));
+  }
+
+  /** Makes a call to the leader of a shard, and repeats it if it fails with 40001. */
+  public <T> T retryingAtLeader(int shard, Function<String, T> call) {
+    return atLeader(
+        shard,
+        leader -> {
+          try {
+            return call.apply(leader);
+          } catch (DatabaseException e) {
+            if (e.state() != SqlState.SERIALIZATION_FAILURE) {
+              throw e;
+            }
+            return null;
+          }
+        });
+  }
+
+  /** The answers of those nodes, this one included, that give one soon. */
+  <T> Map<String, T> askAll(Function<PeerService, T> call) {
+    Map<String, T> results = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] calls =
+        nodes.nodes().stream()
+            .map(node ->
+                CompletableFuture.runAsync(() -> results.put(node, ask(node, call)), threads))
+            .toArray(CompletableFuture[]::new);
+    QuorumWait.completes(CompletableFuture.allOf(calls), BRIEF_MILLIS);
+    return Map.copyOf(results);
+  }
+
+  /** Does some work for all items at once. It returns or fails only when all of it has ended. */
+  public <I, T> List<T> inParallel(List<I> items, Function<I, T> work) {
+    if (items.size() == 1) {
+      return List.of(work.apply(items.getFirst()));
+    }
+    List<CompletableFuture<T>> results =
+        items.stream()
+            .map(item -> CompletableFuture.supplyAsync(() -> work.apply(item), threads))
+            .toList();
+    QuorumWait.join(CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)));
+    return results.stream().map(CompletableFuture::join).toList();
+  }
+
+  @Override
+  public void close() {
+    rpc.close();
+  }
+}

@@ -1,0 +1,106 @@
+package io.phenixdb.storage.distributed;
+
+import io.phenixdb.storage.replication.CommitLedger;
+import io.phenixdb.storage.replication.Intent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What nodes ask each other outside of branches. Calls about a shard fail unless the node leads it.
+ */
+interface PeerService {
+  /** A snapshot for the caller, and for how long its catalog stays current. */
+  ClusterSnapshots.Lease lease();
+
+  /** Waits briefly until the node's copy of the catalog has a version. */
+  long awaitCatalog(long version);
+
+  /** No transaction of the node has an older snapshot, or will take one. */
+  long oldestSnapshot();
+
+  /** For each caller that waits for a lock on the node, the callers in its way. */
+  Map<String, Set<String>> lockWaits();
+
+  /** As {@link ShardParticipant#inquire}. */
+  CommitLedger.@Nullable Presence inquire(int shard, Intent intent);
+
+  /** The timestamp up to which a follower must have applied commits to serve a snapshot. */
+  long closeSnapshot(int shard, long snapshot);
+
+  /** A timestamp above every acknowledged commit of a shard. */
+  long confirmedClock(int shard);
+
+  /** Takes a broadcast message, and returns true. */
+  boolean deliver(byte[] message);
+
+  /** The answers of this node. */
+  record Local(ClusterNode node) implements PeerService {
+    private ShardParticipant participant(int shard) {
+      ShardParticipant participant = node.participant(shard);
+      if (participant == null) {
+        throw ClusterNode.noLeader(shard);
+      }
+      return participant;
+    }
+
+    @Override
+    public ClusterSnapshots.Lease lease() {
+      return node.snapshots().grant(true);
+    }
+
+    @Override
+    public long awaitCatalog(long version) {
+      return node.awaitCatalog(version).version();
+    }
+
+    @Override
+    public boolean deliver(byte[] message) {
+      node.broadcasts().accept(message);
+      return true;
+    }
+
+    @Override
+    public long oldestSnapshot() {
+      return node.snapshots().oldest();
+    }
+
+    @Override
+    public Map<String, Set<String>> lockWaits() {
+      Map<String, Set<String>> waits = new HashMap<>();
+      for (ShardParticipant participant : node.participants()) {
+        participant
+            .system()
+            .locks()
+            .forEachWait((waiter, blocker) ->
+                waits
+                    .computeIfAbsent(waiter.toString(), _ -> new HashSet<>())
+                    .add(blocker.toString()));
+      }
+      return waits;
+    }
+
+    @Override
+    public CommitLedger.@Nullable Presence inquire(int shard, Intent intent) {
+      return participant(shard).inquire(intent);
+    }
+
+    @Override
+    public long closeSnapshot(int shard, long snapshot) {
+      ShardParticipant leader = participant(shard);
+      leader.awaitSnapshot(snapshot, leader.term());
+      return Math.min(snapshot, leader.state().published().timestamp());
+    }
+
+    @Override
+    public long confirmedClock(int shard) {
+      ShardParticipant leader = participant(shard);
+      long term = leader.term();
+      leader.confirmLeadership();
+      leader.requireTerm(term);
+      return node.clock().now();
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.phenixdb.storage.proxy;
+
+import io.phenixdb.storage.vector.BatchFilter;
+import java.util.Arrays;
+
+/** A search's filter that is evaluated on another node. */
+record RemoteFilter(Service service) implements BatchFilter {
+  /** The filter as it is called over the network. */
+  interface Service {
+    int[] accepted(long[] rowIds);
+
+    double share();
+  }
+
+  @Override
+  public int accepted(long[] rowIds, int count, int[] positions) {
+    int[] accepted = service.accepted(Arrays.copyOf(rowIds, count));
+    System.arraycopy(accepted, 0, positions, 0, accepted.length);
+    return accepted.length;
+  }
+
+  @Override
+  public double share() {
+    return service.share();
+  }
+
+  record Server(BatchFilter filter) implements Service {
+    @Override
+    public int[] accepted(long[] rowIds) {
+      int[] positions = new int[rowIds.length];
+      return Arrays.copyOf(positions, filter.accepted(rowIds, rowIds.length, positions));
+    }
+
+    @Override
+    public double share() {
+      return filter.share();
+    }
+  }
+}

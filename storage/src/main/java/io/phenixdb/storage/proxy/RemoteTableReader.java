@@ -1,0 +1,137 @@
+package io.phenixdb.storage.proxy;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.key.IndexCursor;
+import io.phenixdb.storage.key.KeyRange;
+import io.phenixdb.storage.key.PagedCursor;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.report.TierUsage;
+import java.util.Arrays;
+import java.util.List;
+
+/** A table on another node. Confined to one thread at a time. */
+record RemoteTableReader(Service service) implements TableReader {
+  /** The table as it is called over the network. */
+  interface Service {
+    RemoteCursor.Pages scan(ScanRequest request);
+
+    PagedCursor.Pages scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending);
+
+    long[] lookup(int key, Batch keys);
+
+    long lookupLong(int key, long value);
+
+    long[] lookupAll(LookupIndex index, Batch key);
+
+    Fetched fetch(long[] rowIds, int[] columns, boolean peek);
+
+    Summary summary();
+
+    long estimatedRows(LookupIndex index, List<KeyRange> ranges);
+
+    long estimatedRows(ScanRequest request);
+
+    boolean isKeptSince(long rowId, long timestamp);
+
+    boolean visible(long rowId);
+
+    Tier tier(long rowId);
+
+    List<TierUsage> tierUsage();
+  }
+
+  record Fetched(Batch rows, ScanStatistics read) {
+    Batch countedIn(ScanStatistics statistics) {
+      statistics.add(read);
+      return rows;
+    }
+  }
+
+  record Summary(TableDefinition table, long version, long estimatedRows) {}
+
+  @Override
+  public TableDefinition table() {
+    return service.summary().table();
+  }
+
+  @Override
+  public BatchCursor scan(ScanRequest request, ScanStatistics statistics) {
+    return new RemoteCursor(service.scan(request), statistics);
+  }
+
+  @Override
+  public void lookup(int key, Batch keys, long[] rowIds) {
+    System.arraycopy(service.lookup(key, keys), 0, rowIds, 0, keys.size());
+  }
+
+  @Override
+  public long lookupLong(int key, long value) {
+    return service.lookupLong(key, value);
+  }
+
+  @Override
+  public long[] lookupAll(LookupIndex index, Batch keys, int row) {
+    return service.lookupAll(index, keys.select(new int[] {row}, 1));
+  }
+
+  @Override
+  public IndexCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
+    return new PagedCursor(service.scanIndex(index, ranges, descending));
+  }
+
+  @Override
+  public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return service.fetch(Arrays.copyOf(rowIds, count), columns, false).countedIn(statistics);
+  }
+
+  @Override
+  public Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return service.fetch(Arrays.copyOf(rowIds, count), columns, true).countedIn(statistics);
+  }
+
+  @Override
+  public long version() {
+    return service.summary().version();
+  }
+
+  @Override
+  public boolean isKeptSince(long rowId, long timestamp) {
+    return service.isKeptSince(rowId, timestamp);
+  }
+
+  @Override
+  public boolean visible(long rowId) {
+    return service.visible(rowId);
+  }
+
+  @Override
+  public Tier tier(long rowId) {
+    return service.tier(rowId);
+  }
+
+  @Override
+  public long estimatedRows() {
+    return service.summary().estimatedRows();
+  }
+
+  @Override
+  public long estimatedRows(LookupIndex index, List<KeyRange> ranges) {
+    return service.estimatedRows(index, ranges);
+  }
+
+  @Override
+  public long estimatedRows(ScanRequest request) {
+    return service.estimatedRows(request);
+  }
+
+  @Override
+  public List<TierUsage> tierUsage() {
+    return service.tierUsage();
+  }
+}

@@ -1,0 +1,116 @@
+package io.phenixdb.storage.shard;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.transaction.ConstraintRows;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * The rows of all shards, for the constraints of one branch. It runs at the coordinator.
+ *
+ * @param shard of the branch, whose copies of replicated tables are used
+ */
+record ShardedRows(ShardedTransaction transaction, int shard) implements ConstraintRows {
+  private ConstraintRows consult(int other) {
+    return transaction.branches().consult(other).rows();
+  }
+
+  @Override
+  public TableReader reader(TableDefinition table) {
+    return new ShardedTableReader(
+        transaction.routing().relyingOn(table), other -> consult(other).reader(table));
+  }
+
+  @Override
+  public KeyLookup lookup(TableDefinition table, List<Integer> ordinals) {
+    return new Lookup(transaction.routing().relyingOn(table), ordinals);
+  }
+
+  @Override
+  public Batch applyRules(RowRules.Change change, Batch rows) {
+    return transaction.rowRules().apply(transaction, change, rows);
+  }
+
+  @Override
+  public void update(RowRules.Change change, long[] rowIds, Batch rows) {
+    transaction.rowRules().update(transaction, change, rowIds, rows);
+  }
+
+  @Override
+  public void delete(TableDefinition table, long[] rowIds) {
+    transaction.rowRules().delete(transaction, table, rowIds);
+  }
+
+  /** It consults every shard that may have a key: by the commit, the row may be in another. */
+  private final class Lookup implements KeyLookup {
+    private final Router router;
+    private final List<Integer> ordinals;
+    private final Map<Integer, KeyLookup> lookups = new HashMap<>();
+
+    Lookup(Router router, List<Integer> ordinals) {
+      this.router = router;
+      this.ordinals = ordinals;
+    }
+
+    private KeyLookup on(RowGroup group) {
+      return lookups.computeIfAbsent(
+          group.shard(), other -> consult(other).lookup(router.table(), ordinals));
+    }
+
+    /** The keys that each shard is asked for. A key with a NULL matches no row. */
+    private List<RowGroup> route(Batch keys, int[] candidates) {
+      ColumnVector[] values = Batches.columns(keys);
+      IntPredicate complete = row -> Arrays.stream(values).noneMatch(column -> column.isNull(row));
+      IntStream rows = IntStream.range(0, keys.size());
+      if (router.isDeterminedBy(ordinals)) {
+        return RowGroup.of(
+            rows.map(row -> complete.test(row) ? router.shardOf(ordinals, values, row) : Router.ANY)
+                .toArray());
+      }
+      int[] asked = rows.filter(complete).toArray();
+      return asked.length == 0
+          ? List.of()
+          : Arrays.stream(candidates).mapToObj(other -> new RowGroup(other, asked)).toList();
+    }
+
+    @Override
+    public long[] find(Batch keys) {
+      long[] found = new long[keys.size()];
+      for (RowGroup group :
+          route(keys, router.isReplicated() ? new int[] {shard} : router.shards())) {
+        long[] local = on(group).find(group.select(keys));
+        for (int i = 0; i < local.length; i++) {
+          if (local[i] != 0) {
+            found[group.positions()[i]] = ShardRowIds.global(group.shard(), local[i]);
+          }
+        }
+      }
+      return found;
+    }
+
+    @Override
+    public long[][] findAll(Batch keys) {
+      long[][] found = new long[keys.size()][0];
+      for (RowGroup group : route(keys, router.shards())) {
+        long[][] local = on(group).findAll(group.select(keys));
+        for (int i = 0; i < local.length; i++) {
+          int row = group.positions()[i];
+          long[] more = ShardRowIds.global(group.shard(), local[i], local[i].length);
+          found[row] =
+              LongStream.concat(Arrays.stream(found[row]), Arrays.stream(more)).sorted().toArray();
+        }
+      }
+      return found;
+    }
+  }
+}

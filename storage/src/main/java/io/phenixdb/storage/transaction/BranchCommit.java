@@ -1,0 +1,96 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.LogRecord;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a branch's commit in a cluster, where other nodes act between them. It holds the
+ * lock of the shard's sequencer from {@link #tryLock} to {@link #unlock}. Confined to one thread.
+ */
+public final class BranchCommit {
+  private final LocalBranch branch;
+  private final EngineTransaction local;
+  private final CommitSequencer sequencer;
+
+  /** Begins the commit of a branch. */
+  public BranchCommit(LocalBranch branch) {
+    this.branch = branch;
+    this.local = branch.local();
+    this.sequencer = local.system().sequencer();
+    sequencer.makeRoom(local.writeSet());
+  }
+
+  /** Tries for some time to lock the sequencer. */
+  public boolean tryLock(long millis) {
+    try {
+      return sequencer.lock().tryLock(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new DatabaseException(
+          SqlState.QUERY_CANCELED, "the thread was interrupted before its commit", e);
+    }
+  }
+
+  /** Unlocks the sequencer, if it is locked. */
+  public void unlock() {
+    if (sequencer.lock().isHeldByCurrentThread()) {
+      sequencer.lock().unlock();
+    }
+  }
+
+  /**
+   * Applies the commits in flight that it cannot be checked against; returns the catalog version
+   * then.
+   */
+  public long settle() {
+    sequencer.validator().drainFor(local);
+    return local.system().state().published().catalog().version();
+  }
+
+  /** Whether the transaction changes the catalog. */
+  public boolean changesCatalog() {
+    return branch.changesCatalog();
+  }
+
+  /** This shard, for the validation of the others. */
+  public CommitParty party() {
+    return sequencer.validator().party(local);
+  }
+
+  /** Raises 40001, 23505 or 23503 if the branch may not commit. */
+  public void validate(CommitParty others) {
+    sequencer.validator().validate(local, others);
+  }
+
+  /** The least timestamp above a bound at which the branch may commit. */
+  public long timestampAbove(long bound) {
+    sequencer.timestamps().startAbove(bound);
+    return sequencer.nextTimestamp(local.id(), CommitTimes.areIn(local.writeSet()));
+  }
+
+  /** Appends the branch to the log, after an intent if other shards take part. */
+  public Appended append(long timestamp, @Nullable LogRecord intent) {
+    sequencer.timestamps().startAbove(timestamp);
+    CommitSequencer.Staged staged = sequencer.stage(local, timestamp, CommitWait.SLEEPING);
+    branch.setEffects(staged.effects());
+    InFlight flight =
+        sequencer.track(
+            staged, sequencer.enqueue(staged, intent, Durability.ON), Durability.ON, false);
+    flight.prepared = intent != null;
+    return new Appended(flight.done, flight.told.thenRun(flight::requireApplied));
+  }
+
+  /**
+   * A branch on its way through the log.
+   *
+   * @param settled completes when it is applied, or never will be
+   * @param applied fails with the error for the client, also when the outcome stays unknown
+   */
+  public record Appended(CompletableFuture<Void> settled, CompletableFuture<Void> applied) {}
+}

@@ -1,0 +1,37 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.read.TableReader;
+import java.util.List;
+
+/**
+ * The rows that constraints read and that referential actions change. Confined to the transaction's
+ * thread.
+ */
+public interface ConstraintRows {
+  /** Finds visible rows by the values of some columns. Its row ids are those of {@link #reader}. */
+  interface KeyLookup {
+    /** For each row of some values of a unique key, the row that has them, or 0. */
+    long[] find(Batch keys);
+
+    /** For each row of some values, all rows that have them. */
+    long[][] findAll(Batch keys);
+  }
+
+  /** A table in the transaction. What it reads is no part of a serializable read set. */
+  TableReader reader(TableDefinition table);
+
+  /** A lookup by some columns of a table. */
+  KeyLookup lookup(TableDefinition table, List<Integer> ordinals);
+
+  /** As {@link RowRules#apply}. */
+  Batch applyRules(RowRules.Change change, Batch rows);
+
+  /** As {@link RowRules#update}. */
+  void update(RowRules.Change change, long[] rowIds, Batch rows);
+
+  /** As {@link RowRules#delete}. */
+  void delete(TableDefinition table, long[] rowIds);
+}

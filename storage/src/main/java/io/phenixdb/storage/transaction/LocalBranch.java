@@ -1,0 +1,265 @@
+package io.phenixdb.storage.transaction;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.effects.CommitEffects;
+import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.state.SnapshotRegistry;
+import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** A branch on a shard in this process. Confined to the transaction's thread. */
+public final class LocalBranch implements Branch, BranchOperations {
+  private final int shard;
+  private final SnapshotSource snapshots;
+  private final SnapshotRegistry.Pin pin;
+  private final EngineTransaction local;
+  private List<TableEffects> committed = List.of();
+
+  /** Makes a shard ready to be read. */
+  @FunctionalInterface
+  public interface SnapshotSource {
+    /**
+     * Waits until the shard has applied all commits of a pinned snapshot, and returns its catalog.
+     */
+    CatalogVersion await(Snapshot snapshot);
+  }
+
+  /** The id that a branch logs, and the locks that it takes. */
+  record Owner(long id, TransactionLocks locks) {}
+
+  /** Begins a branch that locks in its own shard's lock table. The caller ends it. */
+  public LocalBranch(int shard, TransactionSystem system, Start start, SnapshotSource snapshots) {
+    this(
+        shard,
+        system,
+        start,
+        snapshots,
+        new Owner(system.ids().next(), new TransactionLocks(system.locks())));
+  }
+
+  LocalBranch(
+      int shard, TransactionSystem system, Start start, SnapshotSource snapshots, Owner owner) {
+    this.shard = shard;
+    this.snapshots = snapshots;
+    this.pin = system.state().snapshots().pin(start.snapshot()::timestamp);
+    try {
+      EngineTransaction.Options options =
+          new EngineTransaction.Options(
+              owner.id(), start.isolation(), start.readOnly(), start.recorded());
+      this.local =
+          new EngineTransaction(
+              options, system, pin, snapshots.await(start.snapshot()), owner.locks());
+    } catch (RuntimeException e) {
+      system.state().snapshots().unpin(pin);
+      throw e;
+    }
+    local.becomeBranch(start.firstSnapshot());
+    configure(start.settings());
+  }
+
+  /** Names the rows that its constraints see. */
+  public void setScope(ConstraintScope scope) {
+    local.setScope(scope);
+  }
+
+  /** The catalog with the transaction's changes. */
+  public CatalogVersion catalog() {
+    return local.writeSet().catalog();
+  }
+
+  /** Whether the transaction has changed the catalog. */
+  public boolean changesCatalog() {
+    return local.writeSet().hasCatalogChanges();
+  }
+
+  /** Releases its locks and its snapshot. */
+  public void end() {
+    local.end();
+  }
+
+  EngineTransaction local() {
+    return local;
+  }
+
+  void setEffects(CommitEffects effects) {
+    committed = effects.tables();
+  }
+
+  @Override
+  public int shard() {
+    return shard;
+  }
+
+  @Override
+  public Transaction transaction() {
+    return local;
+  }
+
+  @Override
+  public BranchOperations operations() {
+    return this;
+  }
+
+  @Override
+  public Status status() {
+    boolean writes = !local.writeSet().isEmpty();
+    boolean participates =
+        writes || !local.reads().isEmpty() || !local.locks().unwritten().isEmpty();
+    return new Status(local.position(), writes, participates, isConstrained());
+  }
+
+  private boolean isConstrained() {
+    for (TableWriteSet own : local.writeSet().tables()) {
+      if (catalog().table(own.tableId()) instanceof TableDefinition table
+          && (!table.foreignKeys().isEmpty()
+              || !catalog().childrenOf(table.id()).isEmpty()
+              || PeriodKeys.areOn(table)
+              || !catalog().constraintIndexesOf(table.id()).isEmpty())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public BatchCursor run(ShardTask task) {
+    return task.open(local, shard);
+  }
+
+  @Override
+  public void configure(Settings settings) {
+    local.setSession(settings.sessionId());
+    local.enforceForeignKeys(settings.foreignKeys());
+    local.setDurability(settings.durability());
+    if (settings.modes() != null) {
+      local.setConstraintModes(settings.modes());
+    }
+  }
+
+  @Override
+  public void startStatement(Snapshot snapshot) {
+    CatalogVersion catalog = snapshots.await(snapshot);
+    local.requireNoLostRace();
+    pin.moveTo(snapshot.timestamp());
+    local.continueWith(catalog);
+  }
+
+  @Override
+  public void startAgain(Snapshot snapshot) {
+    CatalogVersion catalog = snapshots.await(snapshot);
+    pin.moveTo(snapshot.timestamp());
+    local.startAgain(catalog);
+  }
+
+  @Override
+  public void adopt(CatalogChange change, long version) {
+    local.adopt(change, catalog().apply(change, version));
+  }
+
+  @Override
+  public ConstraintRows rows() {
+    return new LocalScope(local);
+  }
+
+  @Override
+  public void dependOn(TableDefinition table) {
+    local.reads(table.id()).addAll();
+  }
+
+  @Override
+  public long[] ownRowIds(TableDefinition table) {
+    return local.ownRowIds(table.id());
+  }
+
+  @Override
+  public long[] committedRowIds(long tableId) {
+    return committed.stream()
+        .filter(effects -> effects.tableId() == tableId)
+        .flatMap(effects -> effects.inserted().stream())
+        .flatMapToLong(rows -> LongStream.of(rows.rowIds()))
+        .toArray();
+  }
+
+  @Override
+  public long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed) {
+    local.checkWritable();
+    return local.changes().receive(table, rows, changed);
+  }
+
+  @Override
+  public void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
+    local.checkWritable();
+    local.changes().release(table, rowIds);
+    if (removesKeys) {
+      local.writeSet().table(table.id()).markKeysRemoved();
+    }
+  }
+
+  @Override
+  public void requireAbsent(TableDefinition table, KeyDefinition key, Batch values) {
+    TransactionReader reader = local.reader(table);
+    KeyProbe probe = new KeyProbe(table, key.columns());
+    ColumnVector[] columns = TransactionReader.columns(values);
+    int taken = reader.firstTaken(probe, columns, values.size());
+    for (int row = 0; taken < 0 && local.hasRowsOf(table.id()) && row < values.size(); row++) {
+      taken = reader.find(probe, columns, row) == 0 ? -1 : row;
+    }
+    if (taken >= 0) {
+      throw UniqueKeys.violation(table, key, columns, taken);
+    }
+  }
+
+  @Override
+  public @Nullable Release nextRelease(int position) {
+    return new ForeignKeys(local).nextRelease(position) instanceof ForeignKeys.Release next
+        ? new Release(next.position(), next.parent().id(), next.firstNew() >= 0)
+        : null;
+  }
+
+  @Override
+  public Actions actions(int position, int foreignKey) {
+    ForeignKeys keys = new ForeignKeys(local);
+    ForeignKeys.Release release = requireNonNull(keys.nextRelease(position));
+    List<Runnable> found = new ArrayList<>();
+    return new Actions() {
+      @Override
+      public boolean find() {
+        return found.addAll(
+            keys.actions(ForeignKeys.to(catalog(), release.parent()).get(foreignKey), release));
+      }
+
+      @Override
+      public void run() {
+        found.forEach(Runnable::run);
+      }
+    };
+  }
+
+  @Override
+  public void checkRows(int position) {
+    if (local.enforcesForeignKeys()) {
+      new ForeignKeys(local).requireParents(position);
+    }
+    PeriodKeys.complete(local, position);
+    Exclusions.completeStatement(local, position);
+  }
+
+  @Override
+  public void checkDeferred() {
+    local.checkDeferred();
+  }
+}

@@ -1,0 +1,52 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.state.DatabaseState;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * How one transaction reaches the shards: in this process, or across a cluster. Confined to the
+ * transaction's thread, except that branches on different shards may begin at once.
+ */
+public interface ShardAccess {
+  /** A new snapshot, which may lack the commits of the last {@code staleMillis}. */
+  DatabaseState.Published snapshot(long staleMillis);
+
+  /** Begins a branch. */
+  Branch begin(int shard, BranchOperations.Start start, Branches transaction);
+
+  /** Does a step for each of some shards; at once, if steps wait for the network. */
+  void forEach(int[] shards, IntConsumer step);
+
+  /** As {@link Transaction#setCaller}. */
+  void setCaller(Object caller, LockWait wait, boolean ofOneStatement);
+
+  /** Whether shard 0 must take part in the commit, for the sake of its sequences. */
+  boolean commitsSequences();
+
+  /** Commits, and returns the timestamp. */
+  long commit(Commit commit);
+
+  /** Ends a branch. It does not fail. */
+  void end(Branch branch);
+
+  /** Returns when the branches that were ended have released their locks. */
+  void finish();
+
+  /**
+   * What to commit.
+   *
+   * @param participants in the order of their shards
+   * @param crossChecked whether a constraint has looked for rows, perhaps on another shard
+   * @param validation given the newest catalog while no participant can change it; may raise 40001
+   */
+  record Commit(
+      List<Branch> participants,
+      boolean crossChecked,
+      CommitWait waiting,
+      Consumer<CatalogVersion> validation) {}
+}
