@@ -304,20 +304,4 @@ class ShardsSqlTest {
       }
     };
   }
-
-  @Test
-  void theChangeFeedRefusesADistributedTableAndFollowsTheOthers() throws Exception {
-    Files.writeString(
-        Files.createDirectory(folder.resolve("db")).resolve("settings.properties"),
-        "change_feed = on\n");
-    try (Connection connection = open("db")) {
-      fill(connection);
-      Answers.run(
-          connection,
-          "CREATE TABLE plain (id INT PRIMARY KEY) DISTRIBUTED REPLICATED",
-          "INSERT INTO plain VALUES (1), (2)");
-      assertEquals("2", one(connection, "SELECT COUNT(*) FROM TABLE(CHANGES('plain'))"));
-      refused("0A000", () -> Answers.run(connection, "SELECT * FROM TABLE(CHANGES('account'))"));
-    }
-  }
 }

@@ -184,7 +184,8 @@ final class EngineAssembly {
         opened.log(),
         () -> opened.settings().current().journal(),
         options.clock(),
-        new JournalFeeder.Place(opened.encryption(), directory.path(), retention.folders()),
+        new JournalFeeder.Place(
+            opened.encryption(), directory.path(), retention.folders(), opened.shard().number()),
         new JournalFeeder.Start(
             opened.manifest().applied(),
             opened.manifest().timestamp(),

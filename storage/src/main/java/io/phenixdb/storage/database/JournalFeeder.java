@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,6 +88,12 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private SnapshotRegistry.@Nullable Pin pin;
   private long fedIndex;
 
+  /**
+   * The timestamp of the last commit that was fed or checkpointed; 0 before the first one of the
+   * log.
+   */
+  private long fedTimestamp;
+
   /** Up to here the log may be gone. */
   private long caughtUp;
 
@@ -101,7 +108,10 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       Start start) {
     this.state = state;
     this.log = log;
-    this.options = retention.get();
+    this.options =
+        place.shard() == 0
+            ? retention.get()
+            : retention.get().withAudit(false).withAccesses(false).withChanges(true);
     this.retention = retention;
     this.clock = clock;
     this.place = place;
@@ -111,14 +121,15 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.catalog = start.catalog();
     this.fedIndex = start.applied().index();
     this.caughtUp = fedIndex;
+    this.fedTimestamp = fedIndex == 0 ? 0 : start.timestamp();
     this.pin = options.changes() ? state.snapshots().pin(start::timestamp) : null;
   }
 
   /** What the manifest holds, from which on the log is read. */
   record Start(LogPosition applied, long timestamp, CatalogVersion catalog) {}
 
-  /** The database's directory, and the folders of its log. */
-  record Place(Encryption encryption, Path directory, List<Path> log) {}
+  /** The engine's directory, the folders of its log, and the number of its shard. */
+  record Place(Encryption encryption, Path directory, List<Path> log, int shard) {}
 
   /**
    * Opens the queues and notes where they stand; on a full disk they are opened later. The caller
@@ -179,6 +190,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       while (next(durable) instanceof LogReader.Frame frame) {
         timestamp = Math.max(timestamp, accept(frame, to));
         fedIndex = frame.position().index();
+        fedTimestamp = Math.max(fedTimestamp, timestamp);
         current = null;
       }
       if (timestamp >= 0) {
@@ -224,6 +236,32 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       pin = state.snapshots().pin(() -> timestamp);
       state.snapshots().unpin(old);
     }
+  }
+
+  /**
+   * Releases the row versions up to a timestamp, unless a commit is still to be fed.
+   *
+   * @param timestamp all commits of this shard up to it are applied
+   */
+  synchronized void releaseUpTo(long timestamp) {
+    if (fedTimestamp >= state.published().timestamp()) {
+      movePin(Math.max(timestamp, fedTimestamp));
+    }
+  }
+
+  /** Reads the change feed, which then has all commits that are applied now. */
+  <T> T readFeed(Function<ChangeFeed, T> reading) {
+    log.sync();
+    return UninterruptibleCall.call(() -> reading.apply(Objects.requireNonNull(fed().feed())));
+  }
+
+  /** A timestamp after which the change feed has every commit. */
+  long completeAfter() {
+    return readFeed(this::completeAfter);
+  }
+
+  private synchronized long completeAfter(ChangeFeed feed) {
+    return Objects.requireNonNullElse(feed.completeAfter(), fedTimestamp);
   }
 
   private void unpin() {
@@ -284,7 +322,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       List<FedTable> tables = new ArrayList<>();
       for (TableEffects table : effects.tables()) {
         TableDefinition definition = after.table(table.tableId());
-        if (definition != null && after.table(definition.name()) != null) {
+        if (definition != null
+            && after.table(definition.name()) != null
+            && (place.shard() == 0 || after.sharding().isPartitioned(table.tableId()))) {
           FedTable changed = RemovedRows.changes(state, definition, table);
           boolean altered = !definition.equals(catalog.table(table.tableId()));
           if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
@@ -292,9 +332,13 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
           }
         }
       }
-      changes.append(index, effects.commitTimestamp(), tables);
+      changes.append(index, effects.commitTimestamp(), tables, previous(after));
     }
     catalog = after;
+  }
+
+  private @Nullable Long previous(CatalogVersion current) {
+    return current.sharding().hasShards() ? fedTimestamp : null;
   }
 
   private static String text(CatalogChange change) {
@@ -330,7 +374,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     JournalQueues to = queues();
     if (to.feed() != null) {
       // The last record need not be a commit: the feed has to tell how far it goes.
-      to.feed().append(position.index(), state.published().timestamp(), List.of());
+      to.feed()
+          .append(position.index(), state.published().timestamp(), List.of(), previous(catalog));
     }
     to.force();
     caughtUp = position.index();

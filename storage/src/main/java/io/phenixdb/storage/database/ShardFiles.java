@@ -129,7 +129,7 @@ record ShardFiles(StorageDatabase.Parts first) {
         number, first.settings(), first.encryption(), first.state().snapshots(), logs);
   }
 
-  /** The journal and learning belong to shard 0. */
+  /** The audit trail, access events and learning belong to shard 0. */
   private StorageOptions options(int number) {
     StorageOptions options = first.options();
     OperationOptions operations = options.operations();
@@ -144,7 +144,9 @@ record ShardFiles(StorageDatabase.Parts first) {
         options.background(),
         options.clock(),
         operations
-            .withJournal(JournalOptions.off())
+            .withJournal(
+                JournalOptions.off()
+                    .withChanges(operations.journal().changes() && !first.log().isShared()))
             .withLearning(false)
             .withLogArchive(folder(operations.logArchive(), number)),
         memory.share() == null ? memory : memory.sharedBy(memory.share().sibling()),

@@ -150,7 +150,8 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public EventJournal journal() {
-    return new ShardedJournal(first.journal(), this::catalog);
+    return new ShardedJournal(
+        first.journal(), this::catalog, shards instanceof Shards local ? local.feeds() : null);
   }
 
   @Override

@@ -9,17 +9,40 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The journal of shard 0, which has no changes of the rows on other shards. Thread-safe. */
-record ShardedJournal(EventJournal first, Supplier<Catalog> catalog) implements EventJournal {
-  @Override
-  public void changes(FeedRequest request, ChangeConsumer consumer) {
-    if (catalog.get().sharding().isPartitioned(request.tableId())) {
+/**
+ * The journal of shard 0, with the change feeds of all shards. Thread-safe.
+ *
+ * @param feeds null in a cluster
+ */
+record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, @Nullable ShardFeeds feeds)
+    implements EventJournal {
+  /** The feeds to merge, or null if shard 0 answers alone. */
+  private @Nullable ShardFeeds merging() {
+    if (!first.feeding() || !catalog.get().sharding().hasShards()) {
+      return null;
+    }
+    if (feeds == null) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "the change feed is not supported for a table with a distribution key");
+          "the change feed is not supported in a cluster with shards");
+    }
+    return feeds;
+  }
+
+  @Override
+  public void changes(FeedRequest request, ChangeConsumer consumer) {
+    if (merging() instanceof ShardFeeds all) {
+      all.changes(request, consumer);
+      return;
     }
     first.changes(request, consumer);
+    if (catalog.get().sharding().isPartitioned(request.tableId())) {
+      throw new DatabaseException(
+          SqlState.SERIALIZATION_FAILURE,
+          "the table was distributed while its changes were read; run the transaction again");
+    }
   }
 
   @Override
@@ -44,12 +67,16 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog) implements 
 
   @Override
   public long lastChange(long tableId) {
-    return first.lastChange(tableId);
+    return merging() instanceof ShardFeeds all
+        ? all.lastChange(tableId)
+        : first.lastChange(tableId);
   }
 
   @Override
   public boolean awaitChange(long tableId, long seen, long nanos) {
-    return first.awaitChange(tableId, seen, nanos);
+    return merging() instanceof ShardFeeds all
+        ? all.awaitChange(tableId, seen, nanos)
+        : first.awaitChange(tableId, seen, nanos);
   }
 
   @Override

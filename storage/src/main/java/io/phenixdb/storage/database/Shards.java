@@ -60,6 +60,9 @@ final class Shards implements ShardControl, ShardSet {
       coordinate();
     }
     engines.forEach(this::start);
+    if (first.parts().options().background() && first.parts().journal() != null) {
+      first.background().repeat("shard-feeds", 1_000, feeds()::releaseOldVersions);
+    }
   }
 
   private void start(StorageDatabase engine) {
@@ -105,6 +108,10 @@ final class Shards implements ShardControl, ShardSet {
   @Override
   public ShardCoordinator coordinator() {
     return coordinator;
+  }
+
+  ShardFeeds feeds() {
+    return new ShardFeeds(group, this::engines);
   }
 
   private ShardMap map() {

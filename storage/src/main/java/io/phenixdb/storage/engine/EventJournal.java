@@ -76,7 +76,7 @@ public interface EventJournal {
     /**
      * A commit.
      *
-     * @param logIndex grows with each commit
+     * @param logIndex grows with each commit; with shards it is the timestamp
      * @param timestamp milliseconds since 1970 shifted left by 20 bits, plus a counter
      */
     void commit(long logIndex, long timestamp, TableChanges changes);

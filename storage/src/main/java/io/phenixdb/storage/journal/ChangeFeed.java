@@ -1,6 +1,5 @@
 package io.phenixdb.storage.journal;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
@@ -14,7 +13,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
-import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -25,6 +23,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change feed: for each commit the rows that it removed, as they were, and those that it added.
@@ -34,8 +34,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * then at most 1 MiB less of the commit's content. The content: {@code varint} number of tables,
  * for each {@code varint} table id and twice (removed, added) {@code varint} number of batches; a
  * batch: {@code varint} rows, {@code varint} columns, for each {@code varint} column id, its type
- * as a string of JSON, the column as in the commit log. A commit that a crash has cut off is
- * written again from its first part.
+ * as a string of JSON, the column as in the commit log. With shards the content ends with the u64
+ * timestamp of the commit before. A commit that a crash has cut off is written again from its first
+ * part.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
@@ -48,6 +49,12 @@ public final class ChangeFeed implements AutoCloseable {
 
   /** Where some commits begin, by log index, as readers have found it: later ones start there. */
   private final NavigableMap<Long, JournalQueue.Place> marks = new ConcurrentSkipListMap<>();
+
+  /** The same by timestamp, for {@link #readAfter}. */
+  private final NavigableMap<Long, JournalQueue.Place> timeMarks = new ConcurrentSkipListMap<>();
+
+  /** What {@link #completeAfter} has found, until days are deleted. */
+  private @Nullable Long completeAfter;
 
   private long lastLogIndex;
 
@@ -103,8 +110,14 @@ public final class ChangeFeed implements AutoCloseable {
     return lastLogIndex;
   }
 
-  /** Appends a commit; one that is there already is left out. */
-  public synchronized void append(long logIndex, long timestamp, List<FedTable> tables) {
+  /**
+   * Appends a commit; one that is there already is left out.
+   *
+   * @param previous the timestamp of the shard's commit before it, or 0 for none; null without
+   *     shards
+   */
+  public synchronized void append(
+      long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
     if (logIndex <= lastLogIndex) {
       return;
     }
@@ -114,6 +127,9 @@ public final class ChangeFeed implements AutoCloseable {
       parts.content.putVarLong(table.tableId());
       write(table.removed(), parts);
       write(table.added(), parts);
+    }
+    if (previous != null) {
+      parts.content.putLong(previous);
     }
     parts.end();
     lastLogIndex = logIndex;
@@ -186,18 +202,69 @@ public final class ChangeFeed implements AutoCloseable {
       requireKept(request.afterIndex());
     }
     if (!unordered) {
-      readAsWritten(request, fromTimestamp, consumer);
+      readAsWritten(request, fromTimestamp, false, consumer);
       return;
     }
     TreeMap<Long, Runnable> commits = new TreeMap<>();
     readAsWritten(
         request,
         fromTimestamp,
+        false,
         (index, timestamp, changes) ->
             commits.put(index, () -> consumer.commit(index, timestamp, changes)));
     commits.values().stream()
         .takeWhile(next -> !request.enough().getAsBoolean())
         .forEach(Runnable::run);
+  }
+
+  /** Gives a table's commits after a timestamp to the consumer, until it has enough. */
+  public void readAfter(
+      long tableId, long timestamp, BooleanSupplier enough, ChangeConsumer consumer) {
+    FeedRequest request = new FeedRequest(tableId, 0, 0, false, enough);
+    if (unordered) {
+      read(request, timestamp + 1, consumer);
+    } else {
+      readAsWritten(request, timestamp + 1, true, consumer);
+    }
+  }
+
+  /**
+   * The timestamp of the last commit up to a log index; 55000 if the feed does not have that index.
+   */
+  public long timestampAt(long logIndex) {
+    requireKept(logIndex);
+    long[] found = {0};
+    queue.read((_, in) -> {
+      boolean reached = in.getLong() <= logIndex;
+      if (reached) {
+        found[0] = Math.max(found[0], in.getLong());
+      }
+      return reached || unordered;
+    });
+    return found[0];
+  }
+
+  /** A timestamp after which the feed has every commit, or null if it is empty. */
+  public synchronized @Nullable Long completeAfter() {
+    if (completeAfter == null) {
+      Pieces pieces = new Pieces();
+      queue.read((_, in) -> {
+        long index = in.getLong();
+        long timestamp = in.getLong();
+        int part = in.getInt();
+        boolean last = in.getByte() == 1;
+        if (part == 0) {
+          pieces.begin(index);
+        }
+        if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
+          ByteReader content = pieces.content();
+          var unused = FeedContent.read(content);
+          completeAfter = content.remaining() == 0 ? timestamp : content.getLong();
+        }
+        return completeAfter == null;
+      });
+    }
+    return completeAfter;
   }
 
   private void requireKept(long index) {
@@ -216,10 +283,12 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
-  private void readAsWritten(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
+  private void readAsWritten(
+      FeedRequest request, long fromTimestamp, boolean seeksByTime, ChangeConsumer consumer) {
     Pieces pieces = new Pieces();
+    NavigableMap<Long, JournalQueue.Place> known = seeksByTime ? timeMarks : marks;
     Map.Entry<Long, JournalQueue.Place> mark =
-        unordered ? null : marks.floorEntry(request.afterIndex());
+        unordered ? null : known.floorEntry(seeksByTime ? fromTimestamp - 1 : request.afterIndex());
     long[] unmarkedBytes = {0};
     queue.readFrom(
         mark == null ? JournalQueue.Place.START : mark.getValue(),
@@ -230,8 +299,9 @@ public final class ChangeFeed implements AutoCloseable {
           boolean last = in.getByte() == 1;
           if (part == 0 && unmarkedBytes[0] >= BYTES_A_MARK) {
             unmarkedBytes[0] = 0;
-            if (marks.ceilingKey(index) == null) {
-              marks.put(index, place);
+            long key = seeksByTime ? timestamp : index;
+            if (known.ceilingKey(key) == null) {
+              known.put(key, place);
             }
           }
           unmarkedBytes[0] += in.remaining() + ENTRY_BYTES;
@@ -242,7 +312,7 @@ public final class ChangeFeed implements AutoCloseable {
             pieces.begin(index);
           }
           if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
-            for (TableChanges table : decode(pieces.content())) {
+            for (TableChanges table : FeedContent.read(pieces.content())) {
               if (table.tableId() == request.tableId()) {
                 consumer.commit(index, timestamp, table);
               }
@@ -278,39 +348,6 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
-  private static List<TableChanges> decode(ByteReader in) {
-    List<TableChanges> tables = new ArrayList<>();
-    int count = in.getCount(3);
-    for (int i = 0; i < count; i++) {
-      long tableId = in.getVarLong();
-      List<ChangedRows> removed = readBatches(in);
-      tables.add(new TableChanges(tableId, removed, readBatches(in)));
-    }
-    return tables;
-  }
-
-  private static List<ChangedRows> readBatches(ByteReader in) {
-    List<ChangedRows> batches = new ArrayList<>();
-    int count = in.getCount(2);
-    for (int i = 0; i < count; i++) {
-      int rows = Math.toIntExact(in.getVarLong());
-      int width = in.getCount(2);
-      int[] ids = new int[width];
-      ColumnVector[] columns = new ColumnVector[width];
-      for (int column = 0; column < width; column++) {
-        ids[column] = (int) in.getVarLong();
-        DataType type =
-            RecordJson.fromJson(
-                JsonText.read(in.getString(), "the change feed"),
-                DataType.class,
-                "the change feed");
-        columns[column] = ColumnCodec.read(type, rows, in);
-      }
-      batches.add(new ChangedRows(ids, Batch.of(rows, columns)));
-    }
-    return batches;
-  }
-
   /** Reads every entry; a sentence for what is wrong, or none. */
   public List<String> verify() {
     List<String> problems = new ArrayList<>(queue.verifySealed());
@@ -323,7 +360,9 @@ public final class ChangeFeed implements AutoCloseable {
   }
 
   /** Deletes days gone by; see {@code journal_keep_days} and {@code journal_max_bytes}. */
-  public void retain(long nowMillis, long keepMillis, long maxBytes) throws IOException {
+  public synchronized void retain(long nowMillis, long keepMillis, long maxBytes)
+      throws IOException {
+    completeAfter = null;
     queue.retain(nowMillis, keepMillis, maxBytes);
   }
 
