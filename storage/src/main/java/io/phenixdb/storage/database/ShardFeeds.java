@@ -96,8 +96,8 @@ record ShardFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines) {
             .mapToLong(engine -> engine.state().published().timestamp())
             .max()
             .orElseThrow();
-    group.awaitNewest(0); // It may add shards.
-    IntStream.range(1, committed().size()).forEach(group::awaitNewest);
+    group.awaitApplied(0, newest); // It may add shards.
+    IntStream.range(1, committed().size()).forEach(shard -> group.awaitApplied(shard, newest));
     return newest;
   }
 

@@ -107,7 +107,7 @@ public final class ShardGroup implements ShardDirectory {
   }
 
   /** Waits until a shard has applied all of its commits up to a timestamp. */
-  void awaitApplied(int shard, long timestamp) {
+  public void awaitApplied(int shard, long timestamp) {
     Member member = member(shard);
     while (member.pending.floorEntry(timestamp)
         instanceof Map.Entry<Long, CompletableFuture<Void>> commit) {
