@@ -21,6 +21,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
+    <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
   </dependencies>
   <build>
     <!--
@@ -61,6 +62,7 @@
                 <relocation><pattern>com.google</pattern><shadedPattern>io.phenixdb.jdbc.shaded.google</shadedPattern></relocation>
                 <relocation><pattern>com.fasterxml</pattern><shadedPattern>io.phenixdb.jdbc.shaded.fasterxml</shadedPattern></relocation>
                 <relocation><pattern>org.apache.hc</pattern><shadedPattern>io.phenixdb.jdbc.shaded.hc</shadedPattern></relocation>
+                <relocation><pattern>com.dynatrace</pattern><shadedPattern>io.phenixdb.jdbc.shaded.dynatrace</shadedPattern></relocation>
                 <relocation><pattern>org.joou</pattern><shadedPattern>io.phenixdb.jdbc.shaded.joou</shadedPattern></relocation>
                 <relocation><pattern>org.slf4j</pattern><shadedPattern>io.phenixdb.jdbc.shaded.org.slf4j</shadedPattern></relocation>
               </relocations>

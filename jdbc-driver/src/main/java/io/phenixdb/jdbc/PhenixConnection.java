@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.remote.RoutingMeta;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -76,6 +77,13 @@ public final class PhenixConnection extends AvaticaConnection {
   /** The database behind the connection. */
   DatabaseMeta database() {
     return (DatabaseMeta) meta;
+  }
+
+  /** The counts of keyed requests so far. Both are 0 for a connection that does not route. */
+  public RoutingCounts routingCounts() {
+    return meta instanceof RoutingMeta routing
+        ? new RoutingCounts(routing.straightRequests(), routing.relayedRequests())
+        : new RoutingCounts(0, 0);
   }
 
   OpenStatements statements() {

@@ -3,6 +3,8 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.encryption.EncryptingConnection;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.remote.RemoteMeta;
+import io.phenixdb.jdbc.remote.RoutingMeta;
+import io.phenixdb.jdbc.remote.RoutingMode;
 import io.phenixdb.jdbc.rollout.Rollout;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.EmbeddedMetaFactory;
@@ -71,17 +73,31 @@ public final class PhenixDriver extends UnregisteredDriver {
     ConnectionProperty.FETCH_SIZE.number(properties, 1, 1_000_000);
     ConnectionProperty.TIME_ZONE.zone(properties);
     ReportedProduct.of(properties);
+    RoutingMode.of(properties);
     Connection plain =
         parsed instanceof ConnectionUrl.Servers several
-            ? new ServerChoice(several.servers(), properties)
-                .connect(server -> connect(url, server, properties))
-            : connect(url, parsed, properties);
+            ? connectToCluster(url, several, properties)
+            : connect(url, parsed, open(parsed, properties), properties);
     return EncryptingConnection.over(plain, properties);
   }
 
-  private PhenixConnection connect(String url, ConnectionUrl parsed, Properties properties)
+  private PhenixConnection connectToCluster(
+      String url, ConnectionUrl.Servers cluster, Properties properties) throws SQLException {
+    ServerChoice choice = new ServerChoice(cluster.servers(), properties);
+    boolean routes = RoutingMode.of(properties) != RoutingMode.OFF && !choice.wantsFollower();
+    return choice.connect(server ->
+        connect(
+            url,
+            server,
+            routes
+                ? new RoutingMeta(server, cluster.servers(), properties, System::nanoTime)
+                : new RemoteMeta(server, properties),
+            properties));
+  }
+
+  private PhenixConnection connect(
+      String url, ConnectionUrl parsed, DatabaseMeta database, Properties properties)
       throws SQLException {
-    DatabaseMeta database = open(parsed, properties);
     try {
       PhenixConnection connection =
           new PhenixConnection(new PhenixDriver(database), factory, url, properties);

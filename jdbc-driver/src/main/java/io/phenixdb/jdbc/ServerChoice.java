@@ -59,6 +59,10 @@ final class ServerChoice {
         ConnectionProperty.CONNECT_TIMEOUT.number(properties, 0, Integer.MAX_VALUE);
   }
 
+  boolean wantsFollower() {
+    return target == Target.SECONDARY || target == Target.PREFERSECONDARY;
+  }
+
   PhenixConnection connect(Connector connector) throws SQLException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
     while (true) {

@@ -8,6 +8,8 @@ import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.wire.ColumnsCodec;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.ParameterCodec;
+import io.phenixdb.jdbc.wire.RouteRequest;
+import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.jdbc.wire.SettingsCodec;
 import io.phenixdb.jdbc.wire.WireInput;
 import io.phenixdb.jdbc.wire.WireOutput;
@@ -37,8 +39,12 @@ public final class FrameService {
 
   /** The response to a request; errors are responses too. */
   public byte[] answer(byte[] request) {
+    return respond(new WireInput(request, 2 * HeapLimits.VALUES), false);
+  }
+
+  private byte[] respond(WireInput request, boolean wrapped) {
     try {
-      return answer(new WireInput(request, 2 * HeapLimits.VALUES));
+      return answer(request, wrapped);
     } catch (SQLException e) {
       return FrameProtocol.error(e);
     } catch (RuntimeException e) {
@@ -46,10 +52,16 @@ public final class FrameService {
     }
   }
 
-  private byte[] answer(WireInput request) throws SQLException {
+  private byte[] answer(WireInput request, boolean wrapped) throws SQLException {
     FrameProtocol.Operation operation = FrameProtocol.readOperation(request);
     String connectionId = request.getText();
     return switch (operation) {
+      case ROUTED -> {
+        if (wrapped) {
+          throw WireInput.malformed("nested routing envelopes");
+        }
+        yield routed(connectionId, request);
+      }
       case PREPARE -> prepare(connectionId, request);
       case EXECUTE -> execute(handle(connectionId, request), request);
       case EXECUTE_TEXT -> executeText(handle(connectionId, request), request);
@@ -99,6 +111,32 @@ public final class FrameService {
     };
   }
 
+  private byte[] routed(String connectionId, WireInput request) throws SQLException {
+    RouteRequest route = RouteRequest.read(request);
+    RoutedCall call;
+    try {
+      call = RoutedCall.on(meta.requireConnection(connectionId));
+      if (call == null) {
+        throw SqlErrors.unsupported("routing without shards in a cluster");
+      }
+      call.admit(route);
+    } catch (SQLException e) {
+      return refusal(e);
+    } catch (RuntimeException e) {
+      return refusal(SqlFailures.sql(e));
+    }
+    byte[] answer = respond(request, true);
+    WireOutput response = ok().putBoolean(true);
+    call.report(route).write(response);
+    return response.putRaw(answer, 0, answer.length).toByteArray();
+  }
+
+  /** Tells the driver that its request has not run, so that it may try another node. */
+  private static byte[] refusal(SQLException reason) {
+    byte[] error = FrameProtocol.error(reason);
+    return ok().putBoolean(false).putRaw(error, 0, error.length).toByteArray();
+  }
+
   private static StatementHandle handle(String connectionId, WireInput request)
       throws SQLException {
     return new StatementHandle(connectionId, request.getInt(), null);
@@ -123,6 +161,9 @@ public final class FrameService {
     WireOutput response = ok().putInt(statement.id());
     ColumnsCodec.writeTypes(response, statement.parameters());
     ColumnsCodec.write(response, statement.preparedColumns());
+    if (RoutedCall.on(statement.connection()) != null) {
+      RoutingKey.write(response, statement.routingKey()); // Earlier drivers do not read it.
+    }
     return response.toByteArray();
   }
 

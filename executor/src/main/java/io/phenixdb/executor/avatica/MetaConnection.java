@@ -1,9 +1,11 @@
 package io.phenixdb.executor.avatica;
 
+import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
@@ -26,6 +28,7 @@ final class MetaConnection {
 
   private final Session session;
   private final String catalog;
+  private final StorageEngine engine;
   private final Supplier<ConnectionLimits> limits;
   private final LongSupplier nanoClock;
   private final ReentrantLock lock = new ReentrantLock();
@@ -36,12 +39,20 @@ final class MetaConnection {
   private volatile boolean extendedKinds = true;
 
   MetaConnection(
-      Session session, String catalog, Supplier<ConnectionLimits> limits, LongSupplier nanoClock) {
+      Session session,
+      Database database,
+      Supplier<ConnectionLimits> limits,
+      LongSupplier nanoClock) {
     this.limits = limits;
     this.session = session;
-    this.catalog = catalog;
+    this.catalog = database.name();
+    this.engine = database.engine();
     this.nanoClock = nanoClock;
     this.lastUsedNanos = nanoClock.getAsLong();
+  }
+
+  StorageEngine engine() {
+    return engine;
   }
 
   Session session() {

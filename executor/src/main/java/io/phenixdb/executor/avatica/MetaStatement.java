@@ -10,6 +10,7 @@ import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
+import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.batch.Batch;
@@ -51,6 +52,7 @@ final class MetaStatement {
   private ResultColumns known = ResultColumns.NONE;
   private volatile @Nullable OpenResult open;
   private final @Nullable PointBatch point;
+  private final RoutingKeys routingKeys = new RoutingKeys();
 
   /** Prepares the statement when it has a text; the caller holds the connection's lock. */
   MetaStatement(MetaConnection connection, int id, @Nullable Text text) {
@@ -101,6 +103,18 @@ final class MetaStatement {
   @Nullable SingleRowQuery singleRow() {
     PointQuery query = pointQuery();
     return query == null ? null : new PointRows(query, this::columns, connection::zone);
+  }
+
+  /** Its distribution key, or null. The caller holds the connection's lock. */
+  @Nullable RoutingKey routingKey() {
+    return prepared == null ? null : routingKeys.of(prepared);
+  }
+
+  /** Plans it again if the catalog or the session has changed. */
+  void refresh() {
+    if (prepared != null) {
+      prepared.refresh();
+    }
   }
 
   private @Nullable PointQuery pointQuery() {

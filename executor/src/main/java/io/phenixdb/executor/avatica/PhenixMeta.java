@@ -180,9 +180,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   public void openChecked(ConnectionHandle handle, Identity identity) throws SQLException {
     try {
       requirePlace();
-      open(
-          handle,
-          new MetaConnection(database.connect(identity), database.name(), limits, nanoClock));
+      open(handle, new MetaConnection(database.connect(identity), database, limits, nanoClock));
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     }
@@ -213,7 +211,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
           login.authenticate(
               info.getOrDefault("user", ""), info.getOrDefault("password", ""), name);
       Database chosen = database.sibling(name);
-      return new MetaConnection(chosen.connect(identity), chosen.name(), limits, nanoClock);
+      return new MetaConnection(chosen.connect(identity), chosen, limits, nanoClock);
     } catch (DatabaseException refused) {
       onConnectionClosed.run();
       throw refused;

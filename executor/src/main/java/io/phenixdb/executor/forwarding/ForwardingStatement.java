@@ -63,6 +63,10 @@ final class ForwardingStatement implements PreparedStatement {
     });
   }
 
+  @Nullable PreparedStatement local() {
+    return local;
+  }
+
   private void describeOnLeader() {
     try {
       described = (Reply.Described) call(text, new ByteWriter(0), false).answer();

@@ -1,7 +1,6 @@
 package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
-import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -16,6 +15,7 @@ import io.phenixdb.jdbc.wire.ColumnsCodec;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.FrameProtocol.Operation;
 import io.phenixdb.jdbc.wire.ParameterCodec;
+import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.jdbc.wire.SettingsCodec;
 import io.phenixdb.jdbc.wire.WireCursor;
 import io.phenixdb.jdbc.wire.WireInput;
@@ -30,16 +30,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
-import org.apache.calcite.avatica.Meta;
-import org.apache.calcite.avatica.MetaImpl;
-import org.apache.calcite.avatica.QueryState;
-import org.apache.calcite.avatica.remote.TypedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A database behind a server, asked with the messages of {@link FrameProtocol}. One a connection.
  */
-public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
+public final class RemoteMeta extends FrameMeta {
   /** Ids of unprepared statements begin here, above those that the server gives. */
   private static final int FIRST_TEXT_STATEMENT = 1 << 30;
 
@@ -59,9 +55,25 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
   private final Map<Integer, ResultColumns> preparedColumns = new ConcurrentHashMap<>();
   private final Map<Integer, Boolean> openOnServer = new ConcurrentHashMap<>();
 
+  private volatile @Nullable Envelope envelope;
+
+  /** Wraps the requests that use the session, and unwraps their responses. */
+  interface Envelope {
+    WireOutput wrap(WireOutput request);
+
+    /** Reads a response up to the status of the wrapped one. */
+    void unwrap(WireInput response) throws SQLException;
+
+    /** The request has certainly not reached the database. */
+    void undelivered();
+  }
+
+  /** A prepared statement, and its key if it can be routed. */
+  record Keyed(Prepared prepared, @Nullable RoutingKey key) {}
+
   /** A client of the server that a URL names; nothing is sent yet. */
   public RemoteMeta(ConnectionUrl.Server url, Properties properties) throws SQLException {
-    super(null);
+
     int connectMillis = ConnectionProperty.CONNECT_TIMEOUT.number(properties, 0, Integer.MAX_VALUE);
     int socketMillis = ConnectionProperty.SOCKET_TIMEOUT.number(properties, 0, Integer.MAX_VALUE);
     boolean ssl = ConnectionProperty.SSL.flag(properties);
@@ -73,14 +85,51 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
         () -> new HttpTransport(url.endpoint(ssl), tls, FAREWELL_MILLIS, FAREWELL_MILLIS);
   }
 
-  /** The answer to a request. The connection ends with the first that gets none. */
+  void setEnvelope(@Nullable Envelope next) {
+    envelope = next;
+  }
+
+  /** The answer to a request that uses the session. */
   private WireInput call(WireOutput request) throws SQLException {
+    Envelope around = envelope;
+    if (around == null) {
+      return send(request);
+    }
+    WireInput response;
+    try {
+      response = deliver(around.wrap(request));
+    } catch (SQLException e) {
+      // The transport reports every request that may have arrived as unanswered.
+      if (!(e instanceof UnansweredException)) {
+        around.undelivered();
+      }
+      throw e;
+    }
+    FrameProtocol.check(response);
+    around.unwrap(response);
+    FrameProtocol.check(response);
+    return response;
+  }
+
+  /** Sends a request that does nothing, for the sake of its envelope. */
+  void greet() throws SQLException {
+    call(FrameProtocol.request(Operation.PING, connectionId));
+  }
+
+  private WireInput send(WireOutput request) throws SQLException {
+    WireInput response = deliver(request);
+    FrameProtocol.check(response);
+    return response;
+  }
+
+  /** The response to a request. The connection ends with the first that gets none. */
+  private WireInput deliver(WireOutput request) throws SQLException {
     if (lost) {
       throw SqlErrors.of(
           "08003", "the connection is closed since the server did not answer; open another");
     }
     try {
-      return ask(request, transport.timeoutMillis());
+      return new WireInput(transport.post(FrameProtocol.PATH.substring(1), request.toByteArray()));
     } catch (UnansweredException e) {
       giveUp();
       throw e;
@@ -221,15 +270,23 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
     boolean prepared = preparedColumns.remove(statement.id) != null;
     boolean known = openOnServer.remove(statement.id) != null || prepared;
     if (known && !closed && !lost) {
-      tell(
-          FrameProtocol.request(Operation.CLOSE_STATEMENT, statement.connectionId)
-              .putInt(statement.id));
+      try {
+        send(
+            FrameProtocol.request(Operation.CLOSE_STATEMENT, statement.connectionId)
+                .putInt(statement.id));
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
     }
   }
 
   @Override
   public Prepared prepareStatement(ConnectionHandle connection, String sql, KeyRequest keys)
       throws SQLException {
+    return prepareKeyed(connection, sql, keys).prepared();
+  }
+
+  Keyed prepareKeyed(ConnectionHandle connection, String sql, KeyRequest keys) throws SQLException {
     WireOutput request = FrameProtocol.request(Operation.PREPARE, connection.id).putText(sql);
     FrameProtocol.write(request, keys);
     WireInput response = call(request);
@@ -237,7 +294,9 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
     List<ColumnType> parameters = ColumnsCodec.readTypes(response);
     ResultColumns columns = ColumnsCodec.read(response);
     preparedColumns.put(id, columns);
-    return new Prepared(new StatementHandle(connection.id, id, null), parameters, columns, null);
+    return new Keyed(
+        new Prepared(new StatementHandle(connection.id, id, null), parameters, columns, null),
+        response.remaining() > 0 ? RoutingKey.read(response) : null);
   }
 
   @Override
@@ -291,6 +350,10 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
         warnings);
   }
 
+  boolean mayHaveOpenResult(StatementHandle statement) {
+    return openOnServer.containsKey(statement.id);
+  }
+
   /** The frames of one result. */
   private final class Frames implements WireCursor.Frames {
     private final StatementHandle statement;
@@ -303,8 +366,8 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
 
     @Override
     public WireInput next() throws SQLException {
-      return run(
-          statement,
+      running = statement.id;
+      return send(
           FrameProtocol.request(Operation.FETCH, statement.connectionId)
               .putInt(statement.id)
               .putInt(fetchSize));
@@ -317,7 +380,7 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
         return;
       }
       try {
-        call(
+        send(
             FrameProtocol.request(Operation.FETCH, statement.connectionId)
                 .putInt(statement.id)
                 .putInt(0));
@@ -393,64 +456,5 @@ public final class RemoteMeta extends MetaImpl implements DatabaseMeta {
   @Override
   public void setNetworkTimeout(int millis) {
     transport.setTimeoutMillis(millis);
-  }
-
-  private static RuntimeException notUsed() {
-    return new IllegalStateException(SqlErrors.unsupported("this path; statements use frames"));
-  }
-
-  @Override
-  public StatementHandle prepare(ConnectionHandle connection, String sql, long maxRowCount) {
-    throw notUsed();
-  }
-
-  @Override
-  @Deprecated
-  public ExecuteResult prepareAndExecute(
-      StatementHandle statement, String sql, long maxRowCount, PrepareCallback callback) {
-    throw notUsed();
-  }
-
-  @Override
-  public ExecuteResult prepareAndExecute(
-      StatementHandle statement,
-      String sql,
-      long maxRowCount,
-      int firstFrameRows,
-      PrepareCallback callback) {
-    throw notUsed();
-  }
-
-  @Override
-  public ExecuteBatchResult prepareAndExecuteBatch(StatementHandle statement, List<String> sql) {
-    throw notUsed();
-  }
-
-  @Override
-  public ExecuteBatchResult executeBatch(StatementHandle statement, List<List<TypedValue>> values) {
-    throw notUsed();
-  }
-
-  @Override
-  public Meta.Frame fetch(StatementHandle statement, long offset, int rows) {
-    throw notUsed();
-  }
-
-  @Override
-  @Deprecated
-  public ExecuteResult execute(
-      StatementHandle statement, List<TypedValue> values, long maxRowCount) {
-    throw notUsed();
-  }
-
-  @Override
-  public ExecuteResult execute(
-      StatementHandle statement, List<TypedValue> values, int firstFrameRows) {
-    throw notUsed();
-  }
-
-  @Override
-  public boolean syncResults(StatementHandle statement, QueryState state, long offset) {
-    throw notUsed();
   }
 }

@@ -49,6 +49,10 @@ public enum ConnectionProperty {
       "",
       "which of several servers is connected to: primary, secondary, preferSecondary or any; primary"
           + " if the URL names several"),
+  ROUTING(
+      "routing",
+      "statements",
+      "what is sent to the node of its shard: statements, transactions or off"),
   FETCH_SIZE("fetchSize", "10000", "rows that are sent at a time, 1 to 1,000,000"),
   CONNECT_TIMEOUT("connectTimeout", "10000", "longest wait for a connection in milliseconds"),
   SOCKET_TIMEOUT("socketTimeout", "0", "longest wait for an answer in milliseconds, 0 for none"),

@@ -48,7 +48,10 @@ public final class FrameProtocol {
 
   /** What a request asks for. The order is part of the format. */
   public enum Operation {
-    /** SQL text, key request; answered by statement id, parameter types, columns. */
+    /**
+     * SQL text, key request; answered by statement id, parameter types, columns and, if it has one,
+     * the {@link RoutingKey}.
+     */
     PREPARE,
     /** Statement id, options, values; answered by an execution. */
     EXECUTE,
@@ -77,7 +80,9 @@ public final class FrameProtocol {
     /** Statement id; the statement ends. */
     CLOSE_STATEMENT,
     /** Statement id; answered at once like CANCEL, by the rows done and in total. */
-    PROGRESS
+    PROGRESS,
+    /** A {@link RouteRequest} and a request; answered by a {@link RouteReport} and a response. */
+    ROUTED
   }
 
   private FrameProtocol() {}

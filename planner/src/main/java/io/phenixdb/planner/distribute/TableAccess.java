@@ -203,7 +203,7 @@ record TableAccess(
   }
 
   /** The only values that a column can have; none if it can have any. */
-  private List<Expression> values(int ordinal) {
+  List<Expression> values(int ordinal) {
     if (keyValue(ordinal) instanceof Expression value) {
       return List.of(value);
     }

@@ -26,6 +26,11 @@ public final class Effects {
     return of(plan, counts, true);
   }
 
+  /** Whether a plan calls one of some functions. */
+  public static boolean callsFunction(PhysicalPlan plan, Predicate<ScalarFunction> counts) {
+    return of(plan, counts, false);
+  }
+
   /** Whether a plan reads or changes anything but constants and the results of functions. */
   public static boolean readsTables(PhysicalPlan plan) {
     boolean itself =
