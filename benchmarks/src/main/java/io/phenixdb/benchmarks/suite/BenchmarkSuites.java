@@ -26,6 +26,7 @@ import io.phenixdb.benchmarks.remote.PinningBenchmark;
 import io.phenixdb.benchmarks.remote.PostgresPortBenchmark;
 import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
+import io.phenixdb.benchmarks.remote.ShardClusterBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -164,7 +165,10 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "shards",
             "commits across shards, online moves, and vector search in the nearest shards",
-            List.of(new ShardsBenchmark(), new SimilarityShardsBenchmark())),
+            List.of(
+                new ShardsBenchmark(),
+                new ShardClusterBenchmark(),
+                new SimilarityShardsBenchmark())),
         new BenchmarkSuite(
             "ycsb",
             "YCSB's workloads A to F on a server, beside H2's server and PostgreSQL",
