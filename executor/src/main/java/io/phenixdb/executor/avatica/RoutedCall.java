@@ -38,8 +38,7 @@ final class RoutedCall {
       return null;
     }
     StorageEngine engine = connection.engine();
-    return engine.catalog().sharding().map().count() > 0
-            && engine.shards().self() instanceof String node
+    return engine.catalog().sharding().hasShards() && engine.shards().self() instanceof String node
         ? new RoutedCall(connection, session, node)
         : null;
   }
@@ -60,6 +59,9 @@ final class RoutedCall {
             !optional || image.effective().equals(SessionImages.effective(session)),
             "its default settings differ");
       }
+      require(
+          !optional || session.autoCommit() || session.equals(connection.session()),
+          "it forwards transactions to the leader of shard 0");
       if (optional && connection.statement(route.statement()) instanceof MetaStatement statement) {
         statement.refresh();
         require(statement.routingKey() != null, "the statement no longer has a key");

@@ -40,7 +40,8 @@ class RoutedSessionTest extends RoutingFixture {
     assertEquals("none", runOn(1, SELECT, key));
     connection.setSchema("main");
     connection.setReadOnly(true);
-    assertFails("25006", () -> run(UPDATE, key)); assertEquals(0, cluster.executedOn);
+    assertFails("25006", () -> run(UPDATE, key));
+    assertEquals(0, cluster.executedOn);
     connection.setReadOnly(false);
     for (String setting :
         List.of(

@@ -151,9 +151,10 @@ final class StatementRouter {
       return runOn(link, statement, shard, run);
     } catch (SQLException e) {
       // What only the leader of shard 0 can do fails as a write on a follower does.
-boolean needsHome = "25006".equals(e.getSQLState());
-boolean harmless = needsHome ||
-          statement.handleOn(link) == null
+      boolean needsHome = "25006".equals(e.getSQLState());
+      boolean harmless =
+          needsHome
+              || statement.handleOn(link) == null
               || Objects.requireNonNull(lastExchange).wasNotRun()
               || (readOnly && isNodeFailure(e));
       if (!harmless || statement.cancelled || !base.equals(home) || home.meta.isLost()) {
@@ -162,7 +163,9 @@ boolean harmless = needsHome ||
         }
         throw e;
       }
-      if (!needsHome) { others.avoid(link); }
+      if (!needsHome) {
+        others.avoid(link);
+      }
       return runOn(home, statement, shard, run);
     }
   }
