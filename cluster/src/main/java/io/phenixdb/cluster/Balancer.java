@@ -147,7 +147,7 @@ final class Balancer {
         && group.voters().contains(from)
         && new NodeList(host.first().knownNodes().replicas()).contains(to)) {
       throw refused(SqlState.INVALID_ARGUMENT, to, "is a read replica and cannot vote");
-    } else if (!directory.isUp(to)) {
+    } else if (directory.isSilent(to)) {
       throw ShardMover.stuck(shard, "node " + to + " does not respond");
     }
     return new Step(

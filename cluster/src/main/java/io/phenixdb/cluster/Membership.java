@@ -86,7 +86,7 @@ record Membership(
       entries = all.toList();
     }
     Path file = folder.resolve(JOINED);
-    Joined joined = Files.exists(file) ? Joined.of(Files.readString(file), options) : null;
+    Joined joined = Files.exists(file) ? Joined.read(file, options) : null;
     TermIndex copied = joined == null ? null : joined.copied();
     NodeList nodes = joined == null ? new NodeList(options.nodes()) : joined.nodes();
     for (Path entry : entries) {
@@ -102,6 +102,16 @@ record Membership(
 
   /** What {@link #JOINED} holds, in words between spaces. */
   record Joined(UUID clusterId, TermIndex copied, NodeList nodes) {
+    /** Raises XX001 if the file is damaged. */
+    static Joined read(Path file, ClusterOptions options) throws IOException {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      try {
+        return of(text, options);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException | DatabaseException e) {
+        throw new DatabaseException(SqlState.DATA_CORRUPTED, file + " is damaged", e);
+      }
+    }
+
     /** Earlier releases wrote no nodes: they were for ever those that each was started with. */
     static Joined of(String text, ClusterOptions options) {
       String[] words = text.strip().split(" ", 4);

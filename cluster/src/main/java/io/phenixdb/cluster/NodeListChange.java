@@ -114,7 +114,13 @@ final class NodeListChange {
 
   private @Nullable NodeStatus status(Node node) {
     try (PeerClient client = log.site().connect(node)) {
-      return client.status();
+      NodeStatus status = client.status();
+      // A node that is only busy must not cost a shard its finished copy.
+      boolean busy =
+          status == null
+              && log.site().host() instanceof ShardHost host
+              && !host.directory().isSilent(node.id());
+      return busy && client.answers(true) ? client.status() : status;
     }
   }
 

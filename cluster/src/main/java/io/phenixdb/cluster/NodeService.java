@@ -191,7 +191,8 @@ final class NodeService {
       StreamObserver<byte[]> to,
       @Nullable Function<? super StreamChannel, NodeChannel.Receiver> known) {
     if (known == null) {
-      throw Status.UNAVAILABLE.withDescription("no database is open here").asRuntimeException();
+      to.onError(Status.UNAVAILABLE.withDescription("no database is open here").asException());
+      return StreamChannel.refused();
     }
     // With a handler, gRPC drops what is sent to a caller that has gone instead of throwing.
     ((ServerCallStreamObserver<byte[]>) to).setOnCancelHandler(() -> {});

@@ -205,7 +205,9 @@ final class Recovery implements NodeRecovery {
         }
         return;
       } catch (IOException e) {
-        if (!told) {
+        if (site.shard() > 0) {
+          throw e; // Its keeper retries, or deletes a replica that has been replaced meanwhile.
+        } else if (!told) {
           LOGGER.warn("this node waits for {} MiB on its disk: {}", ROOM_MEBIBYTES, e.getMessage());
         }
       } finally {

@@ -170,10 +170,15 @@ final class ReplicaKeeper {
 
   /** The complete replica on disk, if it belongs to this cluster. */
   private @Nullable Membership stored() throws IOException {
-    Membership found =
-        log instanceof RaftLog open
-            ? open.membership()
-            : Membership.found(host.site(shard, listener));
+    Membership found;
+    try {
+      found =
+          log instanceof RaftLog open
+              ? open.membership()
+              : Membership.found(host.site(shard, listener));
+    } catch (DatabaseException damaged) {
+      return null; // A copy takes its place.
+    }
     return found != null
             && found.clusterId().equals(host.groupId(shard, ShardHost.generation(found)))
         ? found

@@ -39,6 +39,13 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
     this.isWanted = isWanted;
   }
 
+  /** A channel that has ended before it began, and drops what arrives. */
+  static StreamChannel refused() {
+    StreamChannel channel = new StreamChannel(() -> false);
+    channel.ended.set(true);
+    return channel;
+  }
+
   /** Names who is given what arrives; called before anything can. */
   void receiveWith(Receiver to) {
     receiver = to;

@@ -48,7 +48,10 @@ public final class ShardCommands {
     }
     audit(context);
     awaitRows(context);
-    return Outcome.DONE;
+    return change.added() != null && shards.self() != null && context.engine().encryption() != null
+        ? Outcome.warning(
+            "distributed tables in a cluster are encrypted with the key of the database; DROP SCHEMA does not make their backups unreadable")
+        : Outcome.DONE;
   }
 
   static Outcome place(PlacementChange change, CommandContext context) {

@@ -12,6 +12,10 @@ import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.replication.ClusterProvider;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -480,6 +484,38 @@ class ConsolePageTest {
           lookAtCosts(other);
         }
       }
+    }
+  }
+
+  @Test
+  void theDashboardDrawsTheReplicasOfShards() throws Exception {
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    ClusterOptions node =
+        new ClusterOptions(
+                folder.resolve("node"), "a", ClusterOptions.parse("a=127.0.0.1:" + port), null, 500)
+            .inZone("north");
+    StorageOptions storage =
+        StorageOptions.at(node.directory()).sharedBy(ClusterProvider.joinCluster(node));
+    try (Database sharded = EmbeddedDatabase.open(new DatabaseOptions(storage, 64L << 20));
+        PhenixServer other = PhenixServer.start(sharded, ServerOptions.onLoopback(0));
+        Connection connection = DriverManager.getConnection(other.jdbcUrl())) {
+      browser.open("http://127.0.0.1:" + other.port() + "/");
+      browser.await("document.querySelector('.place').textContent !== ''");
+      click("Dashboard");
+      browser.await("document.querySelector('.dashboard').textContent.includes('leader')");
+      while (!sharded.engine().mayWrite()) {
+        sharded.engine().catchUp(0);
+      }
+      run(connection, "ALTER DATABASE ADD SHARDS 2", "ALTER DATABASE MOVE SHARD 1 LEADER TO 'a'");
+      browser.await("document.querySelectorAll('.replica.leader').length === 3");
+      browser.await(
+          "document.querySelector('.shard-nodes h3').textContent === 'Node a, zone north'");
+      browser.await("document.querySelector('.dashboard').textContent.includes('move leader')");
+      keep("shards");
+      browser.open("about:blank");
     }
   }
 

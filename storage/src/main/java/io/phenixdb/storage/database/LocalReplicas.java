@@ -134,7 +134,7 @@ final class LocalReplicas implements ReplicaEngines {
             .flatMap(table -> table.tierUsage().stream())
             .mapToLong(TierUsage::bytes)
             .sum(),
-        0,
+        engine.parts().transactions().branchReads(),
         engine.parts().sequencer().rowsInserted() + engine.parts().sequencer().rowsDeleted());
   }
 
