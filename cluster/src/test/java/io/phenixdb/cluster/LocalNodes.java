@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,6 +46,8 @@ final class LocalNodes implements AutoCloseable {
   private final Path folder;
   private final int kept;
   private int electionMillis = ELECTION_MILLIS;
+  private BiFunction<Integer, StorageOptions, StorageOptions> configuration =
+      (_, options) -> options;
   private final List<Node> addresses = new ArrayList<>();
   private final List<@Nullable Database> databases = new ArrayList<>();
   private final Map<Integer, RaftLog> logs = new ConcurrentHashMap<>();
@@ -114,7 +117,7 @@ final class LocalNodes implements AutoCloseable {
   private void open(int node, ClusterOptions options) {
     SharedLog log = ClusterProvider.joinCluster(options);
     logs.put(node, (RaftLog) log);
-    StorageOptions storage = StorageOptions.at(data(node)).sharedBy(log);
+    StorageOptions storage = configuration.apply(node, StorageOptions.at(data(node)).sharedBy(log));
     storage = storage.with(storage.operations().withEncryptionKey(options.masterKeys()));
     databases.set(node, EmbeddedDatabase.open(new DatabaseOptions(storage, 64 << 20)));
   }
@@ -151,6 +154,11 @@ final class LocalNodes implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Has the options of each node changed when it is opened from now on. */
+  void configure(BiFunction<Integer, StorageOptions, StorageOptions> change) {
+    configuration = change;
   }
 
   /** Has nodes opened with another election timeout from now on. */

@@ -82,10 +82,17 @@ public final class FragmentDecoder implements ShardTask.Decoder {
   private final class ReceivedTask implements ShardTask {
     private final Fragment fragment;
     private final TaskMessage message;
+    private final Cancellation cancellation;
 
     ReceivedTask(Fragment fragment, TaskMessage message) {
       this.fragment = fragment;
       this.message = message;
+      this.cancellation = Cancellation.after(message.timeoutMillis());
+    }
+
+    @Override
+    public void cancel() {
+      cancellation.cancel();
     }
 
     @Override
@@ -99,7 +106,7 @@ public final class FragmentDecoder implements ShardTask.Decoder {
                 message.statementStart(),
                 message.session().view(),
                 new AbsentSession(null),
-                Cancellation.after(message.timeoutMillis()),
+                cancellation,
                 StatementProgress.NONE,
                 resources,
                 message.options().newProfile());

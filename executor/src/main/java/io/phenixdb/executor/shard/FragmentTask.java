@@ -46,6 +46,11 @@ record FragmentTask(
   }
 
   @Override
+  public boolean isCancelled() {
+    return coordinator.cancellation().requested();
+  }
+
+  @Override
   public byte[] encode(Catalog catalog) {
     return new TaskMessage(
             fragment.encode(catalog),

@@ -19,8 +19,11 @@ public record ShardMap(List<Range> ranges) {
   /** The number of positions on the ring. */
   public static final long RING = 1L << 32;
 
-  /** The most shards of one process. Each is a storage engine with its own threads. */
-  public static final int MAX_SHARDS = 32;
+  /** The most shards of a database. */
+  public static final int MAX_SHARDS = 1_023;
+
+  /** The most shards in one process. Each is a storage engine with its own threads. */
+  public static final int MAX_SHARDS_PER_NODE = 32;
 
   /** The positions from {@code first} up to the next range. */
   public record Range(long first, int shard) {}

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the shards of a cluster into one database on this node. Thread-safe. */
-final class ClusterShardSet implements ShardSet {
+final class ClusterShardSet implements ShardSet, LocalReplica.Source {
   private static final Duration ROW_COUNT_REFRESH = Duration.ofSeconds(1);
   private static final int CACHED_ROW_COUNTS = 10_000;
 
@@ -51,7 +51,7 @@ final class ClusterShardSet implements ShardSet {
     this.node =
         new ClusterNode(
             shards.nodes(),
-            this::replica,
+            this,
             first.parts().options().clock(),
             List.of(
                 Leaders.class,
@@ -61,7 +61,13 @@ final class ClusterShardSet implements ShardSet {
     this.moves = new RowMoves(first, this);
   }
 
-  private @Nullable LocalReplica replica(int shard) {
+  @Override
+  public List<Integer> openShards() {
+    return engines().stream().map(engine -> engine.parts().shard().number()).toList();
+  }
+
+  @Override
+  public @Nullable LocalReplica replica(int shard) {
     return engine(shard) instanceof StorageDatabase engine
             && engine.parts().log() instanceof ReplicatedLog log
         ? new LocalReplica(engine.parts().transactions(), log.distributed())

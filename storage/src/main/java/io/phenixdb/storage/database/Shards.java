@@ -152,6 +152,12 @@ final class Shards implements ShardControl, ShardSet {
         throw broken;
       }
       CatalogChange.SetShardMap set = new CatalogChange.SetShardMap(change.apply(map()), reason);
+      if (set.map().count() > ShardMap.MAX_SHARDS_PER_NODE) {
+        throw new DatabaseException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "one process holds at most %d shards, not %d; more need a cluster"
+                .formatted(ShardMap.MAX_SHARDS_PER_NODE, set.map().count()));
+      }
       coordinate();
       for (int attempt = 1; !tryGrow(set, attempt == ATTEMPTS); attempt++) {
         closeAbove(map().count());

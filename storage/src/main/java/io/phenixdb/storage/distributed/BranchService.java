@@ -24,8 +24,8 @@ interface BranchService {
   @Pipelined
   void setCaller(String caller, boolean ofOneStatement);
 
-  /** Runs an encoded {@link ShardTask}. */
-  BatchCursor run(byte[] task);
+  /** Runs an encoded {@link ShardTask}, which is cancelled when a future completes. */
+  BatchCursor run(byte[] task, CompletableFuture<Void> unwanted);
 
   /**
    * Commits a transaction that has no other participant, and returns its timestamp.

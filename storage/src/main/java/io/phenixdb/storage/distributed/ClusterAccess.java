@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class ClusterAccess implements ShardAccess {
   /** By shard. A branch that reads on a follower has none. */
   private final Map<Integer, BranchService> services = new ConcurrentHashMap<>();
 
+  private final Queue<Conversation> conversations = new ConcurrentLinkedQueue<>();
   private final List<CompletableFuture<?>> ending = new ArrayList<>();
   private Object caller = Thread.currentThread();
   private LockWait wait = LockWait.SLEEPING;
@@ -93,6 +96,7 @@ final class ClusterAccess implements ShardAccess {
                 service.operations(),
                 transaction::catalog);
         services.put(shard, service);
+        conversations.add(conversation);
       }
     } catch (DatabaseException e) {
       if (!conversation.hasEnded() || e.state() != SqlState.SERIALIZATION_FAILURE) {
@@ -132,6 +136,8 @@ final class ClusterAccess implements ShardAccess {
     ofOneStatement = single;
     if (changed) {
       services.values().forEach(this::tellCaller);
+      conversations.forEach(
+          Conversation::flush); // Their locks are in the wait-for graph under that name.
     }
   }
 

@@ -62,18 +62,14 @@ record ClusterCommit(
     }
   }
 
-  private static boolean isLost(Branch branch) {
-    return branch instanceof RemoteBranch remote && remote.conversation().hasEnded();
-  }
-
   private long commitAlone(Branch branch) {
     CatalogVersion known = node.catalog();
     commit.validation().accept(known);
-    boolean wasLost = isLost(branch);
+    boolean wasLost = branch.isLost();
     try {
       return services.apply(branch).commitAlone(known.version(), this::validateAgainst);
     } catch (DatabaseException e) {
-      throw isLost(branch) && !wasLost ? inDoubt(e) : e;
+      throw branch.isLost() && !wasLost ? inDoubt(e) : e;
     }
   }
 

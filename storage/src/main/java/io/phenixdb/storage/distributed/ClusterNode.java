@@ -3,7 +3,6 @@ package io.phenixdb.storage.distributed;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.error.DatabaseException;
@@ -31,7 +30,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +46,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private static final long BRIEF_MILLIS = 1_000;
 
   private final ShardNodes nodes;
-  private final IntFunction<@Nullable LocalReplica> replicas;
+  private final LocalReplica.Source replicas;
   private final HybridClock clock;
 
   /** Its threads end when they are idle, so that work in progress can finish after the closing. */
@@ -72,18 +70,14 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   /**
    * A node that does nothing until it is started.
    *
-   * @param replicas this node's open replica of a shard, or null; that of shard 0 never changes
    * @param services further interfaces that nodes call on each other
    */
   public ClusterNode(
-      ShardNodes nodes,
-      IntFunction<@Nullable LocalReplica> replicas,
-      Clock wall,
-      List<Class<?>> services) {
+      ShardNodes nodes, LocalReplica.Source replicas, Clock wall, List<Class<?>> services) {
     this.nodes = nodes;
     this.replicas = replicas;
     this.clock = new HybridClock(wall);
-    this.first = new ShardParticipant(0, requireNonNull(replicas.apply(0)), clock);
+    this.first = new ShardParticipant(0, requireNonNull(replicas.replica(0)), clock);
     Protocol protocol =
         StorageProtocol.with(
             Stream.concat(Stream.of(BranchService.class, PeerService.class), services.stream())
@@ -242,7 +236,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
         : participants.compute(
             shard,
             (_, known) ->
-                switch (replicas.apply(shard)) {
+                switch (replicas.replica(shard)) {
                   case null -> null;
                   case LocalReplica replica
                       when known != null && known.system() == replica.system() ->
@@ -252,8 +246,10 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   }
 
   List<ShardParticipant> participants() {
-    return IntStream.rangeClosed(0, ShardMap.MAX_SHARDS)
-        .mapToObj(this::participant)
+    // Asking for a replica that was closed releases its participant.
+    return Stream.concat(replicas.openShards().stream(), participants.keySet().stream())
+        .distinct()
+        .map(this::participant)
         .filter(Objects::nonNull)
         .toList();
   }

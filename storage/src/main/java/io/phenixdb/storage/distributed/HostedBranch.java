@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.LogRecord;
@@ -101,8 +102,10 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   }
 
   @Override
-  public BatchCursor run(byte[] task) {
-    return branch().run(node.tasks().decode(task, branch().catalog()));
+  public BatchCursor run(byte[] task, CompletableFuture<Void> unwanted) {
+    ShardTask decoded = node.tasks().decode(task, branch().catalog());
+    var unused = unwanted.whenComplete((_, _) -> decoded.cancel());
+    return branch().run(decoded);
   }
 
   /** No other term can begin on this node while the sequencer is locked. */

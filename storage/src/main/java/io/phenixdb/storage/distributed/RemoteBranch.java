@@ -1,5 +1,6 @@
 package io.phenixdb.storage.distributed;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.ShardTask;
@@ -7,7 +8,10 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.rpc.Conversation;
 import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A branch on another node, as its coordinator holds it. */
 record RemoteBranch(
@@ -17,6 +21,8 @@ record RemoteBranch(
     BranchOperations operations,
     Supplier<CatalogVersion> catalog)
     implements Branch {
+  private static final long CANCEL_POLL_MILLIS = 100;
+
   @Override
   public Status status() {
     return Status.of(conversation.peerStatus());
@@ -25,8 +31,37 @@ record RemoteBranch(
   /** The task starts at once, so that the nodes work in parallel. */
   @Override
   public BatchCursor run(ShardTask task) {
-    BatchCursor rows = conversation.service(BranchService.class).run(task.encode(catalog.get()));
+    CompletableFuture<Void> unwanted = new CompletableFuture<>();
+    BatchCursor rows =
+        conversation.service(BranchService.class).run(task.encode(catalog.get()), unwanted);
     conversation.flush();
-    return rows;
+    watch(task, unwanted);
+    return new BatchCursor() {
+      @Override
+      public @Nullable Batch next() {
+        return rows.next();
+      }
+
+      @Override
+      public void close() {
+        unwanted.complete(null);
+        rows.close();
+      }
+    };
+  }
+
+  /** The statement's thread cannot look for a cancellation while it waits for rows. */
+  private void watch(ShardTask task, CompletableFuture<Void> unwanted) {
+    if (task.isCancelled()) {
+      unwanted.complete(null);
+    } else if (!unwanted.isDone() && !isLost()) {
+      CompletableFuture.delayedExecutor(CANCEL_POLL_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(() -> watch(task, unwanted));
+    }
+  }
+
+  @Override
+  public boolean isLost() {
+    return conversation.hasEnded();
   }
 }

@@ -13,6 +13,16 @@ public interface ShardTask {
    */
   BatchCursor open(Transaction branch, int shard);
 
+  /** At the coordinator, whether the task's statement was cancelled. Any thread may ask. */
+  default boolean isCancelled() {
+    return false;
+  }
+
+  /**
+   * Makes a decoded task fail soon, because its result is no longer wanted. Any thread may call it.
+   */
+  default void cancel() {}
+
   /** The task as bytes, for the {@link Decoder} of another node. */
   byte[] encode(Catalog catalog);
 

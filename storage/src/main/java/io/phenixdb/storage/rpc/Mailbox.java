@@ -88,6 +88,11 @@ final class Mailbox {
 
   /** Tells the other side when a future completes. */
   void forward(long signal, CompletableFuture<?> future) {
+    if (unopened != null) {
+      send(
+          new ByteWriter(
+              0)); // The other side drops the signals of conversations that it does not know.
+    }
     var unused =
         future.whenComplete((_, failure) ->
             link.send(

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
@@ -23,9 +22,9 @@ final class RoutedPointReader implements PointReader {
   private final Router router;
   private final List<Integer> keyColumns;
   private final IntFunction<@Nullable PointReader> ofShard;
-  private final @Nullable PointReader[] readers = new PointReader[ShardMap.MAX_SHARDS + 1];
+  private final @Nullable PointReader[] readers;
 
-  /** Of shard 0, which every node has; it tells when the catalog changes. */
+  /** Of shard 0, which every node has; it is outdated when the node reopens its database. */
   private final PointReader home;
 
   private PointReader last;
@@ -40,6 +39,7 @@ final class RoutedPointReader implements PointReader {
     this.router = router;
     this.keyColumns = keyColumns;
     this.ofShard = ofShard;
+    this.readers = new PointReader[router.lastShard() + 1];
     this.home = home;
     this.last = home;
   }

@@ -91,6 +91,11 @@ final class Router {
     return distribution != null && distribution.moving() != null;
   }
 
+  /** The highest number of a shard. */
+  int lastShard() {
+    return map.count();
+  }
+
   /** The shards besides shard 0. */
   IntStream others() {
     return IntStream.rangeClosed(1, map.count());

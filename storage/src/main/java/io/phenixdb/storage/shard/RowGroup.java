@@ -1,7 +1,6 @@
 package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.read.ShardRowIds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +14,7 @@ import java.util.List;
 record RowGroup(int shard, int[] positions) {
   /** Groups rows by their shards, in ascending order. Rows with a negative shard are left out. */
   static List<RowGroup> of(int[] shards) {
-    int[] counts = new int[ShardMap.MAX_SHARDS + 1];
+    int[] counts = new int[Arrays.stream(shards).reduce(0, Math::max) + 1];
     for (int shard : shards) {
       if (shard >= 0) {
         counts[shard]++;

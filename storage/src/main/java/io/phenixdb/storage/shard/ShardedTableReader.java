@@ -5,7 +5,6 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.LookupIndex;
-import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.key.IndexCursor;
@@ -29,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class ShardedTableReader implements TableReader {
   private final Router router;
   private final IntFunction<TableReader> open;
-  private final @Nullable TableReader[] readers = new TableReader[ShardMap.MAX_SHARDS + 1];
+  private final @Nullable TableReader[] readers;
 
   /** A reader that opens a shard's reader when it first needs it. */
   ShardedTableReader(Router router, IntFunction<TableReader> open) {
     this.router = router;
     this.open = open;
+    this.readers = new TableReader[router.lastShard() + 1];
   }
 
   private TableReader on(int shard) {

@@ -23,6 +23,11 @@ public interface Branch {
   /** What it has done so far. Asking costs no message. */
   Status status();
 
+  /** Whether it was on another node, and has ended there. */
+  default boolean isLost() {
+    return false;
+  }
+
   /** As {@link Transaction#run}. */
   BatchCursor run(ShardTask task);
 

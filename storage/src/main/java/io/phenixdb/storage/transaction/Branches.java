@@ -16,19 +16,18 @@ import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.BranchOperations.Snapshot;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The branches of one distributed transaction: their common snapshot, catalog and savepoints, and
@@ -41,8 +40,7 @@ public final class Branches {
   private final Mode mode;
   private final IntFunction<ConstraintScope> scopes;
   private final SnapshotRegistry.Pin pin;
-  private final AtomicReferenceArray<@Nullable Branch> byShard =
-      new AtomicReferenceArray<>(ShardMap.MAX_SHARDS + 1);
+  private final Map<Integer, Branch> byShard = new ConcurrentSkipListMap<>();
   private final Participation participation = new Participation();
 
   /** The shards on which constraints have looked for rows. They take part in the commit. */
@@ -124,7 +122,20 @@ public final class Branches {
   /** Changes the settings of all branches. */
   public void configure(Settings changed) {
     settings = changed;
-    begun.forEach(branch -> branch.operations().configure(changed));
+    unlessLost(branch -> branch.operations().configure(changed));
+  }
+
+  /** A branch whose node was lost fails its next use and the commit, so it need not fail this. */
+  private void unlessLost(Consumer<Branch> action) {
+    for (Branch branch : begun) {
+      try {
+        action.accept(branch);
+      } catch (DatabaseException e) {
+        if (!branch.isLost()) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** What the constraints of a shard's branch see. */
@@ -174,26 +185,16 @@ public final class Branches {
             Snapshot.of(snapshot),
             settings);
     try {
-      access.forEach(missing, shard -> byShard.set(shard, access.begin(shard, start, this)));
+      access.forEach(missing, shard -> byShard.put(shard, access.begin(shard, start, this)));
     } finally {
-      listBegun();
+      begun = List.copyOf(byShard.values());
     }
-  }
-
-  private void listBegun() {
-    List<Branch> all = new ArrayList<>();
-    for (int shard = 0; shard < byShard.length(); shard++) {
-      if (byShard.get(shard) instanceof Branch branch) {
-        all.add(branch);
-      }
-    }
-    begun = all;
   }
 
   private void drop(Branch branch) {
     access.end(branch);
-    byShard.set(branch.shard(), null);
-    listBegun();
+    byShard.remove(branch.shard());
+    begun = List.copyOf(byShard.values());
   }
 
   /**
@@ -311,25 +312,18 @@ public final class Branches {
     if (positions == null) {
       throw new IllegalArgumentException("the transaction was never at position " + position);
     }
-    return Arrays.copyOf(positions, ShardMap.MAX_SHARDS + 1);
+    return Arrays.copyOf(positions, Math.max(begun.size(), catalog().sharding().map().count() + 1));
   }
 
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
     checkActive();
     int[] positions = positionsAt(position);
-    for (Branch branch : begun) {
-      try {
-        if (branch.status().position() != positions[branch.shard()]) {
-          branch.transaction().rollbackTo(positions[branch.shard()]);
-        }
-      } catch (DatabaseException e) {
-        // A lost branch fails its next use and the commit; the others are still rolled back.
-        if (e.state() != SqlState.SERIALIZATION_FAILURE) {
-          throw e;
-        }
+    unlessLost(branch -> {
+      if (branch.status().position() != positions[branch.shard()]) {
+        branch.transaction().rollbackTo(positions[branch.shard()]);
       }
-    }
+    });
     marks.tailMap(position, false).clear();
     participation.rollbackTo(position);
   }

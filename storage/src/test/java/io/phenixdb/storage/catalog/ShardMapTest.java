@@ -33,7 +33,7 @@ class ShardMapTest {
     Random random = new Random(SEED);
     for (int round = 0; round < 200; round++) {
       ShardMap map = ShardMap.NONE.adding(random.nextInt(1, 6));
-      while (map.count() + 5 <= ShardMap.MAX_SHARDS) {
+      while (map.count() + 5 <= ShardMap.MAX_SHARDS_PER_NODE) {
         ShardMap grown = map.adding(random.nextInt(1, 6));
         for (int shard = 1; shard <= grown.count(); shard++) {
           assertEquals(

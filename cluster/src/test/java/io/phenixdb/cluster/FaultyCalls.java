@@ -1,0 +1,93 @@
+package io.phenixdb.cluster;
+
+import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.engine.ShardHosting;
+import io.phenixdb.storage.engine.SharedLog;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+
+/**
+ * Injects faults into the calls that one node makes to others. Raft is not affected. Thread-safe.
+ */
+final class FaultyCalls {
+  private final Set<NodeChannel> channels = ConcurrentHashMap.newKeySet();
+  private final ThreadLocal<Runnable> beforeMessage = ThreadLocal.withInitial(() -> () -> {});
+  private volatile boolean cut;
+
+  /** The log with which the node must be opened. */
+  SharedLog around(SharedLog log) {
+    return intercept(
+        SharedLog.class,
+        log,
+        result ->
+            result instanceof ShardHosting hosting
+                ? intercept(
+                    ShardHosting.class,
+                    hosting,
+                    inner -> inner instanceof NodeChannel channel ? watched(channel) : inner)
+                : result);
+  }
+
+  private static <T> T intercept(Class<T> type, T target, UnaryOperator<Object> results) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          try {
+            return results.apply(method.invoke(target, arguments));
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private NodeChannel watched(NodeChannel channel) {
+    channels.add(channel);
+    return new NodeChannel() {
+      @Override
+      public void send(byte[] message) {
+        beforeMessage.get().run();
+        if (cut) {
+          close();
+        } else {
+          channel.send(message);
+        }
+      }
+
+      @Override
+      public boolean isCurrent() {
+        return channel.isCurrent();
+      }
+
+      @Override
+      public void close() {
+        channels.remove(channel);
+        channel.close();
+      }
+    };
+  }
+
+  /** Runs a fault before the n-th of this thread's next messages, counted from 1. */
+  void beforeMessage(int number, Runnable fault) {
+    AtomicInteger left = new AtomicInteger(number);
+    beforeMessage.set(() -> {
+      if (left.decrementAndGet() == 0) {
+        fault.run();
+      }
+    });
+  }
+
+  /** Ends all calls, and lets no new ones through. */
+  void cut() {
+    cut = true;
+    channels.forEach(NodeChannel::close);
+  }
+
+  void heal() {
+    cut = false;
+  }
+}

@@ -1,0 +1,174 @@
+package io.phenixdb.cluster;
+
+import static io.phenixdb.cluster.ShardedCluster.inThread;
+import static io.phenixdb.cluster.ShardedCluster.state;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.executor.session.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A commit on two shards is atomic, and its outcome is reported truthfully, whichever step fails.
+ */
+@Tag("long")
+class ShardCommitFaultsTest {
+  /** Each of two participants is sent a lock, a log and a commit request. */
+  private static final int MESSAGES = 6;
+
+  private static ShardedCluster cluster;
+  private static long from;
+  private static long to;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    cluster = new ShardedCluster(folder);
+    cluster.createAccounts("account");
+    from = cluster.idOn("account", 1);
+    to = cluster.idOn("account", 2);
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static CompletableFuture<String> transfer(int node, int message, Runnable fault) {
+    return inThread(() -> {
+      try (Session session =
+          cluster.connect(
+              node,
+              "SET read_consistency = linearizable",
+              "BEGIN",
+              "UPDATE account SET balance = balance - 1 WHERE id = " + from,
+              "UPDATE account SET balance = balance + 1 WHERE id = " + to)) {
+        cluster.faults(node).beforeMessage(message, fault);
+        return state(session, "COMMIT");
+      }
+    });
+  }
+
+  private static long received(int node) {
+    assertEquals(6_000, cluster.read(node, "SELECT CAST(SUM(balance) AS BIGINT) FROM account"));
+    return cluster.read(node, "SELECT balance FROM account WHERE id = " + to);
+  }
+
+  private static void assertTruthful(long transferred, String state) {
+    assertTrue(transferred == 0 || transferred == 1);
+    assertTrue(Set.of(transferred == 1 ? "" : "40001", "08007").contains(state), state);
+  }
+
+  @Test
+  void theParticipantsDecideWithoutTheirCoordinator() {
+    List<Long> outcomes = new ArrayList<>();
+    for (int message = 1; message <= MESSAGES; message++) {
+      int coordinator = cluster.leadingNone(1, 2);
+      int observer = cluster.nodes.shardLeader(1);
+      long before = received(observer);
+      CompletableFuture<Void> cut = new CompletableFuture<>();
+      CompletableFuture<String> commit =
+          transfer(
+              coordinator,
+              message,
+              () -> {
+                cluster.faults(coordinator).cut();
+                cut.complete(null);
+              });
+      CompletableFuture.anyOf(cut, commit).join();
+      outcomes.add(received(observer) - before);
+      cluster.faults(coordinator).heal();
+      assertTruthful(outcomes.getLast(), commit.join());
+    }
+    assertEquals(List.of(0L, 0L, 0L, 0L, 1L, 1L), outcomes);
+  }
+
+  @Test
+  void aParticipantMayGetAnotherLeaderAtAnyStep() {
+    for (int message = 1; message <= MESSAGES; message++) {
+      int coordinator = cluster.leadingNone(1, 2);
+      long before = received(coordinator);
+      Set<String> taken = Set.of("n" + (coordinator + 1), "n" + (cluster.nodes.shardLeader(1) + 1));
+      String next =
+          cluster.nodes.shards(coordinator).replicas(1).stream()
+              .filter(node -> !taken.contains(node))
+              .findFirst()
+              .orElseThrow();
+      AtomicReference<CompletableFuture<?>> moved = new AtomicReference<>();
+      String state =
+          transfer(
+                  coordinator,
+                  message,
+                  () -> {
+                    moved.set(
+                        inThread(() ->
+                            cluster.nodes.run(
+                                cluster.nodes.leader(),
+                                "ALTER DATABASE MOVE SHARD 1 LEADER TO '" + next + "'")));
+                    LocalNodes.waitUntil(() ->
+                        moved.get().isDone()
+                            || next.equals("n" + (cluster.nodes.shardLeader(1) + 1)));
+                  })
+              .join();
+      moved.get().join();
+      assertTruthful(received(coordinator) - before, state);
+    }
+  }
+
+  @Test
+  void aCommitInDoubtSurvivesTheRestartOfAllNodes() {
+    for (int message : new int[] {4, 5}) {
+      int coordinator = cluster.leadingNone(1, 2);
+      long before = received(coordinator);
+      CompletableFuture<Void> cut = new CompletableFuture<>();
+      CompletableFuture<String> commit =
+          transfer(
+              coordinator,
+              message,
+              () -> {
+                IntStream.range(0, ShardedCluster.NODES)
+                    .forEach(node -> cluster.faults(node).cut());
+                cut.complete(null);
+              });
+      CompletableFuture.anyOf(cut, commit).join();
+      cluster.nodes.close();
+      IntStream.range(0, ShardedCluster.NODES).forEach(node -> cluster.faults(node).heal());
+      cluster.nodes.openTogether(0, 1, 2, 3, 4);
+      cluster.nodes.waitForShards(0, ShardedCluster.SHARDS);
+      assertEquals(message - 4, received(coordinator) - before);
+      assertTruthful(message - 4, commit.join());
+    }
+  }
+
+  @Test
+  void wrongClocksTearNoSnapshot() {
+    cluster.skew(cluster.nodes.shardLeader(1), Duration.ofHours(1));
+    cluster.skew(cluster.leadingNone(1), Duration.ofHours(-1));
+    long before = received(0);
+    CompletableFuture<Long> committed =
+        inThread(() ->
+            IntStream.range(0, 20)
+                .filter(i -> transfer(i % ShardedCluster.NODES, 0, () -> {}).join().isEmpty())
+                .count());
+    for (int i = 0; !committed.isDone(); i++) {
+      assertEquals(
+          6_000,
+          cluster.nodes.run(
+              i % ShardedCluster.NODES, "SELECT CAST(SUM(balance) AS BIGINT) FROM account"));
+    }
+    assertEquals(20, committed.join());
+    assertEquals(before + 20, received(0));
+  }
+}

@@ -1,0 +1,268 @@
+package io.phenixdb.cluster;
+
+import static io.phenixdb.cluster.LocalNodes.run;
+import static io.phenixdb.cluster.ShardedCluster.inThread;
+import static io.phenixdb.cluster.ShardedCluster.state;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.file.LocalDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sessions on different nodes of a cluster with shards behave as on one database. */
+@Tag("long")
+class ShardTransactionsTest {
+  private static ShardedCluster cluster;
+  private static LocalNodes nodes;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    cluster = new ShardedCluster(folder);
+    nodes = cluster.nodes;
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static String deposit(String table, int shard) {
+    return "UPDATE "
+        + table
+        + " SET balance = balance + 1 WHERE id = "
+        + cluster.idOn(table, shard);
+  }
+
+  @Test
+  void everyNodeWritesAllKindsOfTables() {
+    nodes.write("CREATE TABLE kind (id SERIAL PRIMARY KEY) DISTRIBUTED REPLICATED");
+    nodes.write(
+        "CREATE TABLE maker (id SERIAL PRIMARY KEY, kind INT REFERENCES kind ON DELETE CASCADE)");
+    nodes.write(
+        "CREATE TABLE item (id SERIAL PRIMARY KEY, maker INT REFERENCES maker ON DELETE CASCADE) DISTRIBUTED BY (id)");
+    for (int node = 0; node < ShardedCluster.NODES; node++) {
+      try (Session session = cluster.connect(node, "BEGIN")) {
+        long kind = run(session, "INSERT INTO kind DEFAULT VALUES RETURNING id");
+        long maker = run(session, "INSERT INTO maker (kind) VALUES (" + kind + ") RETURNING id");
+        run(session, "INSERT INTO item (maker) SELECT " + maker + " FROM generate_series(1, 5000)");
+        assertEquals("23503", state(session, "INSERT INTO item (maker) VALUES (1), (-1)"));
+        long id = run(session, "SELECT CAST(pg_current_xact_id() AS BIGINT)");
+        run(session, "COMMIT");
+        assertEquals(
+            1,
+            nodes.run(
+                nodes.leader(), "SELECT COUNT(*) WHERE pg_xact_status(" + id + ") = 'committed'"));
+      }
+    }
+    nodes.run(cluster.leadingNone(0), "DELETE FROM kind WHERE id = 1");
+    assertEquals(20_000, cluster.read(0, "SELECT COUNT(DISTINCT id) FROM item"));
+  }
+
+  @Test
+  void definitionsAndAdvisoryLocksNeedTheLeader() {
+    try (Session session = cluster.connect(cluster.leadingNone(0))) {
+      for (String sql :
+          List.of(
+              "CREATE TABLE elsewhere (id INT)",
+              "CREATE TEMPORARY TABLE elsewhere (id INT)",
+              "SELECT pg_try_advisory_lock(1)",
+              "ALTER DATABASE REBALANCE SHARDS")) {
+        assertEquals("25006", state(session, sql), sql);
+      }
+    }
+  }
+
+  @Test
+  void aDeadlockAcrossNodesHasOneVictim() {
+    cluster.createAccounts("locked");
+    String first = deposit("locked", 1);
+    String second = deposit("locked", 2);
+    try (Session left = inThread(() -> cluster.connect(0, "BEGIN", first)).join();
+        Session right = inThread(() -> cluster.connect(1, "BEGIN", second)).join()) {
+      CompletableFuture<String> waiting = inThread(() -> state(left, second));
+      assertEquals(Set.of("", "40P01"), Set.of(state(right, first), waiting.join()));
+    }
+  }
+
+  @Test
+  void aWaitForARemoteLockEndsAtTheLockTimeout() {
+    cluster.createAccounts("held");
+    String update = deposit("held", 1);
+    try (Session holder = inThread(() -> cluster.connect(0, "BEGIN", update)).join();
+        Session waiter =
+            cluster.connect(
+                cluster.leadingNone(1),
+                "SET lock_timeout = '50ms'",
+                "BEGIN ISOLATION LEVEL READ COMMITTED")) {
+      assertEquals("55P03", state(waiter, update));
+      run(holder, "COMMIT");
+      assertEquals(1, run(waiter, update));
+      assertEquals(102, run(waiter, "SELECT MAX(balance) FROM held"));
+    }
+  }
+
+  /**
+   * Runs two statements in overlapping transactions, and returns the SQLSTATE of the later commit.
+   */
+  private static String race(String level, String first, String second) {
+    try (Session left = cluster.connect(0, "BEGIN ISOLATION LEVEL " + level, first);
+        Session right = cluster.connect(1, "BEGIN ISOLATION LEVEL " + level, second)) {
+      run(left, "COMMIT");
+      return state(right, "COMMIT");
+    }
+  }
+
+  @Test
+  void constraintsHoldBetweenConcurrentCommitsOnDifferentShards() {
+    cluster.createAccounts("parent");
+    nodes.write(
+        "CREATE TABLE child (id INT PRIMARY KEY, parent INT REFERENCES parent, name VARCHAR UNIQUE, visits INT) DISTRIBUTED BY (id)");
+    long one = cluster.idOn("parent", 1);
+    long two = cluster.idOn("parent", 2);
+    long three = cluster.idOn("parent", 3);
+    String insert = "INSERT INTO child VALUES (%d, %d, '%s', 0)";
+    String delete = "DELETE FROM parent WHERE id = ";
+    String level = "REPEATABLE READ";
+    assertEquals(
+        "23505", race(level, insert.formatted(one, two, "a"), insert.formatted(two, two, "a")));
+    assertEquals("23503", race(level, delete + three, insert.formatted(two, three, "b")));
+    assertEquals("23503", race(level, insert.formatted(two, one, "b"), delete + one));
+    // The child's shard has another row of the parent table, but not its parent.
+    assertEquals(
+        "", race(level, deposit("parent", 1), "UPDATE child SET visits = 1 WHERE id = " + one));
+  }
+
+  @Test
+  void serializableTransactionsHaveNoWriteSkew() {
+    cluster.createAccounts("skew");
+    String copy =
+        "UPDATE skew SET balance = (SELECT balance + 1 FROM skew WHERE id = %d) WHERE id = %d";
+    long one = cluster.idOn("skew", 1);
+    long two = cluster.idOn("skew", 2);
+    assertEquals("", race("REPEATABLE READ", copy.formatted(one, two), copy.formatted(two, one)));
+    assertEquals("40001", race("SERIALIZABLE", copy.formatted(one, two), copy.formatted(two, one)));
+  }
+
+  @Test
+  void aSnapshotReachesAShardAfterItsRowsWereReplacedAndCheckpointed() {
+    cluster.createAccounts("aged");
+    try (Session reader = cluster.connect(cluster.leadingNone(2), "BEGIN", "SELECT 1")) {
+      nodes.write("UPDATE aged SET balance = 0");
+      nodes.write("ALTER TABLE aged ADD COLUMN note VARCHAR");
+      IntStream.range(0, ShardedCluster.NODES).forEach(node -> nodes.run(node, "CHECKPOINT"));
+      assertEquals(60, run(reader, "SELECT COUNT(*) FROM aged WHERE balance = 100"));
+    }
+  }
+
+  @Test
+  void aNodeServesStaleReadsFromItsOwnReplica() {
+    cluster.createAccounts("stale");
+    String query = "SELECT balance FROM stale WHERE id = " + cluster.idOn("stale", 1);
+    int follower =
+        IntStream.range(0, ShardedCluster.NODES)
+            .filter(node ->
+                node != nodes.shardLeader(1)
+                    && nodes.shards(node).replicas(1).contains(nodes.address(node).id()))
+            .findFirst()
+            .orElseThrow();
+    try (Session session = cluster.connect(follower, "SET max_staleness = '60s'")) {
+      LocalNodes.waitUntil(() -> {
+        AtomicBoolean sent = new AtomicBoolean();
+        cluster.faults(follower).beforeMessage(1, () -> sent.set(true));
+        return run(session, query) == 100 && !sent.get();
+      });
+      run(session, deposit("stale", 1));
+      assertEquals(101, run(session, query));
+    }
+  }
+
+  @Test
+  void cancellingAQueryStopsItsFragmentOnAnotherNode() {
+    nodes.write("CREATE TABLE crowd (id INT, n BIGINT) DISTRIBUTED BY (id)");
+    nodes.write("INSERT INTO crowd SELECT 1, n FROM generate_series(1, 20000) AS g (n)");
+    int node = cluster.leadingNone((int) cluster.read(0, "SELECT MIN(SHARD_OF(crowd)) FROM crowd"));
+    try (Session session = cluster.connect(node, "BEGIN")) {
+      CompletableFuture<String> endless =
+          inThread(() ->
+              state(
+                  session,
+                  "SELECT MAX(a.n * b.n % c.n) FROM crowd a JOIN crowd b USING (id) JOIN crowd c USING (id)"));
+      LocalNodes.waitUntil(() ->
+          Thread.getAllStackTraces().entrySet().stream()
+              .anyMatch(thread ->
+                  thread.getKey().getName().startsWith("phenix-shard-call")
+                      && Arrays.toString(thread.getValue()).contains("io.phenixdb.executor")));
+      session.cancel();
+      assertEquals("57014", endless.join());
+      assertEquals(20_000, run(session, "SELECT COUNT(*) FROM crowd"));
+    }
+  }
+
+  @Test
+  void notificationsReachListenersOnOtherNodes() {
+    try (Session listener = cluster.connect(nodes.leader(), "LISTEN news")) {
+      nodes.run(cluster.leadingNone(0), "NOTIFY news, 'from afar'");
+      assertEquals("from afar", listener.inbox().take(60_000, () -> {}).getFirst().payload());
+    }
+  }
+
+  @Test
+  void aBackupHasAllShardsAsOfOneMoment(@TempDir Path folder) {
+    nodes.write("CREATE SCHEMA bank");
+    cluster.createAccounts("bank.saved");
+    nodes.write("ALTER TABLE bank.saved SET TIER WARM");
+    assertEquals(
+        60, cluster.read(0, "SELECT COUNT(*) FROM bank.saved s WHERE TIER_OF(s) = 'WARM'"));
+    int node =
+        IntStream.range(0, ShardedCluster.NODES)
+            .filter(each -> !nodes.shards(each).replicas(2).contains(nodes.address(each).id()))
+            .findFirst()
+            .orElseThrow();
+    String backup = "BACKUP DATABASE TO '" + folder.resolve("backup") + "'";
+    String update = "UPDATE bank.saved SET balance = balance + 1 WHERE id > 20";
+    nodes.write(update);
+    CompletableFuture<String> taken = inThread(() -> nodes.warnings(node, backup));
+    while (!taken.isDone()) {
+      nodes.write(update);
+    }
+    taken.join();
+    assertEquals(
+        "0A000", assertThrows(DatabaseException.class, () -> nodes.warnings(node, backup)).code());
+
+    String key = cluster.key(node).toString();
+    Path restored = folder.resolve("restored");
+    BackupRestore.restore(
+        Encryption.found(new LocalDisk(), folder.resolve("backup"), key, false),
+        new BackupRestore.Request(folder.resolve("backup"), restored, List.of(), null),
+        (_, _) -> {});
+    StorageOptions options = StorageOptions.at(restored);
+    try (Database database =
+            EmbeddedDatabase.open(
+                new DatabaseOptions(
+                    options.with(options.operations().withEncryptionKey(key)), 64 << 20));
+        Session session = database.connect("me")) {
+      assertEquals(60, run(session, "SELECT COUNT(*) FROM bank.saved"));
+      assertEquals(2, run(session, "SELECT COUNT(DISTINCT balance) FROM bank.saved"));
+    }
+  }
+}

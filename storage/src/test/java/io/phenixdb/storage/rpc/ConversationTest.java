@@ -1,0 +1,209 @@
+package io.phenixdb.storage.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.engine.ShardNodes;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.state.HybridClock;
+import io.phenixdb.storage.state.QuorumWait;
+import io.phenixdb.storage.wire.Codecs;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ConversationTest {
+  private final Protocol protocol =
+      new Protocol(
+          new Codecs(), List.of(ByReference.of(Service.class), ByReference.of(LongSupplier.class)));
+  private final HybridClock serverClock = new HybridClock(Clock.systemUTC());
+  private final HybridClock clientClock = new HybridClock(Clock.systemUTC());
+  private final Wire wire = new Wire();
+  private final RpcNode server =
+      new RpcNode(wire, protocol, serverClock, Thread.ofPlatform().daemon()::start);
+  private final RpcNode client = new RpcNode(wire, protocol, clientClock, Runnable::run);
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  interface Service {
+    long plusOne(LongSupplier value);
+
+    LongSupplier constant(long value);
+
+    @Pipelined
+    void requirePositive(long value);
+
+    CompletableFuture<Void> after(CompletableFuture<Void> signal);
+  }
+
+  private final class Server implements Service, Conversation.Owned {
+    @Override
+    public long plusOne(LongSupplier value) {
+      return value.getAsLong() + 1;
+    }
+
+    @Override
+    public LongSupplier constant(long value) {
+      requirePositive(value);
+      return () -> value;
+    }
+
+    @Override
+    public void requirePositive(long value) {
+      if (value <= 0) {
+        throw new DatabaseException(SqlState.INVALID_ARGUMENT, "not positive");
+      }
+    }
+
+    @Override
+    public CompletableFuture<Void> after(CompletableFuture<Void> signal) {
+      return signal;
+    }
+
+    @Override
+    public void release() {
+      released.complete(null);
+    }
+  }
+
+  /** Delivers messages at once, and records those of the client. */
+  private static final class Wire implements ShardNodes {
+    final List<byte[]> sent = new CopyOnWriteArrayList<>();
+    Function<NodeChannel, NodeChannel.Receiver> answerer;
+
+    @Override
+    public String self() {
+      return "self";
+    }
+
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public String leader(int shard) {
+      return null;
+    }
+
+    @Override
+    public void refresh(int shard) {}
+
+    @Override
+    public NodeChannel call(String node, String service, NodeChannel.Receiver receiver) {
+      return new Pipe(answerer.apply(new Pipe(receiver, _ -> {})), sent::add);
+    }
+
+    @Override
+    public void answer(String service, Function<NodeChannel, NodeChannel.Receiver> with) {
+      answerer = with;
+    }
+  }
+
+  private record Pipe(NodeChannel.Receiver to, Consumer<byte[]> tap) implements NodeChannel {
+    @Override
+    public void send(byte[] message) {
+      tap.accept(message);
+      to.receive(message);
+    }
+
+    @Override
+    public boolean isCurrent() {
+      return true;
+    }
+
+    @Override
+    public void close() {
+      to.end("closed");
+    }
+  }
+
+  @BeforeEach
+  void listen() {
+    server.offer(Service.class, _ -> new Server());
+    server.listen();
+  }
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  private Service open() {
+    return client.open("server", Service.class).service(Service.class);
+  }
+
+  private static SqlState stateOf(Runnable call) {
+    return assertThrows(DatabaseException.class, call::run).state();
+  }
+
+  @Test
+  void callbacksNestOnTheCallersThread() {
+    Service service = open();
+    assertEquals(
+        Thread.currentThread().threadId() + 2,
+        service.plusOne(() -> service.plusOne(() -> Thread.currentThread().threadId())));
+  }
+
+  @Test
+  void pipelinedCallsShareOneMessageThatCarriesTheClock() {
+    long ahead = clientClock.now() + HybridClock.span(3_600_000);
+    clientClock.observe(ahead);
+    Service service = open();
+    service.requirePositive(1);
+    assertEquals(5, service.constant(5).getAsLong());
+    assertEquals(1, wire.sent.size());
+    assertTrue(serverClock.now() > ahead);
+  }
+
+  @Test
+  void theErrorOfAPipelinedCallIsRaisedLater() {
+    Service service = open();
+    assertEquals(SqlState.INVALID_ARGUMENT, stateOf(service.constant(0)::getAsLong));
+    assertEquals(2, service.plusOne(() -> 1));
+    service.requirePositive(0);
+    assertEquals(SqlState.INVALID_ARGUMENT, stateOf(() -> service.plusOne(() -> 1)));
+    released.join();
+  }
+
+  @Test
+  void aSilentNodeFailsCallsAndFutures() {
+    Service service = open();
+    service.after(CompletableFuture.completedFuture(null)).join();
+    CompletableFuture<Void> never = service.after(new CompletableFuture<>());
+    for (int beat = 0; beat < 10; beat++) {
+      client.beat();
+    }
+    assertEquals(SqlState.SERIALIZATION_FAILURE, stateOf(() -> QuorumWait.join(never)));
+    assertEquals(SqlState.SERIALIZATION_FAILURE, stateOf(() -> service.plusOne(() -> 1)));
+    released.join();
+    assertEquals(2, open().plusOne(() -> 1));
+  }
+
+  @Test
+  void damagedMessagesDisturbNoOtherChannel() {
+    Service service = open();
+    assertEquals(5, service.constant(5).getAsLong());
+    byte[] valid = wire.sent.getFirst();
+    Random random = new Random(43);
+    for (int i = 1; i <= 300; i++) {
+      byte[] damaged = Arrays.copyOf(valid, 1 + random.nextInt(valid.length));
+      damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+      try (NodeChannel channel = wire.call("server", "rpc", new Link(client, "server"))) {
+        channel.send(damaged);
+      }
+      assertEquals(i, service.constant(i).getAsLong());
+    }
+  }
+}
