@@ -15,6 +15,7 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import java.time.Clock;
 import java.util.Arrays;
@@ -181,12 +182,14 @@ public final class Rebalancer {
     TableDefinition table = router.table();
     TableReader reader = transaction.read(table);
     MisplacedRows.Portion portion = pass.misplaced.take(MOVED_ROWS);
-    long[] rowIds =
-        Arrays.stream(portion.rowIds())
-            .filter(rowId ->
-                reader.visible(rowId)
-                    && transaction.claim(table, rowId, LockStrength.EXCLUSIVE, false))
-            .toArray();
+    // The shard may be on another node, and writers would wait during a round trip for each row.
+    long[] claimed =
+        transaction
+            .branches()
+            .on(pass.shard)
+            .operations()
+            .claimVisible(table, Arrays.stream(portion.rowIds()).map(ShardRowIds::local).toArray());
+    long[] rowIds = ShardRowIds.global(pass.shard, claimed, claimed.length);
     if (rowIds.length > 0) {
       int[] targets =
           router.place(

@@ -81,6 +81,9 @@ public interface BranchOperations {
   /** Makes the commit fail with 40001 if others have changed a table on this shard. */
   void dependOn(TableDefinition table);
 
+  /** Locks those of some rows that are visible, unchanged and free, and returns their ids. */
+  long[] claimVisible(TableDefinition table, long[] rowIds);
+
   /** The ids of the transaction's own rows of a table. */
   long[] ownRowIds(TableDefinition table);
 

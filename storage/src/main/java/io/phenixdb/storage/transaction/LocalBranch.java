@@ -11,11 +11,14 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -178,6 +181,15 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public void dependOn(TableDefinition table) {
     local.reads(table.id()).addAll();
+  }
+
+  @Override
+  public long[] claimVisible(TableDefinition table, long[] rowIds) {
+    TableReader reader = local.read(table);
+    return Arrays.stream(rowIds)
+        .filter(rowId ->
+            reader.visible(rowId) && local.claim(table, rowId, LockStrength.EXCLUSIVE, false))
+        .toArray();
   }
 
   @Override
