@@ -122,7 +122,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.fedIndex = start.applied().index();
     this.caughtUp = fedIndex;
     this.fedTimestamp = fedIndex == 0 ? 0 : start.timestamp();
-    this.pin = options.changes() ? state.snapshots().pin(start::timestamp) : null;
+    this.pin = options.changes() ? state.snapshots().pinLocally(start.timestamp()) : null;
   }
 
   /** What the manifest holds, from which on the log is read. */
@@ -233,7 +233,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private void movePin(long timestamp) {
     SnapshotRegistry.Pin old = pin;
     if (old != null) {
-      pin = state.snapshots().pin(() -> timestamp);
+      pin = state.snapshots().pinLocally(timestamp);
       state.snapshots().unpin(old);
     }
   }

@@ -20,15 +20,7 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, @Nullable S
     implements EventJournal {
   /** The feeds to merge, or null if shard 0 answers alone. */
   private @Nullable ShardFeeds merging() {
-    if (!first.feeding() || !catalog.get().sharding().hasShards()) {
-      return null;
-    }
-    if (feeds == null) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "the change feed is not supported in a cluster with shards");
-    }
-    return feeds;
+    return first.feeding() && catalog.get().sharding().hasShards() ? feeds : null;
   }
 
   @Override
@@ -36,6 +28,11 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, @Nullable S
     if (merging() instanceof ShardFeeds all) {
       all.changes(request, consumer);
       return;
+    }
+    if (feeds == null && catalog.get().sharding().isPartitioned(request.tableId())) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "in a cluster, the change feed is not supported for a table with a distribution key");
     }
     first.changes(request, consumer);
     if (catalog.get().sharding().isPartitioned(request.tableId())) {

@@ -47,6 +47,7 @@ public final class SnapshotRegistry {
 
     private final int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SLOT_STRIDE;
     private volatile long snapshot;
+    private volatile boolean local;
 
     private Pin(long sequence) {
       this.sequence = sequence;
@@ -107,6 +108,13 @@ public final class SnapshotRegistry {
     rewinds.incrementAndGet();
   }
 
+  /** Pins a snapshot that is read only here, so that other nodes need not retain rows for it. */
+  public Pin pinLocally(long snapshot) {
+    Pin pin = pin(() -> snapshot);
+    pin.local = true;
+    return pin;
+  }
+
   /** Ends a snapshot. */
   public void unpin(Pin pin) {
     if (!slots.compareAndSet(pin.slot, pin, null)) {
@@ -125,14 +133,18 @@ public final class SnapshotRegistry {
 
   /** The oldest live snapshot, or the given newest timestamp when there is none. */
   public long oldest(long newest) {
-    return oldestPinned(Math.min(newest, horizon));
+    return oldest(pin -> pin.snapshot, Math.min(newest, horizon));
   }
 
-  /** As {@link #oldest}, without the snapshots of other nodes. */
+  /** As {@link #oldest}, without the snapshots of other nodes and those of {@link #pinLocally}. */
   public long oldestPinned(long newest) {
+    return oldest(pin -> pin.local ? newest : pin.snapshot, newest);
+  }
+
+  private long oldest(ToLongFunction<Pin> snapshot, long newest) {
     while (true) {
       long before = rewinds.get();
-      long oldest = least(pin -> pin.snapshot, newest);
+      long oldest = least(snapshot, newest);
       // A scan may pass a pin before its rewind, and reach the other one after it has ended.
       if (rewinds.get() == before) {
         return oldest;

@@ -1,7 +1,10 @@
 package io.phenixdb.storage.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +31,30 @@ final class SnapshotRegistryTest {
     registry.runDeferred();
     assertEquals(30, registry.oldest(99));
     assertEquals(1, released.get());
+  }
+
+  @Test
+  void aLocalPinIsNotReportedToOtherNodes() {
+    SnapshotRegistry snapshots = new SnapshotRegistry();
+    snapshots.pinLocally(3);
+    assertEquals(3, snapshots.oldest(9));
+    assertEquals(9, snapshots.oldestPinned(9));
+  }
+
+  @Test
+  void aRewoundPinProtectsWhatTheExporterDid() {
+    SnapshotRegistry snapshots = new SnapshotRegistry();
+    AtomicBoolean released = new AtomicBoolean();
+    SnapshotRegistry.Pin exporter = snapshots.pin(() -> 3);
+    snapshots.whenUnpinned(() -> released.set(true));
+    SnapshotRegistry.Pin importer = snapshots.pin(() -> 7);
+    snapshots.rewind(importer, 3);
+    snapshots.unpin(exporter);
+    snapshots.runDeferred();
+    assertEquals(3, snapshots.oldest(9));
+    assertFalse(released.get());
+    snapshots.unpin(importer);
+    snapshots.runDeferred();
+    assertTrue(released.get());
   }
 }

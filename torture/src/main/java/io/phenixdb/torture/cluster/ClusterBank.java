@@ -96,6 +96,25 @@ SELECT 'balance differs from ledger', id FROM account a WHERE balance <>
     tally.count("audits");
   }
 
+  /** Checks that a second session reads the same balances under an exported snapshot. */
+  void auditExported(SqlClient exporter) throws SQLException {
+    String begin = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+    String query = "SELECT id, balance FROM account ORDER BY id";
+    String id = exporter.run(begin, "SELECT pg_export_snapshot()").getFirst();
+    List<String> exported = exporter.run(query);
+    List<String> imported;
+    try {
+      imported =
+          SqlClient.runAt(exporter.url(), begin, "SET TRANSACTION SNAPSHOT '" + id + "'", query);
+    } finally {
+      exporter.run("COMMIT"); // If the exporter is gone, its error explains that of the importer.
+    }
+    if (!imported.equals(exported)) {
+      tally.fail("INCONSISTENT", "exported " + exported + ", imported " + imported);
+    }
+    tally.count("exported snapshots");
+  }
+
   /**
    * Has a node write every account, which needs all shards and finds any lock that was left behind.
    */

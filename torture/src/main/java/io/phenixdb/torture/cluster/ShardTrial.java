@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
 
 /** One case of {@link ShardFaultsCampaign} on a running cluster. Confined to one thread. */
 final class ShardTrial {
+  /** On so many nodes a session appends to the lists. On each other node one reads them. */
+  private static final int LIST_WRITERS = 3;
+
   private static final int MIN_FAULT_MILLIS = 1_000;
   private static final int MAX_FAULT_MILLIS = 8_000;
   private static final int MAX_ONSET_MILLIS = 100;
@@ -47,7 +50,7 @@ final class ShardTrial {
     long failedBefore = tally.failed();
     create();
     List<String> urls = nodeUrls.stream().map(url -> url + SqlClient.TIMEOUTS).toList();
-    history.begin(urls, urls);
+    history.begin(urls.subList(0, LIST_WRITERS), urls.subList(LIST_WRITERS, urls.size()));
     try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tally, random)) {
       for (ShardFault fault : faults) {
         suffer(fault, workload);

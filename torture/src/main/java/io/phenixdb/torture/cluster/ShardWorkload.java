@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 final class ShardWorkload implements AutoCloseable {
   static final int FIRST_SHARDS = 2;
   private static final int MAX_SHARDS = 4;
-  private static final int MAX_CLIENT_PAUSE_MILLIS = 600;
-  private static final int MAX_ADMINISTRATOR_PAUSE_MILLIS = 6_000;
+  private static final int MAX_RETRY_PAUSE_MILLIS = 600;
+  private static final int MAX_PAUSE_MILLIS = 6_000;
 
   private final Laboratory laboratory;
   private final ClusterBank bank;
@@ -62,7 +62,7 @@ final class ShardWorkload implements AutoCloseable {
         } else {
           tally.fail("UNEXPECTED ERROR", text);
         }
-        pause(random, MAX_CLIENT_PAUSE_MILLIS);
+        pause(random, MAX_RETRY_PAUSE_MILLIS);
       }
     }
   }
@@ -72,12 +72,15 @@ final class ShardWorkload implements AutoCloseable {
   }
 
   private void useBank(SqlClient client, Random random) throws SQLException {
-    if (random.nextInt(6) == 0) {
-      bank.audit(client);
-    } else {
-      bank.transfer(client, random);
+    long start = System.nanoTime();
+    switch (random.nextInt(12)) {
+      case 0, 1 -> bank.audit(client);
+      case 2 -> bank.auditExported(client);
+      default -> bank.transfer(client, random);
     }
-    pause(random, MAX_CLIENT_PAUSE_MILLIS);
+    // A slow machine gets fewer transactions, so that its nodes have time for heartbeats.
+    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    pause(random, Math.clamp(10 * millis, 1, MAX_PAUSE_MILLIS));
   }
 
   private void administer(SqlClient client, Random random) throws SQLException {
@@ -105,7 +108,7 @@ final class ShardWorkload implements AutoCloseable {
       case 7 -> run(client, "replicated writes", "UPDATE currency SET rate = rate + 1");
       default -> run(client, "splits", "ALTER DATABASE SPLIT SHARD " + shard);
     }
-    pause(random, MAX_ADMINISTRATOR_PAUSE_MILLIS);
+    pause(random, MAX_PAUSE_MILLIS);
   }
 
   private void move(SqlClient client, int shard, Random random) throws SQLException {
@@ -122,7 +125,7 @@ final class ShardWorkload implements AutoCloseable {
           "shard moves",
           "ALTER DATABASE MOVE SHARD %d FROM '%s' TO '%s'".formatted(shard, from, to));
     } catch (SQLException e) {
-      if (!"22023".equals(e.getSQLState())) {
+      if (!"42704".equals(e.getSQLState()) && !"42710".equals(e.getSQLState())) {
         throw e;
       }
       tally.count("shard moves overtaken"); // The balancer has changed the replicas meanwhile.

@@ -20,10 +20,16 @@ final class SqlClient implements AutoCloseable {
   private static final Set<String> UNAVAILABLE =
       Set.of("55000", "57P01", "57P03", "53100", "25006");
 
+  private final String url;
   private final Connection connection;
 
   SqlClient(String url) throws SQLException {
+    this.url = url;
     this.connection = DriverManager.getConnection(url + TIMEOUTS);
+  }
+
+  String url() {
+    return url;
   }
 
   /** Runs statements on a new connection, and returns the rows of the last one. */
