@@ -22,12 +22,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -96,10 +100,28 @@ class PackagingTest {
     assertOptions(texts(container.path("args")));
   }
 
-  /** One of three nodes may be away, whoever takes the pods down. */
   @Test
-  void theManifestsOfAClusterKeepAMajority() throws Exception {
-    List<JsonNode> documents = yaml("kubernetes/cluster.yaml");
+  void serversWithShardsAreToldTheZonesThatTheyAreSpreadOver() throws Exception {
+    JsonNode pod = yaml("kubernetes/shards.yaml").get(2).at("/spec/template");
+    JsonNode spread = pod.at("/spec/topologySpreadConstraints/0");
+    JsonNode container = pod.at("/spec/containers/0");
+    Map<String, String> fields = new HashMap<>();
+    container
+        .path("env")
+        .forEach(each ->
+            fields.put(
+                each.path("name").asText(), each.at("/valueFrom/fieldRef/fieldPath").asText()));
+    assertEquals(pod.at("/metadata/labels"), spread.at("/labelSelector/matchLabels"));
+    assertEquals(
+        "metadata.labels['" + spread.path("topologyKey").asText() + "']", fields.get("ZONE"));
+    assertTrue(texts(container.path("args")).contains("--zone=$(ZONE)"));
+  }
+
+  /** One node may be away, whoever takes the pods down. */
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster.yaml", "shards.yaml"})
+  void theManifestsOfAClusterKeepAMajority(String file) throws Exception {
+    List<JsonNode> documents = yaml("kubernetes/" + file);
     assertEquals(3, documents.size());
     V1Service.validateJsonElement(JsonParser.parseString(documents.get(0).toString()));
     V1PodDisruptionBudget.validateJsonElement(JsonParser.parseString(documents.get(1).toString()));
