@@ -16,6 +16,6 @@ class ShardsSuiteTest {
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();
-    assertEquals(20, run.measurements().size());
+    assertEquals(35, run.measurements().size());
   }
 }

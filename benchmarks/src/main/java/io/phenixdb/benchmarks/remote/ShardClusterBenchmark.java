@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -28,7 +29,7 @@ public final class ShardClusterBenchmark implements Benchmark {
   private static final int SHARDS = 7;
 
   private static final int NODES = 4;
-  private static final double MAX_IMBALANCE_PERCENT = 15;
+  private static final double MIN_EVENNESS = 0.85;
   private static final Duration MAX_BALANCING = Duration.ofMinutes(3);
 
   @Override
@@ -109,35 +110,35 @@ public final class ShardClusterBenchmark implements Benchmark {
                 client.during(() ->
                     admin.execute("ALTER DATABASE MOVE SHARD 2 FROM '2' TO '" + NODES + "'"))));
     figures.addAll(figures("balancing", client.during(() -> balance(admin))));
-    Goal level = Goal.atMost(MAX_IMBALANCE_PERCENT);
+    Goal level = Goal.atLeast(MIN_EVENNESS);
     figures.add(
-        figure("imbalance of replicas", imbalancePercent(admin, false), "%").withGoal(level));
-    figures.add(figure("imbalance of leaders", imbalancePercent(admin, true), "%").withGoal(level));
+        figure("replicas of a node, fewest / most", evenness(admin, false), "x").withGoal(level));
+    figures.add(
+        figure("leaders of a node, fewest / most", evenness(admin, true), "x").withGoal(level));
     return figures;
   }
 
   private static void balance(Statement admin) throws SQLException, InterruptedException {
     admin.execute("ALTER DATABASE SET shard_balancing = on");
     long start = System.nanoTime();
-    while (Math.max(imbalancePercent(admin, false), imbalancePercent(admin, true))
-            > MAX_IMBALANCE_PERCENT
+    while (Math.min(evenness(admin, false), evenness(admin, true)) < MIN_EVENNESS
         && System.nanoTime() - start < MAX_BALANCING.toNanos()) {
       Thread.sleep(500);
     }
   }
 
-  /** The largest deviation of a node's number of replicas, or of leaders, from the mean. */
-  private static double imbalancePercent(Statement admin, boolean leaders) throws SQLException {
+  /** The least number of replicas, or of leaders, on a node, divided by the greatest. */
+  private static double evenness(Statement admin, boolean leaders) throws SQLException {
     List<Integer> nodes =
         numbers(
             admin,
             "SELECT node_id FROM sys.shard_replicas WHERE shard > 0"
                 + (leaders ? " AND role = 'leader'" : ""));
-    double mean = Math.max(1, nodes.size()) / (double) NODES;
-    return IntStream.rangeClosed(1, NODES)
-        .mapToDouble(node -> 100 * Math.abs(Collections.frequency(nodes, node) - mean) / mean)
-        .max()
-        .orElseThrow();
+    IntSummaryStatistics counts =
+        IntStream.rangeClosed(1, NODES)
+            .map(node -> Collections.frequency(nodes, node))
+            .summaryStatistics();
+    return counts.getMin() / (double) Math.max(1, counts.getMax());
   }
 
   private static List<Integer> numbers(Statement admin, String sql) throws SQLException {
