@@ -304,4 +304,31 @@ class ShardsSqlTest {
       }
     };
   }
+
+  @Test
+  void aGraphOverShardsFollowsSnapshotsAndOwnWrites() throws SQLException {
+    String edges =
+        "SELECT COUNT(x) FROM GRAPH_TABLE (g MATCH (a WHERE a.id = 1)-[e]->{1,9}(b) COLUMNS (b.id AS x))";
+    try (Connection writer = open("db");
+        Connection reader = open("db")) {
+      Answers.run(
+          writer,
+          "ALTER DATABASE ADD SHARDS 3",
+          "CREATE TABLE v (id INT PRIMARY KEY)",
+          "CREATE TABLE link (s INT PRIMARY KEY, d INT) DISTRIBUTED BY (s)",
+          "INSERT INTO v SELECT x FROM generate_series(1, 9) AS n (x)",
+          "INSERT INTO link SELECT id, id + 1 FROM v WHERE id < 9",
+          "CREATE PROPERTY GRAPH g VERTEX TABLES (v) EDGE TABLES (link SOURCE KEY (s) REFERENCES v (id) DESTINATION KEY (d) REFERENCES v (id))");
+      reader.setAutoCommit(false);
+      writer.setAutoCommit(false);
+      assertEquals("8", one(reader, edges));
+      Answers.run(writer, "UPDATE link SET d = 5 WHERE s = 2");
+      assertEquals("6", one(writer, edges));
+      Answers.run(writer, "DELETE FROM v WHERE id = 8");
+      assertEquals("4", one(writer, edges));
+      writer.commit();
+      assertEquals("4", one(writer, edges));
+      assertEquals("8", one(reader, edges));
+    }
+  }
 }

@@ -45,6 +45,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   /** How long something is waited for that the work can do without. */
   private static final long BRIEF_MILLIS = 1_000;
 
+  private static final long TRUSTED_SKEW_MILLIS = 250;
+
   private final ShardNodes nodes;
   private final LocalReplica.Source replicas;
   private final HybridClock clock;
@@ -128,11 +130,12 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   }
 
   /**
-   * Raises the clock above a timestamp that a client has from another node. Clients are not trusted
-   * with the clock, so the nodes are asked instead; their replies carry their clocks.
+   * Raises the clock above a timestamp that a client has from another node. A client is trusted
+   * only up to a small distance from the wall clock. Beyond that the nodes are asked; their replies
+   * carry their clocks.
    */
   public void observeClient(long timestamp) {
-    if (timestamp >= clock.now()) {
+    if (!clock.observeWithin(timestamp, TRUSTED_SKEW_MILLIS)) {
       askAll(PeerService::oldestSnapshot);
     }
   }

@@ -11,11 +11,13 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.read.GraphReader;
+import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.UncommittedRows;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,23 +33,26 @@ final class GatheredGraphs {
 
   /** An adjacency holds only memory that the garbage collector frees, so it is never closed. */
   private record Gathered(
-      PropertyGraphDefinition graph, List<Long> versions, DerivedIndex adjacency) {}
+      PropertyGraphDefinition graph,
+      List<Long> versions,
+      DerivedIndex adjacency,
+      Map<Long, RowIdSet> rowIds) {}
 
   GatheredGraphs(DerivedIndexFactory factory) {
     this.factory = factory;
   }
 
   GraphReader read(PropertyGraphDefinition graph, ShardedTransaction transaction) {
-    Rows rows = new Rows(transaction);
+    Rows rows = new Rows(transaction, Map.of());
     List<Long> versions = graph.tableIds().stream().map(id -> rows.reader(id).version()).toList();
     Gathered known = latest.get(graph.id());
     if (known == null || !known.graph().equals(graph) || !known.versions().equals(versions)) {
-      known = new Gathered(graph, versions, gather(graph, rows));
+      known = gather(graph, versions, rows);
       if (!versions.contains(TableReader.NO_VERSION)) {
         latest.put(graph.id(), known);
       }
     }
-    return factory.reader(graph, known.adjacency(), rows);
+    return factory.reader(graph, known.adjacency(), new Rows(transaction, known.rowIds()));
   }
 
   /** Releases the graphs that a catalog no longer has. */
@@ -57,21 +62,27 @@ final class GatheredGraphs {
         .removeIf(gathered -> !gathered.graph().equals(catalog.graph(gathered.graph().name())));
   }
 
-  private DerivedIndex gather(PropertyGraphDefinition graph, Rows rows) {
+  private Gathered gather(PropertyGraphDefinition graph, List<Long> versions, Rows rows) {
     DerivedIndex adjacency = factory.create(graph, rows.transaction().catalog());
-    adjacency.load(() -> graph.tableIds().forEach(id -> feed(adjacency, rows.reader(id))));
+    Map<Long, RowIdSet> rowIds = new HashMap<>();
+    adjacency.load(
+        () -> graph.tableIds().forEach(id -> rowIds.put(id, feed(adjacency, rows.reader(id)))));
     adjacency.maintain();
-    return adjacency;
+    return new Gathered(graph, versions, adjacency, rowIds);
   }
 
-  /** Gives the adjacency the committed rows. Its reader adds the transaction's own. */
-  private static void feed(DerivedIndex adjacency, TableReader reader) {
+  /**
+   * Gives the adjacency the committed rows, and returns their ids. Its reader adds the
+   * transaction's own.
+   */
+  private static RowIdSet feed(DerivedIndex adjacency, TableReader reader) {
     TableDefinition table = reader.table();
     List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
     int[] wanted =
         Arrays.stream(Batches.allColumns(table))
             .filter(column -> adjacency.reads(table.id(), column))
             .toArray();
+    RowIdSet fed = new RowIdSet();
     Batches.forEach(
         reader,
         Batches.withRowId(wanted),
@@ -79,21 +90,31 @@ final class GatheredGraphs {
           LongColumn rowIds = (LongColumn) batch.column(wanted.length);
           int[] committed =
               IntStream.range(0, batch.size()).filter(row -> rowIds.get(row) > 0).toArray();
+          Arrays.stream(committed).mapToLong(rowIds::get).forEach(fed::add);
           adjacency.rowsCommitted(
               table.id(),
               Arrays.stream(committed).mapToLong(rowIds::get).toArray(),
               NullColumns.around(types, wanted, batch.select(committed, committed.length)));
         });
+    return fed;
   }
 
-  private record Rows(ShardedTransaction transaction) implements RowSource {
+  /** A traversal tests the visibility of every edge, which must not take a call to another node. */
+  private record Rows(ShardedTransaction transaction, Map<Long, RowIdSet> gathered)
+      implements RowSource {
     private TableDefinition table(long tableId) {
       return requireNonNull(transaction.catalog().table(tableId));
     }
 
     @Override
     public TableReader reader(long tableId) {
-      return transaction.read(table(tableId));
+      TableDefinition table = table(tableId);
+      TableReader reader = transaction.read(table);
+      ShardedTableReader sharded =
+          reader instanceof ShardedTableReader parts
+              ? parts
+              : new ShardedTableReader(transaction.routing().of(table), _ -> reader);
+      return sharded.seeing(gathered.get(tableId));
     }
 
     @Override

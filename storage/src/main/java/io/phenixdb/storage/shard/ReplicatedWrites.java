@@ -92,7 +92,10 @@ record ReplicatedWrites(Branches branches, Router router) {
 
   private Batch primaryKeys(long[] rowIds, int count) {
     TableReader reader = original();
-    long[] standing = Arrays.stream(rowIds, 0, count).filter(reader::visible).distinct().toArray();
+    long[] standing =
+        branches
+            .consult(0)
+            .visibleRows(table(), Arrays.stream(rowIds, 0, count).distinct().toArray());
     return Batches.peek(reader, standing, Batches.ordinals(primaryKey()));
   }
 

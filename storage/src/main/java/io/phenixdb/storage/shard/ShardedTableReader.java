@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.key.MergedCursor;
+import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.ShardRowIds;
@@ -29,12 +30,19 @@ final class ShardedTableReader implements TableReader {
   private final Router router;
   private final IntFunction<TableReader> open;
   private final @Nullable TableReader[] readers;
+  private @Nullable RowIdSet committed;
 
   /** A reader that opens a shard's reader when it first needs it. */
   ShardedTableReader(Router router, IntFunction<TableReader> open) {
     this.router = router;
     this.open = open;
     this.readers = new TableReader[router.lastShard() + 1];
+  }
+
+  /** Names all committed rows that are visible, so that no shard is asked about each one. */
+  ShardedTableReader seeing(@Nullable RowIdSet rowIds) {
+    committed = rowIds;
+    return this;
   }
 
   private TableReader on(int shard) {
@@ -191,6 +199,9 @@ final class ShardedTableReader implements TableReader {
 
   @Override
   public boolean visible(long rowId) {
+    if (committed != null && rowId > 0) {
+      return committed.accepts(rowId);
+    }
     return on(ShardRowIds.shard(rowId)).visible(ShardRowIds.local(rowId));
   }
 

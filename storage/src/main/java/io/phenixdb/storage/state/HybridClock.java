@@ -27,10 +27,27 @@ public final class HybridClock {
 
   /** A timestamp above all that were returned or observed. */
   public long now() {
-    Instant instant = wall.instant();
-    long physical =
-        CommitTimestamp.ofMicros(instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000);
+    long physical = physical();
     return last.updateAndGet(before -> Math.max(before + 1, physical));
+  }
+
+  private long physical() {
+    Instant instant = wall.instant();
+    return CommitTimestamp.ofMicros(
+        instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000);
+  }
+
+  /**
+   * Observes a timestamp unless it is too far ahead of the wall clock. Repeated calls therefore
+   * cannot drive the clock further.
+   *
+   * @return whether later timestamps exceed it
+   */
+  public boolean observeWithin(long timestamp, long maxAheadMillis) {
+    if (timestamp <= physical() + span(maxAheadMillis)) {
+      observe(timestamp);
+    }
+    return timestamp <= last.get();
   }
 
   /** Makes later timestamps exceed one from elsewhere. */

@@ -81,6 +81,9 @@ public interface BranchOperations {
   /** Makes the commit fail with 40001 if others have changed a table on this shard. */
   void dependOn(TableDefinition table);
 
+  /** Those of some rows that the transaction sees. */
+  long[] visibleRows(TableDefinition table, long[] rowIds);
+
   /** Locks those of some rows that are visible, unchanged and free, and returns their ids. */
   long[] claimVisible(TableDefinition table, long[] rowIds);
 

@@ -184,6 +184,11 @@ public final class LocalBranch implements Branch, BranchOperations {
   }
 
   @Override
+  public long[] visibleRows(TableDefinition table, long[] rowIds) {
+    return Arrays.stream(rowIds).filter(rows().reader(table)::visible).toArray();
+  }
+
+  @Override
   public long[] claimVisible(TableDefinition table, long[] rowIds) {
     TableReader reader = local.read(table);
     return Arrays.stream(rowIds)
