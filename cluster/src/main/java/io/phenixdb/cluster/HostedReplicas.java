@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.report.ShardUsage;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas of this node, and its report about them. Thread-safe. */
@@ -34,10 +36,10 @@ final class HostedReplicas {
 
   /** Opens the replicas on disk, also those of shards whose creation is still in doubt. */
   void start() {
-    for (int shard = 1; shard <= ShardMap.MAX_SHARDS; shard++) {
-      if (Files.exists(host.folder(shard))) {
-        keeper(shard);
-      }
+    if (Files.isDirectory(host.folder(0).resolve(Sharding.FOLDER))) {
+      IntStream.rangeClosed(1, ShardMap.MAX_SHARDS)
+          .filter(shard -> Files.exists(host.folder(shard)))
+          .forEach(this::keeper);
     }
   }
 

@@ -4,10 +4,12 @@ import io.phenixdb.torture.Campaigns.Part;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.cluster.ShardFaultsCampaign;
+import io.phenixdb.torture.shard.Simulation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,7 +49,7 @@ final class TortureCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "PART",
-      description = "storage, sql or cluster (default: storage and sql)")
+      description = "storage, sql, cluster or simulate (default: storage and sql)")
   private String part = "all";
 
   @Option(names = "--seed", paramLabel = "N", description = "makes the same cases again")
@@ -85,15 +87,18 @@ final class TortureCommand implements Callable<Integer> {
   private boolean shards;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     // Faults are expected here: what the engine says about them is no news.
     ENGINE.setLevel(Level.OFF);
     PrintWriter err = spec.commandLine().getErr();
+    if (part.equals("simulate")) {
+      return simulate(err);
+    }
     Part chosenPart;
     try {
       chosenPart = Part.valueOf(part.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      err.println("phenix: torture knows storage, sql and cluster, not '" + part + "'");
+      err.println("phenix: torture knows storage, sql, cluster and simulate, not '" + part + "'");
       return 2;
     }
     if (release != null && chosenPart != Part.CLUSTER) {
@@ -129,6 +134,22 @@ final class TortureCommand implements Callable<Integer> {
     Path work = Files.createTempDirectory(Files.createDirectories(parentFolder()), "run");
     try {
       return run(campaigns, work, end);
+    } finally {
+      delete(work);
+    }
+  }
+
+  private int simulate(PrintWriter err) throws Exception {
+    if (minutes <= 0 || shards || release != null || single != null || !only.isEmpty()) {
+      err.println("phenix: simulate takes only --minutes above 0, --seed and --dir");
+      return 2;
+    }
+    Path work = Files.createTempDirectory(Files.createDirectories(parentFolder()), "run");
+    try {
+      Duration length = Duration.ofMillis((long) (minutes * 60_000));
+      return Simulation.run(work, length, seed == null ? 1 : seed, spec.commandLine().getOut())
+          ? 0
+          : 1;
     } finally {
       delete(work);
     }

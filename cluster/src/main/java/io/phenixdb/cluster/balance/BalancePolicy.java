@@ -1,6 +1,9 @@
 package io.phenixdb.cluster.balance;
 
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.ShardSetting;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +42,27 @@ public final class BalancePolicy {
 
   private record Member(int shard, String node) {}
 
-  /** The voters of some new shards, each with its leader first. */
+  /**
+   * The voters of some new shards, each with its leader first; 54000 if a node would get too many
+   * replicas.
+   */
   public static List<List<String>> place(ClusterState state, int count) {
     Occupancy occupancy = new Occupancy(state);
-    return Stream.generate(occupancy::placeNew).limit(count).toList();
+    List<List<String>> groups = Stream.generate(occupancy::placeNew).limit(count).toList();
+    for (String node : groups.stream().flatMap(List::stream).toList()) {
+      if (occupancy.room(node) < 0) {
+        throw new DatabaseException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "cannot add %d shards: node %s would hold %d replicas, and the limit is %d; add nodes to its zone first"
+                .formatted(count, node, occupancy.replicas(node), ShardMap.MAX_SHARDS_PER_NODE));
+      }
+    }
+    return groups;
+  }
+
+  private static boolean hasRoomForAShard(ClusterState state) {
+    Occupancy occupancy = new Occupancy(state);
+    return occupancy.placeNew().stream().allMatch(node -> occupancy.room(node) >= 0);
   }
 
   /**
@@ -82,7 +102,7 @@ public final class BalancePolicy {
                 shard -> shard.voters().stream().allMatch(node -> occupancy.serves(shard, node)))
             .toList();
     Predicate<NodeState> welcome = node -> !avoidedUntil.containsKey(node.id());
-    List<String> readers = targets(state, welcome);
+    List<String> readers = targets(state, welcome.and(node -> occupancy.room(node.id()) > 0));
     ReplicaRules replicas =
         new ReplicaRules(occupancy, targets(state, welcome.and(NodeState::votes)));
     LeaderRules leaders = new LeaderRules(occupancy);
@@ -97,7 +117,9 @@ public final class BalancePolicy {
         .or(() -> replicas.level(notHeld(healthy)))
         .or(() -> leaders.level(notHeld(led)))
         .or(() ->
-            healthy.size() == state.shards().size() ? load.split(healthy, state) : Optional.empty())
+            healthy.size() == state.shards().size()
+                ? load.split(healthy, state).filter(_ -> hasRoomForAShard(state))
+                : Optional.empty())
         .orElse(null);
   }
 

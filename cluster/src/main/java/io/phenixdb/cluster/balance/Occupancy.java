@@ -1,5 +1,6 @@
 package io.phenixdb.cluster.balance;
 
+import io.phenixdb.storage.catalog.ShardMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -67,6 +68,11 @@ final class Occupancy {
 
   int replicas(String node) {
     return voters(node) + listeners.getOrDefault(node, 0);
+  }
+
+  /** How many more replicas a node may get. Repairs and moves may make it negative. */
+  int room(String node) {
+    return ShardMap.MAX_SHARDS_PER_NODE - replicas(node);
   }
 
   int leaders(String node) {

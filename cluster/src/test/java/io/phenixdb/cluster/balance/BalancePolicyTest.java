@@ -3,8 +3,12 @@ package io.phenixdb.cluster.balance;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -121,6 +125,16 @@ class BalancePolicyTest {
     load(0, new ShardState.Load(0.25, 0, 0, 1e6));
     IntStream.range(0, 20).forEach(_ -> after(60));
     assertEquals(6, shards.size());
+  }
+
+  @Test
+  void fullNodesGetNoFurtherShard() {
+    start(3, 3, ShardMap.MAX_SHARDS_PER_NODE);
+    load(0, new ShardState.Load(0.5, 400L << 30, 0, 0));
+    assertEquals(List.of(), after(60));
+    assertEquals(
+        SqlState.PROGRAM_LIMIT_EXCEEDED,
+        assertThrows(DatabaseException.class, () -> BalancePolicy.place(state(), 1)).state());
   }
 
   private void start(int nodeCount, int zones, int shardCount) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What has come from the Raft log and is not applied yet. A part of a commit across shards waits
  * for its decision, and all that follows waits behind it. Thread-safe.
  */
-final class ApplyQueue {
+public final class ApplyQueue {
   private final Deque<Unit> units = new ArrayDeque<>();
   private boolean closed;
 
@@ -35,7 +35,7 @@ final class ApplyQueue {
    * @param intent null if it needs no decision
    * @param proposed the future of this node's proposal, which fails unless it is applied; or null
    */
-  synchronized void add(
+  public synchronized void add(
       @Nullable Intent intent, @Nullable CompletableFuture<?> proposed, Runnable apply) {
     units.add(new Unit(intent, proposed, apply));
     release(true);
@@ -47,7 +47,7 @@ final class ApplyQueue {
    * @param fromLog false for another thread than the log's, which applies only this node's
    *     proposals
    */
-  synchronized void decide(long intentTimestamp, boolean committed, boolean fromLog) {
+  public synchronized void decide(long intentTimestamp, boolean committed, boolean fromLog) {
     for (Unit unit : units) {
       if (unit.undecided && unit.intentTimestamp == intentTimestamp) {
         unit.undecided = false;

@@ -1,0 +1,19 @@
+package io.phenixdb.torture.shard;
+
+/**
+ * What the steps of a transaction cost, as {@link Calibration} measures it.
+ *
+ * @param clientMicros CPU time of one request in the client
+ * @param statementMicros CPU time of one request in the server
+ * @param entryMicros CPU time of one Raft entry, on its three voters together
+ * @param callMicros CPU time of one call between nodes, on both together
+ * @param syncMicros the wait for one synced write
+ * @param idleCoresPerReplica the CPU that a replica takes without any request
+ */
+record Costs(
+    double clientMicros,
+    double statementMicros,
+    double entryMicros,
+    double callMicros,
+    double syncMicros,
+    double idleCoresPerReplica) {}
