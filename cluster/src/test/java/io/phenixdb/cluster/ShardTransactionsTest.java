@@ -14,6 +14,7 @@ import io.phenixdb.storage.backup.BackupRestore;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.LocalDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -100,7 +101,9 @@ class ShardTransactionsTest {
     try (Session left = inThread(() -> cluster.connect(0, "BEGIN", first)).join();
         Session right = inThread(() -> cluster.connect(1, "BEGIN", second)).join()) {
       CompletableFuture<String> waiting = inThread(() -> state(left, second));
-      assertEquals(Set.of("", "40P01"), Set.of(state(right, first), waiting.join()));
+      assertEquals(
+          Set.of("", SqlState.DEADLOCK_DETECTED.code()),
+          Set.of(state(right, first), waiting.join()));
     }
   }
 
@@ -216,6 +219,22 @@ class ShardTransactionsTest {
       assertEquals("57014", endless.join());
       assertEquals(20_000, run(session, "SELECT COUNT(*) FROM crowd"));
     }
+  }
+
+  @Test
+  void aConsumerOfTheChangeFeedResumesOnAnyNode() {
+    cluster.createAccounts("fed");
+    String consume =
+        "SELECT COUNT(*) FROM TABLE(CHANGES('fed', CONSUMER => 'reader', WAIT => INTERVAL '60' SECOND))";
+    assertEquals(60, nodes.run(nodes.leader(), consume));
+    CompletableFuture<Long> waiting = inThread(() -> nodes.run(cluster.leadingNone(0), consume));
+    nodes.write("INSERT INTO fed SELECT n, 0 FROM generate_series(61, 9060) AS g (n)");
+    assertEquals(9_000, waiting.join());
+    nodes.write("DELETE FROM fed WHERE id < 30");
+    assertEquals(
+        3,
+        nodes.run(
+            cluster.leadingNone(1), "SELECT COUNT(DISTINCT commit_id) FROM TABLE(CHANGES('fed'))"));
   }
 
   @Test

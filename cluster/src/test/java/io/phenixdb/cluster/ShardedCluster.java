@@ -3,6 +3,7 @@ package io.phenixdb.cluster;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class ShardedCluster implements AutoCloseable {
             given.coldDirectory(),
             given.background(),
             skewed.withZone(given.clock().getZone()),
-            given.operations(),
+            given.operations().withJournal(JournalOptions.off().withChanges(true)),
             given.hotMemory(),
             false)
         .sharedBy(faults.get(node).around(given.shared()));

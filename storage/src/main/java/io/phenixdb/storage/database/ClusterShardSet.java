@@ -57,7 +57,9 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
                 Leaders.class,
                 ShardEngine.class,
                 ClusterBackup.Source.class,
-                ClusterBackup.Sink.class));
+                ClusterBackup.Sink.class,
+                ClusterFeeds.Replicas.class,
+                FeedSources.Feed.class));
     this.moves = new RowMoves(first, this);
   }
 
@@ -77,6 +79,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
   void start() {
     node.rpc().offer(Leaders.class, _ -> this::led);
     node.rpc().offer(ClusterBackup.Source.class, _ -> new ClusterBackup(this)::send);
+    node.rpc().offer(ClusterFeeds.Replicas.class, _ -> feeds()::local);
     node.start(first.background());
     moves.start();
   }
@@ -121,6 +124,11 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
     return leader.equals(shards.self())
         ? call.apply(led(shard))
         : node.rpc().ask(leader, Leaders.class, engines -> call.apply(engines.of(shard)));
+  }
+
+  @Override
+  public ClusterFeeds feeds() {
+    return new ClusterFeeds(this);
   }
 
   @Override

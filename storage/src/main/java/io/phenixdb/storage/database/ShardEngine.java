@@ -26,4 +26,7 @@ interface ShardEngine {
   List<ColumnCompression> compression(long tableId);
 
   DerivedIndexInfo derivedIndex(long objectId);
+
+  /** The timestamp of the last published commit to a table. */
+  long lastChange(long tableId);
 }

@@ -1,113 +1,69 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.database.FeedSources.Feed;
+import io.phenixdb.storage.database.FeedSources.Part;
 import io.phenixdb.storage.effects.CommitTimestamp;
 import io.phenixdb.storage.engine.EventJournal.ChangeConsumer;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.journal.ChangeFeed;
-import io.phenixdb.storage.transaction.ShardGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * The change feeds of the shards of one process, merged by commit timestamp. Thread-safe.
+ * The change feeds of all shards, merged by commit timestamp. Thread-safe.
  *
  * <p>A position is a commit timestamp. A read ends at a timestamp that all shards have applied, so
  * no later commit can come before a position that was handed out.
  *
- * @param engines by the numbers of their shards
+ * @param first shard 0
  */
-record ShardFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines) {
-  /** Each shard has a signal of its own, so a reader waits on one and polls the others. */
-  private static final long POLL_NANOS = 5_000_000;
-
-  private static final int READ_AHEAD_ROWS = 2_048;
+record ShardFeeds(StorageDatabase first, FeedSources sources) {
 
   /** As a timestamp, this is in January 1970. */
   private static final long MAX_LOG_INDEX = 1L << 48;
 
-  private record Part(long timestamp, TableChanges changes) {}
-
   /** One shard's commits of a table, read ahead in portions. */
   private static final class Cursor {
-    private final JournalFeeder feeder;
+    private final Feed feed;
     private final long tableId;
     private final Deque<Part> parts = new ArrayDeque<>();
     private long position;
-    private long rowsRead = READ_AHEAD_ROWS;
+    private boolean more = true;
 
-    Cursor(JournalFeeder feeder, long tableId, long after) {
-      this.feeder = feeder;
+    Cursor(Feed feed, long tableId, long after) {
+      this.feed = feed;
       this.tableId = tableId;
       this.position = after;
     }
 
     /** The timestamp of the next commit, or {@code Long.MAX_VALUE} at the end. */
     long peek() {
-      if (parts.isEmpty() && rowsRead >= READ_AHEAD_ROWS) {
-        rowsRead = feeder.readFeed(this::readAhead);
+      if (parts.isEmpty() && more) {
+        parts.addAll(feed.readAfter(tableId, position));
+        more = parts.stream().mapToLong(Part::rows).sum() >= FeedSources.PORTION_ROWS;
+        position = more ? parts.getLast().timestamp() : position;
       }
       return parts.isEmpty() ? Long.MAX_VALUE : parts.getFirst().timestamp();
     }
-
-    private long readAhead(ChangeFeed feed) {
-      long[] rows = {0};
-      feed.readAfter(
-          tableId,
-          position,
-          () -> rows[0] >= READ_AHEAD_ROWS,
-          (_, timestamp, changes) -> {
-            parts.add(new Part(timestamp, changes));
-            position = timestamp;
-            rows[0] += MovedRows.count(changes.removed()) + MovedRows.count(changes.added());
-          });
-      return rows[0];
-    }
-  }
-
-  private StorageDatabase first() {
-    return engines.get().getFirst();
-  }
-
-  /** The engines that the committed shard map names. */
-  private List<StorageDatabase> committed() {
-    int count = first().catalog().sharding().map().count();
-    return engines.get().subList(0, count + 1);
-  }
-
-  private static JournalFeeder feeder(StorageDatabase engine) {
-    return Objects.requireNonNull(engine.parts().journal());
-  }
-
-  /**
-   * A timestamp up to which all shards have applied their commits. It includes all acknowledged
-   * ones.
-   */
-  private long horizon() {
-    long newest =
-        committed().stream()
-            .mapToLong(engine -> engine.state().published().timestamp())
-            .max()
-            .orElseThrow();
-    group.awaitApplied(0, newest); // It may add shards.
-    IntStream.range(1, committed().size()).forEach(shard -> group.awaitApplied(shard, newest));
-    return newest;
   }
 
   /** As {@link EventJournal#changes}. */
   void changes(FeedRequest request, ChangeConsumer consumer) {
-    long horizon = horizon();
-    List<StorageDatabase> holders =
-        first().catalog().sharding().isPartitioned(request.tableId())
-            ? committed()
-            : List.of(first());
+    long horizon = sources.horizon();
+    Sharding sharding = first.catalog().sharding();
+    int lastShard = sharding.isPartitioned(request.tableId()) ? sharding.map().count() : 0;
+    List<Feed> holders =
+        IntStream.rangeClosed(0, lastShard)
+            .mapToObj(shard -> sources.feed(shard, horizon))
+            .toList();
     long position = toTimestamp(request.afterIndex());
     requireKept(position, horizon, holders);
     long since =
@@ -115,8 +71,7 @@ record ShardFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines) {
             << CommitTimestamp.COUNTER_BITS;
     List<Cursor> cursors =
         holders.stream()
-            .map(engine ->
-                new Cursor(feeder(engine), request.tableId(), Math.max(position, since - 1)))
+            .map(feed -> new Cursor(feed, request.tableId(), Math.max(position, since - 1)))
             .toList();
     while (!request.enough().getAsBoolean()) {
       long timestamp = cursors.stream().mapToLong(Cursor::peek).min().orElseThrow();
@@ -149,13 +104,14 @@ record ShardFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines) {
   private long toTimestamp(long position) {
     return position == 0 || position > MAX_LOG_INDEX
         ? position
-        : feeder(first()).readFeed(feed -> feed.timestampAt(position));
+        : Objects.requireNonNull(first.parts().journal())
+            .readFeed(feed -> feed.timestampAt(position));
   }
 
-  private static void requireKept(long position, long horizon, List<StorageDatabase> holders) {
+  private static void requireKept(long position, long horizon, List<Feed> holders) {
     if (position != 0
         && (position > horizon
-            || holders.stream().anyMatch(engine -> position < feeder(engine).completeAfter()))) {
+            || holders.stream().anyMatch(feed -> position < feed.completeAfter()))) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "the change feed may lack changes after commit "
@@ -164,25 +120,20 @@ record ShardFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines) {
     }
   }
 
-  /** As {@link EventJournal#lastChange}. A commit counts only once it is published. */
+  /** As {@link EventJournal#lastChange}. */
   long lastChange(long tableId) {
-    return committed().stream()
-        .mapToLong(engine ->
-            Math.min(feeder(engine).lastChange(tableId), engine.state().published().timestamp()))
-        .sum();
+    return sources.lastChange(tableId);
   }
 
   /** As {@link EventJournal#awaitChange}. */
   boolean awaitChange(long tableId, long seen, long nanos) {
-    for (long left = nanos; left > 0; left -= POLL_NANOS) {
-      if (first()
-          .state()
-          .commits()
-          .await(() -> lastChange(tableId) != seen, Math.min(left, POLL_NANOS))) {
-        return true;
+    for (long left = nanos; lastChange(tableId) == seen; left -= sources.pollInterval().toNanos()) {
+      if (left <= 0) {
+        return false;
       }
+      LockSupport.parkNanos(Math.min(left, sources.pollInterval().toNanos()));
     }
-    return false;
+    return true;
   }
 
   /**

@@ -144,9 +144,7 @@ record ShardFiles(StorageDatabase.Parts first) {
         options.background(),
         options.clock(),
         operations
-            .withJournal(
-                JournalOptions.off()
-                    .withChanges(operations.journal().changes() && !first.log().isShared()))
+            .withJournal(JournalOptions.off().withChanges(operations.journal().changes()))
             .withLearning(false)
             .withLogArchive(folder(operations.logArchive(), number)),
         memory.share() == null ? memory : memory.sharedBy(memory.share().sibling()),

@@ -18,6 +18,8 @@ interface ShardSet {
 
   ShardCoordinator coordinator();
 
+  FeedSources feeds();
+
   /** The engines in this process, shard 0 first. */
   List<StorageDatabase> engines();
 

@@ -151,7 +151,7 @@ final class ShardedEngine extends ForwardingEngine {
   @Override
   public EventJournal journal() {
     return new ShardedJournal(
-        first.journal(), this::catalog, shards instanceof Shards local ? local.feeds() : null);
+        first.journal(), this::catalog, new ShardFeeds(first, shards.feeds()));
   }
 
   @Override

@@ -110,8 +110,9 @@ final class Shards implements ShardControl, ShardSet {
     return coordinator;
   }
 
-  ShardFeeds feeds() {
-    return new ShardFeeds(group, this::engines);
+  @Override
+  public GroupFeeds feeds() {
+    return new GroupFeeds(group, this::engines);
   }
 
   private ShardMap map() {

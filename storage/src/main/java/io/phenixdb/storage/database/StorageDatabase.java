@@ -578,6 +578,13 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public long lastChange(long tableId) {
+    return state.table(tableId) instanceof TableStore store
+        ? Math.min(store.lastCommitTimestamp(), state.published().timestamp())
+        : 0;
+  }
+
+  @Override
   public long rowCount(long tableId) {
     TableStore store = state.table(tableId);
     return store == null ? 0 : store.liveRows();

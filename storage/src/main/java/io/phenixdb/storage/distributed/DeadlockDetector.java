@@ -38,7 +38,7 @@ final class DeadlockDetector {
     return names.computeIfAbsent(caller, _ -> node.clock().now() + "@" + node.nodes().self());
   }
 
-  /** Waits for a lock; 40P01 for the victim of a deadlock. */
+  /** Waits for a lock; it fails for the victim of a deadlock. */
   void await(Object caller, CompletableFuture<Void> granted, LockWait wait) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     var unused = granted.whenComplete((_, _) -> over.complete(null));

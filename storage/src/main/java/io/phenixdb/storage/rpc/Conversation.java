@@ -275,6 +275,9 @@ public final class Conversation implements AutoCloseable {
     Method method = protocol.method(in.getInt());
     long resultId = in.getVarLong();
     @Nullable Object[] arguments = readArguments(method, in);
+    if (objects.hasFailed(target) && method.isAnnotationPresent(Pipelined.class)) {
+      return; // The next call that waits raises the error.
+    }
     try {
       succeed(method, resultId, method.invoke(objects.get(target), arguments));
     } catch (InvocationTargetException e) {

@@ -30,6 +30,10 @@ final class ObjectTable {
     exported.put(id, value);
   }
 
+  boolean hasFailed(long id) {
+    return exported.get(id) instanceof RemoteError;
+  }
+
   Object get(long id) {
     return switch (exported.get(id)) {
       case null ->

@@ -1,0 +1,68 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Where {@link ShardFeeds} finds the change feed of each shard. Thread-safe. */
+interface FeedSources {
+  /** The rows that one read of a feed returns at least, unless it reaches the end. */
+  int PORTION_ROWS = 2_048;
+
+  /**
+   * A timestamp at or after all acknowledged commits. The catalog names all shards that exist at
+   * it.
+   */
+  long horizon();
+
+  /** The feed of a shard, complete up to a horizon. */
+  Feed feed(int shard, long horizon);
+
+  /** The sum of {@link ShardEngine#lastChange} over all shards. */
+  long lastChange(long tableId);
+
+  /** How often a waiting reader asks for that. */
+  Duration pollInterval();
+
+  /** One shard's part of a commit. */
+  record Part(long timestamp, TableChanges changes) {
+    long rows() {
+      return MovedRows.count(changes.removed()) + MovedRows.count(changes.added());
+    }
+  }
+
+  /** The change feed of one replica. */
+  interface Feed {
+    /** The next portion of a table's commits after a timestamp. */
+    List<Part> readAfter(long tableId, long timestamp);
+
+    /** A timestamp after which it has every commit. */
+    long completeAfter();
+  }
+
+  /** The feed of an engine in this process. */
+  record LocalFeed(JournalFeeder feeder) implements Feed {
+    @Override
+    public List<Part> readAfter(long tableId, long after) {
+      return feeder.readFeed(feed -> {
+        List<Part> parts = new ArrayList<>();
+        long[] rows = {0};
+        feed.readAfter(
+            tableId,
+            after,
+            () -> rows[0] >= PORTION_ROWS,
+            (_, timestamp, changes) -> {
+              parts.add(new Part(timestamp, changes));
+              rows[0] += parts.getLast().rows();
+            });
+        return parts;
+      });
+    }
+
+    @Override
+    public long completeAfter() {
+      return feeder.completeAfter();
+    }
+  }
+}
