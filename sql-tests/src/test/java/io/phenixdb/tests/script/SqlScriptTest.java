@@ -82,7 +82,8 @@ class SqlScriptTest {
       return files
           .filter(path -> path.toString().endsWith(".sqltest"))
           .filter(path ->
-              path.getFileName().toString().startsWith(System.getProperty("phenix.script", "")))
+              Stream.of(System.getProperty("phenix.script", "").split(","))
+                  .anyMatch(path.getFileName().toString()::startsWith))
           .sorted()
           .toList();
     }

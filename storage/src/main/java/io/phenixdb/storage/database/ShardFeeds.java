@@ -135,14 +135,4 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
     }
     return true;
   }
-
-  /**
-   * Shards share their snapshots, so the feeder of an idle one would retain the old rows of all.
-   */
-  void releaseOldVersions() {
-    if (first().parts().journal() instanceof JournalFeeder journal && journal.feeding()) {
-      long horizon = horizon();
-      committed().forEach(engine -> feeder(engine).releaseUpTo(horizon));
-    }
-  }
 }

@@ -83,7 +83,25 @@ public final class BranchCommit {
         sequencer.track(
             staged, sequencer.enqueue(staged, intent, Durability.ON), Durability.ON, false);
     flight.prepared = intent != null;
-    return new Appended(flight.done, flight.told.thenRun(flight::requireApplied));
+    return new Appended(flight.done, flight.told.thenRun(() -> requireApplied(flight)));
+  }
+
+  /**
+   * The log refuses a replica that has stopped leading, but the transaction can run on the next
+   * leader.
+   */
+  private static void requireApplied(InFlight flight) {
+    try {
+      flight.requireApplied();
+    } catch (DatabaseException e) {
+      throw e.state() == SqlState.READ_ONLY_TRANSACTION ? leaderChanged() : e;
+    }
+  }
+
+  static DatabaseException leaderChanged() {
+    return new DatabaseException(
+        SqlState.SERIALIZATION_FAILURE,
+        "nothing was committed, because the leader of a shard has changed; run the transaction again");
   }
 
   /**

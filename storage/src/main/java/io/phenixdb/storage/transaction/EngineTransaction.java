@@ -35,6 +35,7 @@ import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.read.UncommittedRows;
 import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.SequenceState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableScan;
@@ -542,7 +543,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
     checkActive();
-    long first = sequences.find(sequenceId).take(count);
+    long first = sequence(sequenceId).take(count);
     awaitCeilings();
     return first;
   }
@@ -550,8 +551,15 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void advanceSequence(long sequenceId, long value) {
     checkActive();
-    sequences.find(sequenceId).advanceBeyond(value);
+    sequence(sequenceId).advanceBeyond(value);
     awaitCeilings();
+  }
+
+  private SequenceState sequence(long sequenceId) {
+    if (branch && !readOnly && system.sequencer().notLeading() != null) {
+      throw BranchCommit.leaderChanged();
+    }
+    return sequences.find(sequenceId);
   }
 
   /** The values may be committed in another shard's log, which does not wait for this one. */
@@ -564,13 +572,13 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public SequencePlace sequencePlace(long sequenceId) {
     checkActive();
-    return sequences.find(sequenceId).place();
+    return sequence(sequenceId).place();
   }
 
   @Override
   public void setSequence(long sequenceId, long value, boolean taken) {
     checkActive();
-    sequences.find(sequenceId).set(value, taken);
+    sequence(sequenceId).set(value, taken);
   }
 
   @Override
