@@ -227,6 +227,9 @@ class ShardTransactionsTest {
     String consume =
         "SELECT COUNT(*) FROM TABLE(CHANGES('fed', CONSUMER => 'reader', WAIT => INTERVAL '60' SECOND))";
     assertEquals(60, nodes.run(nodes.leader(), consume));
+    nodes.write(
+        "ADVANCE CONSUMER 'reader' ON fed TO "
+            + nodes.run(nodes.leader(), "SELECT MAX(commit_id) FROM TABLE(CHANGES('fed'))"));
     CompletableFuture<Long> waiting = inThread(() -> nodes.run(cluster.leadingNone(0), consume));
     nodes.write("INSERT INTO fed SELECT n, 0 FROM generate_series(61, 9060) AS g (n)");
     assertEquals(9_000, waiting.join());
@@ -235,6 +238,19 @@ class ShardTransactionsTest {
         3,
         nodes.run(
             cluster.leadingNone(1), "SELECT COUNT(DISTINCT commit_id) FROM TABLE(CHANGES('fed'))"));
+  }
+
+  @Test
+  void onlyTheLeaderAppliesRetentionAndTiering() {
+    nodes.write("CREATE TABLE reading (id INT PRIMARY KEY, taken DATE) DISTRIBUTED BY (id)");
+    nodes.write(
+        "ALTER TABLE reading SET TIERING ON (taken) (HOT, COLD AFTER INTERVAL '5' DAY, DELETE AFTER INTERVAL '50' DAY)");
+    nodes.write(
+        "INSERT INTO reading SELECT n, CURRENT_DATE - n % 3 * 30 FROM generate_series(1, 90) AS g (n)");
+    assertEquals(0, nodes.database(cluster.leadingNone(0)).engine().applyTierPolicies());
+    nodes.database(nodes.leader()).engine().applyTierPolicies();
+    assertEquals(60, cluster.read(0, "SELECT COUNT(*) FROM reading"));
+    assertEquals(30, cluster.read(0, "SELECT COUNT(*) FROM reading r WHERE TIER_OF(r) = 'COLD'"));
   }
 
   @Test
@@ -257,6 +273,9 @@ class ShardTransactionsTest {
             .filter(each -> !nodes.shards(each).replicas(2).contains(nodes.address(each).id()))
             .findFirst()
             .orElseThrow();
+    assertEquals(
+        ShardedCluster.SHARDS,
+        nodes.run(node, "SELECT COUNT(*) FROM sys.segments WHERE tier = 'WARM'"));
     String backup = "BACKUP DATABASE TO '" + folder.resolve("backup") + "'";
     String update = "UPDATE bank.saved SET balance = balance + 1 WHERE id > 20";
     nodes.write(update);

@@ -109,7 +109,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     this.locks =
         new SessionLocks(
             services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
-    locks.refuseWhile(() -> !services.engine().mayWrite() && services.engine().writesOnEveryNode());
+    locks.refuseWhile(services.engine()::defersToLeader);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
     this.values = services.values().in(settings.datetimeInput(services.clock()));

@@ -64,7 +64,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   /** Gives each column its turns, until none has anything to do for now. */
   void run() {
     boolean worked = true;
-    while (worked && !Thread.currentThread().isInterrupted()) {
+    while (worked && !engine.defersToLeader() && !Thread.currentThread().isInterrupted()) {
       worked = false;
       Set<Key> present = new HashSet<>();
       for (TableDefinition table : engine.catalog().tables().values()) {

@@ -90,7 +90,7 @@ public final class BackgroundRefresh {
             .sorted(Comparator.comparingLong(TableDefinition::id))
             .toList();
     for (TableDefinition view : views) {
-      if (isDue(view)) {
+      if (!engine.defersToLeader() && isDue(view)) {
         refresh(view, sessions, closing);
       }
     }

@@ -89,6 +89,13 @@ final class ClusterParticipation {
     }
   }
 
+  /** Ends the calls between nodes, for which background tasks may be waiting. */
+  void stopTransactions() {
+    if (node instanceof ClusterNode part) {
+      part.close();
+    }
+  }
+
   void decodeTasksBy(ShardTask.Decoder decoder) {
     if (node instanceof ClusterNode part) {
       part.decodeTasksBy(decoder);

@@ -212,7 +212,7 @@ final class ClusterShards implements ShardControl {
 
   /** Closes the replicas from shard 1 on; shard 0 closes afterwards. */
   void close() {
-    set.node().close();
+
     hosting.close();
   }
 }

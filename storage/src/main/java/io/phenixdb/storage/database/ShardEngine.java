@@ -4,6 +4,7 @@ import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.report.DerivedIndexInfo;
+import io.phenixdb.storage.report.SegmentInfo;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -29,4 +30,6 @@ interface ShardEngine {
 
   /** The timestamp of the last published commit to a table. */
   long lastChange(long tableId);
+
+  List<SegmentInfo> segments();
 }

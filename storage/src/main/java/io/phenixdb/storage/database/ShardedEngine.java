@@ -258,7 +258,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public List<SegmentInfo> segments() {
-    return concatenated(StorageDatabase::segments);
+    return shards.report(ShardEngine::segments).stream().flatMap(List::stream).toList();
   }
 
   @Override

@@ -11,12 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The journal of shard 0, with the change feeds of all shards. Thread-safe.
- *
- * @param feeds null in a cluster
- */
-record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, @Nullable ShardFeeds feeds)
+/** The journal of shard 0, with the change feeds of all shards. Thread-safe. */
+record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds feeds)
     implements EventJournal {
   /** The feeds to merge, or null if shard 0 answers alone. */
   private @Nullable ShardFeeds merging() {
@@ -29,11 +25,7 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, @Nullable S
       all.changes(request, consumer);
       return;
     }
-    if (feeds == null && catalog.get().sharding().isPartitioned(request.tableId())) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "in a cluster, the change feed is not supported for a table with a distribution key");
-    }
+
     first.changes(request, consumer);
     if (catalog.get().sharding().isPartitioned(request.tableId())) {
       throw new DatabaseException(

@@ -365,7 +365,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
         background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
       }
       background.repeat("heat", HEAT_PAUSE_MILLIS, this::followHeat);
-      if (first) {
+      if (first || parts.log().isShared()) {
         background.repeat("tiers", POLICY_PAUSE_MILLIS, tiering::applyPolicies);
       }
       background.repeat("keys", KEYS_PAUSE_MILLIS, this::saveKeys);
@@ -690,6 +690,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     if (remote != null) {
       remote.stop();
     }
+    cluster.stopTransactions();
     background.close();
     Closing.learnFromLastReads(parts);
     if (clusterShards != null) {

@@ -64,6 +64,9 @@ final class Tiering {
     if (shared != null) {
       shared.retry();
     }
+    if (parts.shard().number() > 0 || (!mayWrite() && parts.transactions().isCoordinated())) {
+      return 0; // The leader of shard 0 does it for all shards.
+    }
     return ageRules.apply() + (mayWrite() ? policies.getAsLong() : 0);
   }
 

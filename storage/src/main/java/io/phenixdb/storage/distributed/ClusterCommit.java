@@ -69,7 +69,9 @@ record ClusterCommit(
     try {
       return services.apply(branch).commitAlone(known.version(), this::validateAgainst);
     } catch (DatabaseException e) {
-      throw branch.isLost() && !wasLost ? inDoubt(e) : e;
+      throw !wasLost && branch instanceof RemoteBranch remote && remote.conversation().wasCutOff()
+          ? inDoubt(e)
+          : e;
     }
   }
 

@@ -301,6 +301,9 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
         return result;
       }
       home().checkOpen();
+      if (rpc.isClosed()) {
+        throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is being closed");
+      }
       nodes.refresh(shard);
       LockSupport.parkNanos(RETRY_NANOS);
     }
@@ -373,5 +376,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   @Override
   public void close() {
     rpc.close();
+    if (home().isCoordinated()) {
+      first.commits().abandon();
+    }
   }
 }

@@ -104,7 +104,7 @@ final class IntentRecovery {
    */
   void requireCommitted(Intent intent, DatabaseException failure) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
-    while (System.nanoTime() - end < 0) {
+    while (System.nanoTime() - end < 0 && !node.rpc().isClosed()) {
       switch (inquire(intent)) {
         case COMMITTED -> {
           return;

@@ -53,6 +53,13 @@ public interface StorageEngine
     return catalog().sharding().hasShards() && shards().self() != null;
   }
 
+  /**
+   * Whether this node could write, but must leave to shard 0's leader what only one node may do.
+   */
+  default boolean defersToLeader() {
+    return !mayWrite() && writesOnEveryNode();
+  }
+
   /** Makes every commit durable that was acknowledged before, whatever its durability. */
   void sync();
 

@@ -39,6 +39,9 @@ public final class ApplyQueue {
       @Nullable Intent intent, @Nullable CompletableFuture<?> proposed, Runnable apply) {
     units.add(new Unit(intent, proposed, apply));
     release(true);
+    if (closed) {
+      close();
+    }
   }
 
   /**

@@ -100,6 +100,12 @@ public final class DistributedCommits {
     QuorumWait.await(queue.passed(), "the decision on a commit across shards");
   }
 
+  /** Stops leading and applying, so that nothing waits for a decision while the engine closes. */
+  public void abandon() {
+    log.follow();
+    queue.close();
+  }
+
   /** An intent and its part have come from the log. */
   void logged(Intent intent) {
     ledger.add(intent);

@@ -94,6 +94,11 @@ public final class Conversation implements AutoCloseable {
     return mailbox.hasEnded();
   }
 
+  /** Whether it has ended without a word from the other side, which may have run the last call. */
+  public boolean wasCutOff() {
+    return mailbox.hasEnded() && !mailbox.wasClosedByPeer();
+  }
+
   /** The service that the conversation was opened to. */
   public <T> T service(Class<T> type) {
     return type.cast(proxy(type, ROOT));

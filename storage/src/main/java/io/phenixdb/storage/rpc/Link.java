@@ -143,7 +143,7 @@ final class Link implements NodeChannel.Receiver {
         case HEARTBEAT -> {}
         case OPEN, FRAMES -> mailbox.deliver(in);
         case SIGNAL -> mailbox.signalled(in.getVarLong(), readError(in));
-        case CLOSE -> mailbox.end(readError(in));
+        case CLOSE -> mailbox.closedByPeer(readError(in));
       }
     }
   }

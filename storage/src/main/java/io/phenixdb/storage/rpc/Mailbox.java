@@ -26,6 +26,7 @@ final class Mailbox {
   private final Map<Long, CompletableFuture<Void>> signals = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile @Nullable DatabaseException endCause;
+  private volatile boolean closedByPeer;
 
   /** The service that the first message asks for; null afterwards. */
   private volatile @Nullable String unopened;
@@ -144,6 +145,15 @@ final class Mailbox {
       link.send(Link.Kind.CLOSE, id, out -> link.writeError(cause, out));
     }
     end(cause);
+  }
+
+  void closedByPeer(@Nullable DatabaseException cause) {
+    closedByPeer = true;
+    end(cause);
+  }
+
+  boolean wasClosedByPeer() {
+    return closedByPeer;
   }
 
   /** Ends this side. */

@@ -98,6 +98,11 @@ public final class RpcNode implements AutoCloseable {
     links.forEach(Link::beat);
   }
 
+  /** Whether it has stopped calling and answering. */
+  public boolean isClosed() {
+    return closed;
+  }
+
   @Override
   public void close() {
     closed = true;

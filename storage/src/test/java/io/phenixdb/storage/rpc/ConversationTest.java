@@ -170,7 +170,10 @@ class ConversationTest {
   @Test
   void theErrorOfAPipelinedCallIsRaisedLater() {
     Service service = open();
-    assertEquals(SqlState.INVALID_ARGUMENT, stateOf(service.constant(0)::getAsLong));
+    LongSupplier failed = service.constant(0);
+    assertEquals(
+        SqlState.INVALID_ARGUMENT,
+        assertThrows(DatabaseException.class, failed::getAsLong).state());
     assertEquals(2, service.plusOne(() -> 1));
     service.requirePositive(0);
     assertEquals(SqlState.INVALID_ARGUMENT, stateOf(() -> service.plusOne(() -> 1)));
