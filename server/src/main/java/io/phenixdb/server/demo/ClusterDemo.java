@@ -58,7 +58,9 @@ public final class ClusterDemo {
     try (LocalCluster cluster = LocalCluster.start(folder, List.of(), List.of())) {
       out.println("   they serve " + cluster.url());
       load(cluster.url());
-      SteadyWriter writer = new SteadyWriter(cluster.url());
+      SteadyWriter writer =
+          new SteadyWriter(
+              cluster.url(), number -> List.of("INSERT INTO event VALUES (" + number + ")"));
       Thread writing = Thread.ofPlatform().daemon().name("writer").start(writer);
       NodeProcess killed = killLeader(cluster, writer);
       await(writer, writer.written() + ROWS_AFTER);
@@ -78,16 +80,10 @@ public final class ClusterDemo {
   }
 
   private void load(String url) throws SQLException {
-    PaperData data = PaperData.bundled();
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
-      for (TourScript.Step step : TourScript.parse(PaperData.text("tour.sql")).steps()) {
-        if (step instanceof TourScript.Load) {
-          new PaperLoader(connection, data, LocalDateTime.now(clock)).load(out, terminal);
-        } else if (step instanceof TourScript.Statement first && first.chapter() == 0) {
-          statement.execute(first.sql());
-        }
-      }
+      new PaperLoader(connection, PaperData.bundled(), LocalDateTime.now(clock))
+          .createAndLoad(out, terminal);
       statement.execute("CREATE TABLE event (id BIGINT PRIMARY KEY)");
     }
   }
@@ -104,7 +100,7 @@ public final class ClusterDemo {
     return killed;
   }
 
-  private static void await(SteadyWriter writer, long rows) {
+  static void await(SteadyWriter writer, long rows) {
     waitUntil(() -> writer.written() >= rows, "the program has written " + rows + " rows");
   }
 

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Timestamp;
 import java.time.LocalDateTime;
 import java.util.Arrays;
@@ -97,5 +98,18 @@ final class PaperLoader {
       throw new SQLException("a batch of inserts reported counts other than one a row");
     }
     connection.commit();
+  }
+
+  /** Runs the first chapter of the tour, which creates and fills the tables. */
+  void createAndLoad(PrintStream out, boolean terminal) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (TourScript.Step step : TourScript.parse(PaperData.text("tour.sql")).steps()) {
+        if (step instanceof TourScript.Load) {
+          load(out, terminal);
+        } else if (step instanceof TourScript.Statement first && first.chapter() == 0) {
+          statement.execute(first.sql());
+        }
+      }
+    }
   }
 }

@@ -2,8 +2,9 @@ package io.phenixdb.server.demo;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -15,12 +16,19 @@ final class SteadyWriter implements Runnable {
   private static final long PAUSE_NANOS = 20_000_000;
 
   private final String url;
+  private final Write write;
   private volatile boolean stopped;
   private volatile long written;
   private volatile long longestNanos;
   private volatile int reconnects = -1;
 
-  SteadyWriter(String url) {
+  /** The statements of one transaction. The first inserts a row whose primary key is the number. */
+  interface Write {
+    List<String> statements(long number);
+  }
+
+  SteadyWriter(String url, Write write) {
+    this.write = write;
     this.url = url;
   }
 
@@ -49,29 +57,33 @@ final class SteadyWriter implements Runnable {
     while (!stopped) {
       reconnects++;
       try (Connection connection = DriverManager.getConnection(url);
-          PreparedStatement insert = connection.prepareStatement("INSERT INTO event VALUES (?)")) {
+          Statement statement = connection.createStatement()) {
+        connection.setAutoCommit(false);
         while (!stopped) {
-          insert.setLong(1, written + 1);
-          insert(insert);
+          commitNext(connection, statement);
           written++;
           long now = System.nanoTime();
           longestNanos = Math.max(longestNanos, now - last);
           last = now;
         }
       } catch (SQLException e) {
-        // The leader has gone. The same row is tried again: its key tells whether it is there.
+        // A leader has gone. The same row is tried again: its key tells whether it is there.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }
 
-  private static void insert(PreparedStatement insert) throws SQLException {
+  private void commitNext(Connection connection, Statement statement) throws SQLException {
     try {
-      insert.executeUpdate();
+      for (String sql : write.statements(written + 1)) {
+        statement.execute(sql);
+      }
+      connection.commit();
     } catch (SQLException e) {
       if (!DUPLICATE.equals(e.getSQLState())) {
         throw e;
       }
+      connection.rollback();
     }
   }
 }
