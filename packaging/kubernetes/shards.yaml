@@ -1,9 +1,9 @@
-# One database with shards on six servers in three zones. It survives the loss of a zone.
+# One database with shards on nine servers in three zones. It survives the loss of a zone.
 # Use it instead of cluster.yaml, with the secrets that are described there.
 # Each server reads its zone from the label topology.kubernetes.io/zone of its pod. Kubernetes copies that
 # label from the node with the feature PodTopologyLabelsAdmission, which is in beta since 1.35.
 # The storage class must have volumeBindingMode: WaitForFirstConsumer, so that volumes follow their pods.
-# When all pods are ready: ALTER DATABASE ADD SHARDS 12;
+# When all pods are ready: ALTER DATABASE ADD SHARDS 18;
 apiVersion: v1
 kind: Service
 metadata:
@@ -34,7 +34,7 @@ metadata:
   labels: {app: phenixdb-cluster}
 spec:
   serviceName: phenixdb-nodes
-  replicas: 6 # For another number: ALTER DATABASE ADD NODE or DROP NODE.
+  replicas: 9 # For another number: ALTER DATABASE ADD NODE or DROP NODE.
   podManagementPolicy: Parallel # The first start needs all of them.
   minReadySeconds: 60 # Readiness covers shard 0. This gives the other shards time to catch up.
   selector:
@@ -94,7 +94,7 @@ spec:
             - --log-json
             - --node-id=$(POD_NAME)
             - --zone=$(ZONE)
-            - --cluster-peers=phenixdb-0=phenixdb-0.$(NODES):7001,phenixdb-1=phenixdb-1.$(NODES):7001,phenixdb-2=phenixdb-2.$(NODES):7001,phenixdb-3=phenixdb-3.$(NODES):7001,phenixdb-4=phenixdb-4.$(NODES):7001,phenixdb-5=phenixdb-5.$(NODES):7001
+            - --cluster-peers=phenixdb-0=phenixdb-0.$(NODES):7001,phenixdb-1=phenixdb-1.$(NODES):7001,phenixdb-2=phenixdb-2.$(NODES):7001,phenixdb-3=phenixdb-3.$(NODES):7001,phenixdb-4=phenixdb-4.$(NODES):7001,phenixdb-5=phenixdb-5.$(NODES):7001,phenixdb-6=phenixdb-6.$(NODES):7001,phenixdb-7=phenixdb-7.$(NODES):7001,phenixdb-8=phenixdb-8.$(NODES):7001
             - --cluster-certificate=/nodes/tls.crt
             - --cluster-key=/nodes/tls.key
             - --cluster-ca=/nodes/ca.crt

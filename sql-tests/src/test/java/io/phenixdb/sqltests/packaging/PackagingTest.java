@@ -143,6 +143,7 @@ class PackagingTest {
     List<Node> nodes = ClusterOptions.parse(peers.replaceFirst("--cluster-peers=", ""));
     String name = documents.get(2).at("/metadata/name").asText();
     assertEquals(replicas, nodes.size());
+    assertEquals(1, replicas % 2, "a cluster is founded by an odd number of nodes");
     for (int i = 0; i < replicas; i++) {
       assertEquals(name + "-" + i, nodes.get(i).id());
       assertEquals(name + "-" + i + ".$(NODES)", nodes.get(i).host());
