@@ -41,6 +41,7 @@ final class ShardedCluster implements AutoCloseable {
     nodes.configure(this::configured);
     nodes.openTogether(0, 1, 2, 3, 4);
     nodes.write("ALTER DATABASE ADD SHARDS " + SHARDS);
+    nodes.write("ALTER DATABASE SET shard_balancing = off");
     nodes.waitForShards(0, SHARDS);
   }
 

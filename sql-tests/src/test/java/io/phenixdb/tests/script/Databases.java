@@ -49,7 +49,7 @@ final class Databases implements AutoCloseable {
                   nodes.close();
                 },
                 server.jdbcUrl())
-            .withShards();
+            .withShards("ALTER DATABASE SET shard_balancing = off");
       }
       case REMOTE -> {
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
@@ -64,10 +64,13 @@ final class Databases implements AutoCloseable {
     };
   }
 
-  private Databases withShards() throws SQLException {
+  private Databases withShards(String... settings) throws SQLException {
     try (Statement statement = keeper.createStatement()) {
       statement.execute("ALTER DATABASE ADD SHARDS 4");
       statement.execute("ALTER SYSTEM SET distribute_new_tables = on");
+      for (String setting : settings) {
+        statement.execute(setting);
+      }
     }
     return this;
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.replication.DistributedCommits;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.DatabaseState.Published;
 import io.phenixdb.storage.state.HybridClock;
@@ -141,6 +142,9 @@ final class ClusterSnapshots {
     try {
       node.clock().waitOut(until, LEASE_MILLIS);
       long timestamp = commit.getAsLong();
+      // Followers learn that the decision is committed from the entry after it.
+      DistributedCommits log = node.first().commits();
+      var unused = log.barrier().thenCompose(_ -> log.barrier());
       ClusterNode.poll(() -> node.first().isComplete(timestamp), QuorumWait.LIMIT_MILLIS);
       long version = node.catalog().version();
       node.askAll(peer -> peer.awaitCatalog(version));

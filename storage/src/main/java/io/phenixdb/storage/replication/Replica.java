@@ -247,10 +247,14 @@ public final class Replica implements SharedLog.Reader {
       return false;
     }
     log.sync();
-    if (gifts.directory() != null) {
-      distributed.save(gifts.directory(), shared.id());
+    try {
+      if (gifts.directory() != null) {
+        distributed.save(gifts.directory(), shared.id());
+      }
+      return true;
+    } catch (DatabaseException diskFailure) {
+      return false; // The entries stay. The next write of a log reports the disk.
     }
-    return true;
   }
 
   @Override
