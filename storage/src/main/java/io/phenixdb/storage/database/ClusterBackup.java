@@ -116,7 +116,7 @@ record ClusterBackup(ClusterShardSet shards) {
                       run.progress(),
                       () -> logEnd(engine, moment.getAsLong())));
     } else {
-      String leader = shards.node().retryingAtLeader(shard, node -> node);
+      String leader = shards.node().peers().retryingAtLeader(shard, node -> node);
       try (Receiver receiver = new Receiver(run, folder)) {
         run.reports()
             .add(

@@ -50,7 +50,7 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
   @Override
   public Feed feed(int shard, long horizon) {
     List<String> nodes = shards.control().replicas(shard);
-    List<Long> starts = shards.node().inParallel(nodes, node -> start(node, shard));
+    List<Long> starts = shards.node().peers().inParallel(nodes, node -> start(node, shard));
     long earliest = starts.stream().reduce(Long.MAX_VALUE, Math::min);
     if (earliest == Long.MAX_VALUE) {
       throw noFeed(shard);

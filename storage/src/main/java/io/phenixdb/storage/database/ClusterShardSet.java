@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.phenixdb.storage.distributed.ClusterNode;
 import io.phenixdb.storage.distributed.LocalReplica;
+import io.phenixdb.storage.distributed.Peers;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -117,7 +118,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
     if (engine(shard) instanceof StorageDatabase engine && engine.mayWrite()) {
       return engine;
     }
-    throw ClusterNode.noLeader(shard);
+    throw Peers.noLeader(shard);
   }
 
   private <T> T ask(String leader, int shard, Function<ShardEngine, T> call) {
@@ -157,21 +158,23 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
       work.accept(first);
       return;
     }
-    node.retryingAtLeader(
-        shard,
-        leader ->
-            ask(
-                leader,
-                shard,
-                engine -> {
-                  work.accept(engine);
-                  return leader;
-                }));
+    node.peers()
+        .retryingAtLeader(
+            shard,
+            leader ->
+                ask(
+                    leader,
+                    shard,
+                    engine -> {
+                      work.accept(engine);
+                      return leader;
+                    }));
   }
 
   @Override
   public <T> List<T> report(Function<ShardEngine, T> statistics) {
     return node
+        .peers()
         .inParallel(
             IntStream.rangeClosed(0, count()).boxed().toList(), shard -> report(shard, statistics))
         .stream()

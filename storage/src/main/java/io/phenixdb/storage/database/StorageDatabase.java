@@ -676,6 +676,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   /** Before it is closed for another one: transactions end with 40001, no file is deleted. */
   void retire() {
+    cluster.stopTransactions();
     background.close();
     transactions.retire();
     parts.backup().awaitEnd();

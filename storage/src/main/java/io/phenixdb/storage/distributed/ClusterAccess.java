@@ -57,12 +57,13 @@ final class ClusterAccess implements ShardAccess {
       return follower;
     }
     Branch branch =
-        node.atLeader(
-            shard,
-            leader ->
-                leader.equals(node.nodes().self())
-                    ? beginHere(shard, start, transaction)
-                    : beginAt(leader, shard, start, transaction));
+        node.peers()
+            .atLeader(
+                shard,
+                leader ->
+                    leader.equals(node.nodes().self())
+                        ? beginHere(shard, start, transaction)
+                        : beginAt(leader, shard, start, transaction));
     if (!start.readOnly()) {
       holdsLocks = true;
       tellCaller(service(branch));
@@ -120,12 +121,13 @@ final class ClusterAccess implements ShardAccess {
 
   @Override
   public void forEach(int[] shards, IntConsumer step) {
-    node.inParallel(
-        Arrays.stream(shards).boxed().toList(),
-        shard -> {
-          step.accept(shard);
-          return shard;
-        });
+    node.peers()
+        .inParallel(
+            Arrays.stream(shards).boxed().toList(),
+            shard -> {
+              step.accept(shard);
+              return shard;
+            });
   }
 
   @Override

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.proxy.StorageProtocol;
 import io.phenixdb.storage.rpc.Protocol;
 import io.phenixdb.storage.rpc.RpcNode;
@@ -29,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +36,8 @@ import org.jspecify.annotations.Nullable;
  * sessions, and hosts branches on the shards that it leads. Thread-safe.
  */
 public final class ClusterNode implements ShardDirectory, AutoCloseable {
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-  /** How long something is waited for that the work can do without. */
-  private static final long BRIEF_MILLIS = 1_000;
+  private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   private static final long TRUSTED_SKEW_MILLIS = 250;
 
@@ -64,6 +58,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final PeerService answers = new PeerService.Local(this);
   private final ShardParticipant first;
   private final RpcNode rpc;
+  private final Peers peers;
   private volatile @Nullable Long observedAtNanos;
   private volatile Consumer<byte[]> broadcasts = _ -> {};
   private final ShardCoordinator coordinator;
@@ -85,6 +80,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
             Stream.concat(Stream.of(BranchService.class, PeerService.class), services.stream())
                 .toList());
     this.rpc = new RpcNode(nodes, protocol, clock, threads);
+    this.peers = new Peers(nodes, rpc, answers, threads);
     this.coordinator = new ShardCoordinator(this);
   }
 
@@ -124,7 +120,9 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     }
     List<Integer> shards =
         IntStream.rangeClosed(0, catalog().sharding().map().count()).boxed().toList();
-    inParallel(shards, shard -> askPatiently(shard, leader -> leader.confirmedClock(shard)))
+    peers
+        .inParallel(
+            shards, shard -> peers.askPatiently(shard, leader -> leader.confirmedClock(shard)))
         .forEach(clock::observe);
     observedAtNanos = start;
   }
@@ -136,7 +134,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
    */
   public void observeClient(long timestamp) {
     if (!clock.observeWithin(timestamp, TRUSTED_SKEW_MILLIS)) {
-      askAll(PeerService::oldestSnapshot);
+      peers.askAll(PeerService::oldestSnapshot);
     }
   }
 
@@ -147,14 +145,14 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   public void awaitComplete(int shard, long timestamp) {
     clock.observe(timestamp);
     if (!(participant(shard) instanceof ShardParticipant replica)) {
-      throw noLeader(shard);
+      throw Peers.noLeader(shard);
     }
     new FollowerReads(this).await(replica, timestamp);
   }
 
   /** Sends a message to the other nodes that respond, and waits briefly until they have it. */
   public void broadcast(byte[] message) {
-    askAll(peer -> peer != answers && peer.deliver(message));
+    peers.askAll(peer -> peer != answers && peer.deliver(message));
   }
 
   /** Names who takes the messages that other nodes broadcast. */
@@ -174,6 +172,11 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   /** The node's clock. */
   public HybridClock clock() {
     return clock;
+  }
+
+  /** Finds and calls the other nodes. */
+  public Peers peers() {
+    return peers;
   }
 
   /** The calls between nodes. */
@@ -264,7 +267,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
 
   /** This node's copy of the catalog, after a brief wait for it to reach a version. */
   CatalogVersion awaitCatalog(long version) {
-    poll(() -> catalog().version() >= version, BRIEF_MILLIS);
+    poll(() -> catalog().version() >= version, Peers.BRIEF_MILLIS);
     return catalog();
   }
 
@@ -277,100 +280,6 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
       LockSupport.parkNanos(POLL_NANOS);
     }
     return true;
-  }
-
-  // ---- Calls to other nodes ----
-
-  /** The error of a call to a node that does not lead a shard. */
-  public static DatabaseException noLeader(int shard) {
-    return new DatabaseException(
-        SqlState.SERIALIZATION_FAILURE,
-        "shard " + shard + " has no known leader; run the transaction again");
-  }
-
-  /**
-   * Makes attempts at the presumed leader of a shard until one returns something.
-   *
-   * @throws DatabaseException 55000 if the shard stays without a leader
-   */
-  <T> T atLeader(int shard, Function<String, @Nullable T> attempt) {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
-    while (System.nanoTime() - end < 0) {
-      T result = nodes.leader(shard) instanceof String leader ? attempt.apply(leader) : null;
-      if (result != null) {
-        return result;
-      }
-      home().checkOpen();
-      if (rpc.isClosed()) {
-        throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is being closed");
-      }
-      nodes.refresh(shard);
-      LockSupport.parkNanos(RETRY_NANOS);
-    }
-    throw QuorumWait.unavailable("a leader of shard " + shard);
-  }
-
-  private <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
-    return node.equals(nodes.self()) ? call.apply(answers) : rpc.ask(node, PeerService.class, call);
-  }
-
-  /** Asks the presumed leader of a shard once. */
-  <T extends @Nullable Object> T askLeader(int shard, Function<PeerService, T> call) {
-    try {
-      if (nodes.leader(shard) instanceof String leader) {
-        return ask(leader, call);
-      }
-      throw noLeader(shard);
-    } catch (DatabaseException e) {
-      nodes.refresh(shard);
-      throw e;
-    }
-  }
-
-  /** Asks the leader of a shard, and its successors if it fails. */
-  <T> T askPatiently(int shard, Function<PeerService, T> call) {
-    return retryingAtLeader(shard, leader -> ask(leader, call));
-  }
-
-  /** Makes a call to the leader of a shard, and repeats it if it fails with 40001. */
-  public <T> T retryingAtLeader(int shard, Function<String, T> call) {
-    return atLeader(
-        shard,
-        leader -> {
-          try {
-            return call.apply(leader);
-          } catch (DatabaseException e) {
-            if (e.state() != SqlState.SERIALIZATION_FAILURE) {
-              throw e;
-            }
-            return null;
-          }
-        });
-  }
-
-  /** The answers of those nodes, this one included, that give one soon. */
-  <T> Map<String, T> askAll(Function<PeerService, T> call) {
-    Map<String, T> results = new ConcurrentHashMap<>();
-    CompletableFuture<?>[] calls =
-        nodes.nodes().stream()
-            .map(node ->
-                CompletableFuture.runAsync(() -> results.put(node, ask(node, call)), threads))
-            .toArray(CompletableFuture[]::new);
-    QuorumWait.completes(CompletableFuture.allOf(calls), BRIEF_MILLIS);
-    return Map.copyOf(results);
-  }
-
-  /** Does some work for all items at once. It returns or fails only when all of it has ended. */
-  public <I, T> List<T> inParallel(List<I> items, Function<I, T> work) {
-    if (items.size() == 1) {
-      return List.of(work.apply(items.getFirst()));
-    }
-    List<CompletableFuture<T>> results =
-        items.stream()
-            .map(item -> CompletableFuture.supplyAsync(() -> work.apply(item), threads))
-            .toList();
-    QuorumWait.join(CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)));
-    return results.stream().map(CompletableFuture::join).toList();
   }
 
   @Override

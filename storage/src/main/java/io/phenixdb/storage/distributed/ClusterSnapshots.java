@@ -106,7 +106,7 @@ final class ClusterSnapshots {
       if (node.first().leads()) {
         return grant(false);
       } else if (nanos - retryAtNanos >= 0) {
-        Lease lease = node.askLeader(0, PeerService::lease);
+        Lease lease = node.peers().askLeader(0, PeerService::lease);
         held = new Timed<>(lease, nanos);
         return lease;
       }
@@ -147,7 +147,7 @@ final class ClusterSnapshots {
       var unused = log.barrier().thenCompose(_ -> log.barrier());
       ClusterNode.poll(() -> node.first().isComplete(timestamp), QuorumWait.LIMIT_MILLIS);
       long version = node.catalog().version();
-      node.askAll(peer -> peer.awaitCatalog(version));
+      node.peers().askAll(peer -> peer.awaitCatalog(version));
       return timestamp;
     } finally {
       synchronized (this) {

@@ -70,7 +70,7 @@ final class DeadlockDetector {
 
   private Map<String, Set<String>> graph() {
     Map<String, Set<String>> graph = new HashMap<>();
-    node.askAll(PeerService::lockWaits).values().forEach(graph::putAll);
+    node.peers().askAll(PeerService::lockWaits).values().forEach(graph::putAll);
     return graph;
   }
 

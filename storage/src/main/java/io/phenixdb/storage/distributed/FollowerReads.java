@@ -42,8 +42,9 @@ record FollowerReads(ClusterNode node) {
   private boolean catchUp(ShardParticipant replica, long snapshot, long millis) {
     if (!replica.isComplete(snapshot)) {
       long needed =
-          node.askPatiently(
-              replica.shard(), leader -> leader.closeSnapshot(replica.shard(), snapshot));
+          node.peers()
+              .askPatiently(
+                  replica.shard(), leader -> leader.closeSnapshot(replica.shard(), snapshot));
       if (!ClusterNode.poll(() -> replica.isComplete(needed), millis)) {
         return false;
       }

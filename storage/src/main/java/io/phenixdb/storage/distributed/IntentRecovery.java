@@ -123,13 +123,14 @@ final class IntentRecovery {
 
   private Finding inquire(Intent intent) {
     return Collections.max(
-        node.inParallel(
-            List.copyOf(intent.participants().keySet()), shard -> inquire(shard, intent)));
+        node.peers()
+            .inParallel(
+                List.copyOf(intent.participants().keySet()), shard -> inquire(shard, intent)));
   }
 
   private Finding inquire(int shard, Intent intent) {
     try {
-      return switch (node.askLeader(shard, leader -> leader.inquire(shard, intent))) {
+      return switch (node.peers().askLeader(shard, leader -> leader.inquire(shard, intent))) {
         case null -> Finding.PENDING;
         case LOGGED -> Finding.COMMITTED;
         case ABSENT -> Finding.ABORTED;

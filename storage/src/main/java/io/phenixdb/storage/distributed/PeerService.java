@@ -41,7 +41,7 @@ interface PeerService {
     private ShardParticipant participant(int shard) {
       ShardParticipant participant = node.participant(shard);
       if (participant == null) {
-        throw ClusterNode.noLeader(shard);
+        throw Peers.noLeader(shard);
       }
       return participant;
     }

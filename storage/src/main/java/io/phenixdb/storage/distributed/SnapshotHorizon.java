@@ -29,7 +29,7 @@ final class SnapshotHorizon {
 
   synchronized void advance() {
     long oldest = node.clock().now();
-    Map<String, Long> answers = node.askAll(PeerService::oldestSnapshot);
+    Map<String, Long> answers = node.peers().askAll(PeerService::oldestSnapshot);
     long nanos = System.nanoTime();
     answers.forEach((peer, snapshot) -> reports.put(peer, new Report(snapshot, nanos)));
     node.nodes().nodes().forEach(peer -> reports.putIfAbsent(peer, new Report(0, nanos)));
