@@ -49,11 +49,11 @@ class SqlScriptTest {
     Set<String> some =
         Set.of(
             "constraint-kinds",
-            "history",
             "ordered-indexes",
             "referential-actions",
             "row-security-search",
             "text-variants",
+            "valid-time",
             "vector-filters");
     boolean all =
         Integer.getInteger("phenix.test.scale", 1) > 1

@@ -42,6 +42,7 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,11 @@ final class EngineTransaction implements Transaction, RowSource {
       scope = new LocalScope(this);
     }
     return scope;
+  }
+
+  /** Where a constraint looks for rows that agree with its own in some columns. */
+  ConstraintScope scopeOf(TableDefinition table, List<Integer> ordinals) {
+    return scope().isColocated(table, ordinals) ? new LocalScope(this) : scope();
   }
 
   void setScope(ConstraintScope wider) {

@@ -51,11 +51,10 @@ final class Exclusions {
     written(writes, position)
         .forEach((tableId, builder) -> {
           TableDefinition table = Objects.requireNonNull(writes.catalog().table(tableId));
-          ConstraintScope scope = transaction.scope();
-          if (scope.isCopy(table)) {
+          if (transaction.scope().isCopy(table)) {
             return;
           }
-          long[] rowIds = builder.build().map(scope::rowId).toArray();
+          long[] rowIds = builder.build().toArray();
           for (IndexDefinition index : writes.catalog().constraintIndexesOf(tableId)) {
             IndexConstraint constraint = Objects.requireNonNull(index.constraint());
             boolean deferred =
@@ -64,8 +63,12 @@ final class Exclusions {
                         .constraintModes()
                         .defers(table, index.name().name(), constraint.deferred());
             if (atCommit ? constraint.deferrable() : !deferred) {
+              ConstraintScope scope =
+                  transaction.scopeOf(
+                      table, constraint.columns(index, IndexConstraint.Operator.EQUAL));
               new ExclusionCheck(scope.rows().reader(table), index)
-                  .check(rowIds, new Visible(scope, table));
+                  .check(
+                      Arrays.stream(rowIds).map(scope::rowId).toArray(), new Visible(scope, table));
             }
           }
         });

@@ -22,6 +22,7 @@ import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Keys WITHOUT OVERLAPS: of the rows that agree in some columns, no two hold at the same time. They
@@ -29,6 +30,9 @@ import java.util.Objects;
  * commit against what others have committed meanwhile. Stateless.
  */
 final class PeriodKeys {
+  /** The rows that are checked together, since a lookup may call other nodes. */
+  private static final int CHECKED_ROWS = 256;
+
   private PeriodKeys() {}
 
   /** Whether a table has any. */
@@ -84,28 +88,34 @@ final class PeriodKeys {
       ValidTime.Key key,
       Operation.Inserted inserted) {
     int[] ordinals = ordinals(table, time, key);
-    ConstraintScope scope = transaction.scope();
-    KeyLookup rows = scope.rows().lookup(table, keyColumns(ordinals));
-    int[] period = {ordinals[ordinals.length - 2], ordinals[ordinals.length - 1]};
-    TransactionReader reader = transaction.reader(table);
-    for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
-      if (!inserted.table().standing(ordinal)) {
-        continue;
-      }
-      long[] own = {TableWriteSet.rowId(ordinal)};
-      ColumnVector[] row =
-          TransactionReader.columns(reader.fetch(own, 1, ordinals, new ScanStatistics()));
-      ColumnVector[] keys = Arrays.copyOf(row, row.length - 2);
-      if (ForeignKeys.anyNull(keys, 0)) {
-        continue;
-      }
-      long[] others = rows.findAll(Batch.of(1, keys))[0];
+    ConstraintScope scope = transaction.scopeOf(table, keyColumns(ordinals));
+    KeyLookup lookup = scope.rows().lookup(table, keyColumns(ordinals));
+    int[] keyPositions = IntStream.range(0, ordinals.length - 2).toArray();
+    int[] period = Arrays.copyOfRange(ordinals, keyPositions.length, ordinals.length);
+    long[] written = inserted.standingRowIds();
+    for (int from = 0; from < written.length; from += CHECKED_ROWS) {
+      long[] own = Arrays.copyOfRange(written, from, Math.min(written.length, from + CHECKED_ROWS));
+      Batch rows = transaction.reader(table).fetch(own, own.length, ordinals, new ScanStatistics());
+      Batch keys = rows.project(keyPositions);
+      long[][] sameKey = lookup.findAll(keys);
+
+      long[] others =
+          Arrays.stream(sameKey).flatMapToLong(Arrays::stream).distinct().sorted().toArray();
       Batch periods =
           scope.rows().reader(table).fetch(others, others.length, period, new ScanStatistics());
-      for (int other = 0; other < others.length; other++) {
-        if (others[other] != scope.rowId(own[0])
-            && overlap(row, 0, periods.column(0), periods.column(1), other)) {
-          throw violation(table, key, keys);
+      ColumnVector[] values = TransactionReader.columns(rows);
+      for (int row = 0; row < own.length; row++) {
+        for (long other : sameKey[row]) {
+          if (other != scope.rowId(own[row])
+              && !ForeignKeys.anyNull(values, row)
+              && overlap(
+                  values,
+                  row,
+                  periods.column(0),
+                  periods.column(1),
+                  Arrays.binarySearch(others, other))) {
+            throw violation(table, key, TransactionReader.columns(keys.select(new int[] {row}, 1)));
+          }
         }
       }
     }
