@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.concurrent.TimeUnit;
 
 /** Whether a statement must stop: cancelled by somebody, or out of time. Thread-safe. */
 public final class Cancellation {
@@ -25,7 +26,7 @@ public final class Cancellation {
   public static Cancellation after(long timeoutMillis) {
     return timeoutMillis <= 0
         ? withoutDeadline()
-        : new Cancellation(System.nanoTime(), Math.multiplyExact(timeoutMillis, 1_000_000L));
+        : new Cancellation(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
   }
 
   /** The time that is left, at least 1; 0 if there is no limit. */
