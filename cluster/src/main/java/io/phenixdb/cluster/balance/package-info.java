@@ -2,6 +2,8 @@
  * Decides where the replicas and leaders of shards lie. A {@link
  * io.phenixdb.cluster.balance.ClusterState} and the time enter, and a {@link
  * io.phenixdb.cluster.balance.Step} leaves. Nothing here uses the network, a clock or Ratis.
+ *
+ * <p>Internal: not part of the public API.
  */
 @NullMarked
 package io.phenixdb.cluster.balance;

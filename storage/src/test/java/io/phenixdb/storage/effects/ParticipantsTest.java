@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.LogRecord;
@@ -37,7 +38,11 @@ class ParticipantsTest {
         List<Integer> shards =
             Participants.of(new LogRecord(LogRecordType.PREPARE, 2, 3, 4, payload)).shards();
         assertEquals(
-            shards.stream().filter(shard -> shard >= 0 && shard <= 32).distinct().sorted().toList(),
+            shards.stream()
+                .filter(shard -> shard >= 0 && shard <= ShardMap.MAX_SHARDS)
+                .distinct()
+                .sorted()
+                .toList(),
             shards,
             "seed " + SEED);
         decoded++;
