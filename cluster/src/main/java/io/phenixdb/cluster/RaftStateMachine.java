@@ -232,8 +232,15 @@ final class RaftStateMachine extends BaseStateMachine {
   public long takeSnapshot() throws IOException {
     TermIndex last = getLastAppliedTermIndex();
     SnapshotInfo before = notes.getLatestSnapshot();
-    if (failed || last == null || last.getIndex() < 0 || isNeeded(last) || !reader.keep()) {
-      return before == null ? RaftLog.INVALID_LOG_INDEX : before.getIndex();
+    long noted = before == null ? RaftLog.INVALID_LOG_INDEX : before.getIndex();
+    if (failed || last == null || last.getIndex() < 0 || isNeeded(last)) {
+      return noted;
+    }
+    if (!reader.keep()) {
+      if (!(reader.keepDecided(noted) instanceof SharedLog.EntryId earlier)) {
+        return noted;
+      }
+      last = TermIndex.valueOf(earlier.term(), earlier.index());
     }
     bytesSinceNote = 0;
     note(last);

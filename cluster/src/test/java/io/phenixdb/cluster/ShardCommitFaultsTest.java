@@ -128,10 +128,12 @@ class ShardCommitFaultsTest {
   }
 
   @Test
-  void aCommitInDoubtSurvivesTheRestartOfAllNodes() {
+  void aCommitInDoubtSurvivesTheRestartOfAllNodes() throws IOException {
     for (int message : new int[] {4, 5}) {
       int coordinator = cluster.leadingNone(1, 2);
       long before = received(coordinator);
+      int leader = cluster.nodes.shardLeader(1);
+      long decidedIndex = cluster.nodes.hosting(leader).log(1).lastApplied();
       CompletableFuture<Void> cut = new CompletableFuture<>();
       CompletableFuture<String> commit =
           transfer(
@@ -149,6 +151,9 @@ class ShardCommitFaultsTest {
       cluster.nodes.waitForShards(0, ShardedCluster.SHARDS);
       assertEquals(message - 4, received(coordinator) - before);
       assertTruthful(message - 4, commit.join());
+      // The undecided commit has not kept Raft from compacting the entries before it.
+      var machine = cluster.nodes.hosting(leader).log(1).client().division().getStateMachine();
+      assertTrue(machine.getLatestSnapshot().getIndex() >= decidedIndex);
     }
   }
 

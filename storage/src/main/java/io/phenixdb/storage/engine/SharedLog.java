@@ -105,6 +105,9 @@ public interface SharedLog extends AutoCloseable {
    */
   void change(NodeChange change, Runnable alive);
 
+  /** The term and the index of an entry. */
+  record EntryId(long term, long index) {}
+
   /** What a machine does for the log. */
   enum MemberRole {
     /** It appends; all others follow it. */
@@ -173,6 +176,14 @@ public interface SharedLog extends AutoCloseable {
      * @return whether it need not be given again; otherwise a later call may say so
      */
     boolean keep();
+
+    /**
+     * After {@link #keep} has refused, makes safe what precedes the undecided commits across
+     * shards.
+     *
+     * @return the last entry that need not be given again; null unless it is after an index
+     */
+    @Nullable EntryId keepDecided(long afterIndex);
 
     /**
      * Writes a backup of the database into a new folder, from which another machine can begin.

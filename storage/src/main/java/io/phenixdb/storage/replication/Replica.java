@@ -1,5 +1,7 @@
 package io.phenixdb.storage.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.EffectsCodec;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,6 +62,10 @@ public final class Replica implements SharedLog.Reader {
   private @Nullable Intent intent;
   private volatile SharedPlace applied;
   private long streamTerm;
+
+  /** The last entry up to which everything is applied or aborted. */
+  private final AtomicReference<SharedLog.EntryId> decided =
+      new AtomicReference<>(new SharedLog.EntryId(0, -1));
 
   private volatile long ledTerm;
 
@@ -133,6 +140,19 @@ public final class Replica implements SharedLog.Reader {
       }
       next = records.next(entry);
     }
+    if (isBetweenCommits()) {
+      var unused =
+          distributed
+              .queue()
+              .passed()
+              .thenRun(() ->
+                  decided.updateAndGet(
+                      known -> known.index() > index ? known : new SharedLog.EntryId(term, index)));
+    }
+  }
+
+  private boolean isBetweenCommits() {
+    return intent == null && parts.isEmpty() && records.isEmpty();
   }
 
   private void take(long term, CommitParts unit, SharedPlace place) {
@@ -240,12 +260,17 @@ public final class Replica implements SharedLog.Reader {
 
   @Override
   public boolean keep() {
-    if (intent != null
-        || !parts.isEmpty()
-        || !records.isEmpty()
-        || !distributed.queue().isEmpty()) {
-      return false;
-    }
+    return isBetweenCommits() && distributed.queue().isEmpty() && sync();
+  }
+
+  /** Under load some commit is always undecided, and the log must still be compacted. */
+  @Override
+  public SharedLog.@Nullable EntryId keepDecided(long afterIndex) {
+    SharedLog.EntryId last = requireNonNull(decided.get());
+    return !distributed.queue().isEmpty() && last.index() > afterIndex && sync() ? last : null;
+  }
+
+  private boolean sync() {
     log.sync();
     try {
       if (gifts.directory() != null) {
