@@ -23,6 +23,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -352,6 +353,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
             return CompletableFuture.completedFuture(null);
           }
           if (refused instanceof LeaderNotReadyException
+              || refused instanceof LeaderSteppingDownException
               || refused instanceof ResourceUnavailableException) {
             // It is not in the log.
             return CompletableFuture.supplyAsync(

@@ -295,6 +295,9 @@ public final class ServerCommand implements Callable<Integer> {
             (actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
       openOthers(database);
+      if (database.engine().writesOnEveryNode()) {
+        WarmUp.run();
+      }
       log.follow(database, source("log_statements"));
       Runtime.getRuntime().addShutdownHook(hook);
       signals.take();
