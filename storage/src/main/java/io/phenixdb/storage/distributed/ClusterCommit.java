@@ -99,8 +99,13 @@ record ClusterCommit(
       node.recovery().requireCommitted(intent, failure);
       return intent.timestamp();
     }
-    // It is committed whatever happens now. Readers wait for a participant that is not told.
-    QuorumWait.completes(onAll(all, service -> service.commit(intent)), QuorumWait.LIMIT_MILLIS);
+    // It is committed whatever happens now, and snapshots wait until it is applied. Only the
+    // catalog
+    // and the status of transactions on shard 0 are read without one.
+    CompletableFuture<Void> applied = onAll(all, service -> service.commit(intent));
+    if (intent.participants().containsKey(0)) {
+      QuorumWait.completes(applied, QuorumWait.LIMIT_MILLIS);
+    }
     return intent.timestamp();
   }
 

@@ -212,8 +212,8 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   @Override
   public CompletableFuture<Void> commit(Intent intent) {
-    var unused = begun().participant().commits().decide(intent, true);
     release();
+    var unused = begun().participant().commits().decide(intent, true);
     return requireNonNull(appended).applied();
   }
 

@@ -78,7 +78,8 @@ public final class DistributedCommits {
     byte[] outcome = {(byte) (committed ? 1 : 0)};
     CompletableFuture<?> logged =
         log.control(
-            new LogRecord(LogRecordType.DECISION, intent.id(), intent.timestamp(), 0, outcome));
+            new LogRecord(LogRecordType.DECISION, intent.id(), intent.timestamp(), 0, outcome),
+            !committed);
     if (committed) {
       queue.decide(intent.timestamp(), true, false);
     }
@@ -87,7 +88,7 @@ public final class DistributedCommits {
 
   /** Logs that later leaders must commit above a timestamp. */
   public CompletableFuture<?> raiseCeiling(long timestamp) {
-    return log.control(new LogRecord(LogRecordType.CEILING, 0, timestamp, 0, new byte[0]));
+    return log.control(new LogRecord(LogRecordType.CEILING, 0, timestamp, 0, new byte[0]), true);
   }
 
   /** Completes if this replica still leads, when all its earlier proposals have come back. */

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +36,16 @@ import org.jspecify.annotations.Nullable;
  * lead meanwhile, it completes as soon as the shared log tells what became of them.
  */
 public final class ReplicatedLog implements CommitLog {
+  private static final long SHARING_MILLIS = 20;
+
   private final CommitLog own;
   private final SharedLog shared;
   private final EntryCipher sealing;
   private final DistributedCommits distributed = new DistributedCommits(this);
   private final List<RoleListener> listeners = new ArrayList<>();
+
+  private final Executor shortly =
+      CompletableFuture.delayedExecutor(SHARING_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** Guards what follows. */
   private final Object lock = new Object();
@@ -115,19 +122,35 @@ public final class ReplicatedLog implements CommitLog {
     return distributed;
   }
 
-  /** Appends a record that is not for the machine's own log; 40001 unless it is elected. */
-  CompletableFuture<?> control(LogRecord content) {
+  /**
+   * Appends a record that is not for the machine's own log; 40001 unless it is elected.
+   *
+   * @param urgent false to wait briefly for other records, with which it can share an entry
+   */
+  CompletableFuture<?> control(LogRecord content, boolean urgent) {
     Proposal proposal;
     synchronized (lock) {
       proposal = new Proposal(term, List.of(content).iterator(), new CompletableFuture<>());
       if (elected && !closed) {
         queue.add(proposal);
-        lock.notifyAll();
+        if (urgent) {
+          lock.notifyAll();
+        } else {
+          shortly.execute(() -> wakeProposerFor(proposal));
+        }
         return proposal.future();
       }
     }
     fail(List.of(proposal));
     return proposal.future();
+  }
+
+  private void wakeProposerFor(Proposal waiting) {
+    synchronized (lock) {
+      if (queue.contains(waiting)) {
+        lock.notifyAll();
+      }
+    }
   }
 
   boolean isElected() {
