@@ -139,14 +139,7 @@ public final class Browser implements AutoCloseable {
     }
   }
 
-  /** Errors of scripts and what the page's security policy has blocked, so far. */
-  public List<String> problems() {
-    synchronized (problems) {
-      return List.copyOf(problems);
-    }
-  }
-
-  /** The same, and begins anew. */
+  /** Errors of scripts and what the page's security policy has blocked, since the last call. */
   public List<String> forgetProblems() {
     synchronized (problems) {
       List<String> told = List.copyOf(problems);

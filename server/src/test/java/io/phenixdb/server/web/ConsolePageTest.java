@@ -125,7 +125,7 @@ class ConsolePageTest {
 
   @AfterEach
   void nothingWentWrongInThePage() {
-    assertEquals(List.of(), browser.problems());
+    assertEquals(List.of(), browser.forgetProblems());
   }
 
   /** Replaces the editor's text and runs it with Ctrl-Enter. */
@@ -573,11 +573,11 @@ class ConsolePageTest {
       browser.await("document.querySelector('.grid-row .cell').textContent === 'alice'");
       click("Log out");
       browser.await("document.querySelector('.login')");
-      // Chromium notes each answer 401 as an error of the page: the two that were meant.
+      browser.open("about:blank"); // The page must make no request after its errors are collected.
+      // Chromium notes each answer 401 as an error of the page.
       List<String> problems = browser.forgetProblems();
       assertTrue(
           problems.stream().allMatch(problem -> problem.contains("401")), problems::toString);
-      browser.open("about:blank"); // before the server is gone, which the page would note too
     }
   }
 
