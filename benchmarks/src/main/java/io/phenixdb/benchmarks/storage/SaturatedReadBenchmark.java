@@ -38,6 +38,9 @@ public final class SaturatedReadBenchmark implements Benchmark {
   private static final long LEAST_NANOS = 300_000_000;
   private static final int READS_PER_SECOND = 2_000;
 
+  /** On a busy machine, nothing may begin within a quick run. A full run is never repeated. */
+  private static final int QUICK_ATTEMPTS = 10;
+
   /** Compiling what a thousand sessions run takes long when they leave no processor for it. */
   private static final int WARMUP_FACTOR = 4;
 
@@ -78,7 +81,7 @@ public final class SaturatedReadBenchmark implements Benchmark {
       for (int i = 0; i < sessions; i++) {
         connections.add(engine.connect());
       }
-      return run(engine, connections, rows, bench);
+      return run(engine, connections, rows, bench, bench.scale().isQuick() ? QUICK_ATTEMPTS : 1);
     } finally {
       for (Connection connection : connections) {
         connection.close();
@@ -87,7 +90,8 @@ public final class SaturatedReadBenchmark implements Benchmark {
   }
 
   private static List<Measurement> run(
-      SqlEngine engine, List<Connection> connections, int rows, Workbench bench) throws Exception {
+      SqlEngine engine, List<Connection> connections, int rows, Workbench bench, int attempts)
+      throws Exception {
     long warmupNanos =
         TimeUnit.MILLISECONDS.toNanos(
             WARMUP_FACTOR * bench.scale().storageSampling().warmupMillis());
@@ -128,6 +132,13 @@ public final class SaturatedReadBenchmark implements Benchmark {
       for (Future<Void> writer : writing) {
         writer.get();
       }
+    }
+    boolean empty =
+        written.sum() == 0
+            || times.stream().allMatch(reads -> reads.sinceDue().length == 0)
+            || times.stream().allMatch(reads -> reads.ofCalls().length == 0);
+    if (empty && attempts > 1) {
+      return run(engine, connections, rows, bench, attempts - 1);
     }
     Latencies latencies = Latencies.of(times.stream().map(ReadTimes::sinceDue).toList());
     Latencies calls = Latencies.of(times.stream().map(ReadTimes::ofCalls).toList());
