@@ -40,7 +40,7 @@ interface BranchService {
    *
    * @param validate whether to validate at once, without the other participants
    */
-  Vote lock(long intentId, boolean validate);
+  CommitProtocol.Vote lock(long intentId, boolean validate);
 
   /** This shard, for the validation of the others. */
   CommitParty party();
@@ -58,12 +58,4 @@ interface BranchService {
 
   /** Ends the branch. One that is logged keeps its locks until it is decided. */
   CompletableFuture<Void> end();
-
-  /**
-   * What a locked participant tells the coordinator.
-   *
-   * @param timestamp the least at which it can commit
-   * @param decidedThrough as {@link CommitLedger#decidedThrough}
-   */
-  record Vote(long timestamp, long catalogVersion, long decidedThrough) {}
 }

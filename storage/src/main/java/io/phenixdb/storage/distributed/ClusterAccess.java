@@ -176,7 +176,7 @@ final class ClusterAccess implements ShardAccess {
       }
     } else if (service != null && holdsLocks) {
       ending.add(
-          ClusterCommit.started(service::end)
+          CommitProtocol.started(service::end)
               .whenCompleteAsync((_, _) -> remote.conversation().close(), node.threads()));
     } else {
       remote.conversation().close();

@@ -9,27 +9,14 @@ import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.CommitParty;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.ShardAccess;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
- * The coordinator's side of a commit, in one round of consensus. Used for one commit.
- *
- * <ol>
- *   <li>Lock the participants' sequencers in the order of their shards, and validate. Each proposes
- *       a timestamp, and the largest becomes that of the commit.
- *   <li>Have all log the {@link Intent} and their parts at once, and unlock. The transaction is
- *       committed when all logs have them.
- *   <li>Tell the participants, which apply their parts and log the decision for their followers.
- * </ol>
+ * The coordinator's side of a commit: it validates, and runs the {@link CommitProtocol} if several
+ * shards take part. Used for one commit.
  *
  * <p>The coordinator stores nothing and never decides on an abort: see {@link IntentRecovery}.
  */
@@ -51,15 +38,6 @@ record ClusterCommit(
         SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
         "it is not known yet whether the transaction was committed, because a shard became unavailable; look for its rows before you run it again",
         cause);
-  }
-
-  /** The future of a call, which also holds the error of starting it. */
-  static CompletableFuture<Void> started(Supplier<CompletableFuture<Void>> call) {
-    try {
-      return call.get();
-    } catch (DatabaseException e) {
-      return CompletableFuture.failedFuture(e);
-    }
   }
 
   private long commitAlone(Branch branch) {
@@ -84,62 +62,54 @@ record ClusterCommit(
   }
 
   private long commitJointly() {
-    List<BranchService> all = commit.participants().stream().map(services).toList();
-    Intent intent = lock();
+    List<Leader> leaders =
+        commit.participants().stream()
+            .map(branch ->
+                new Leader(branch.shard(), services.apply(branch), !commit.crossChecked()))
+            .toList();
+    CommitProtocol protocol = new CommitProtocol(leaders);
+    CommitProtocol.Agreement agreement =
+        QuorumWait.join(protocol.lock(ThreadLocalRandom.current().nextLong() | 1));
+    validateAgainst(agreement.catalogVersion());
     if (commit.crossChecked()) {
-      List<CommitParty> parties = all.stream().map(BranchService::party).toList();
-      for (int i = 0; i < all.size(); i++) {
-        all.get(i).validate(CommitParty.others(parties, i));
+      List<CommitParty> parties = leaders.stream().map(leader -> leader.service().party()).toList();
+      for (int i = 0; i < leaders.size(); i++) {
+        leaders.get(i).service().validate(CommitParty.others(parties, i));
       }
     }
+    Intent intent = agreement.intent();
     try {
-      QuorumWait.join(onAll(all, service -> service.log(intent)));
+      QuorumWait.join(protocol.log(intent));
     } catch (DatabaseException failure) {
-      all.forEach(service -> started(service::end));
+      leaders.forEach(leader -> CommitProtocol.started(leader.service()::end));
       node.recovery().requireCommitted(intent, failure);
       return intent.timestamp();
     }
-    // It is committed whatever happens now, and snapshots wait until it is applied. Only the
-    // catalog
-    // and the status of transactions on shard 0 are read without one.
-    CompletableFuture<Void> applied = onAll(all, service -> service.commit(intent));
-    if (intent.participants().containsKey(0)) {
-      QuorumWait.completes(applied, QuorumWait.LIMIT_MILLIS);
-    }
+    QuorumWait.completes(protocol.commit(intent), QuorumWait.LIMIT_MILLIS);
     return intent.timestamp();
   }
 
-  private Intent lock() {
-    long id = ThreadLocalRandom.current().nextLong() | 1;
-    long timestamp = 0;
-    Map<Integer, Long> participants = new HashMap<>();
-    Set<Long> catalogVersions = new HashSet<>();
-    for (Branch branch : commit.participants()) {
-      BranchService.Vote vote = services.apply(branch).lock(id, !commit.crossChecked());
-      timestamp = Math.max(timestamp, vote.timestamp());
-      participants.put(branch.shard(), vote.decidedThrough());
-      catalogVersions.add(vote.catalogVersion());
+  /** Locking blocks, because a branch is confined to the thread of its transaction. */
+  private record Leader(int shard, BranchService service, boolean validatesAlone)
+      implements CommitProtocol.Participant {
+    @Override
+    public boolean isLocal() {
+      return service instanceof HostedBranch;
     }
-    if (catalogVersions.size() > 1) { // Only a shard that is being added can have missed a change.
-      throw ShardParticipant.catalogChanged();
-    }
-    validateAgainst(catalogVersions.iterator().next());
-    return new Intent(id, timestamp, participants);
-  }
 
-  /** Completes when all calls have, or fails with the first. Other nodes start before this one. */
-  private static CompletableFuture<Void> onAll(
-      List<BranchService> all, Function<BranchService, CompletableFuture<Void>> call) {
-    CompletableFuture<?>[] calls =
-        all.stream()
-            .sorted(Comparator.comparing(HostedBranch.class::isInstance))
-            .map(service -> started(() -> call.apply(service)))
-            .toArray(CompletableFuture[]::new);
-    CompletableFuture<Void> result = CompletableFuture.allOf(calls);
-    for (CompletableFuture<?> each : calls) {
-      var unused =
-          each.handle((_, failure) -> failure != null && result.completeExceptionally(failure));
+    @Override
+    public CompletableFuture<CommitProtocol.Vote> lock(long intentId) {
+      return CompletableFuture.completedFuture(service.lock(intentId, validatesAlone));
     }
-    return result;
+
+    @Override
+    public CompletableFuture<Void> log(Intent intent) {
+      return service.log(intent);
+    }
+
+    @Override
+    public CompletableFuture<Void> commit(Intent intent) {
+      return service.commit(intent);
+    }
   }
 }

@@ -149,12 +149,12 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   }
 
   @Override
-  public Vote lock(long intentId, boolean validate) {
+  public CommitProtocol.Vote lock(long intentId, boolean validate) {
     long catalogVersion = lockSequencer().settle();
     if (validate) {
       validate(CommitParty.NONE);
     }
-    return new Vote(
+    return new CommitProtocol.Vote(
         announce(intentId),
         catalogVersion,
         begun().participant().commits().ledger().decidedThrough());

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * ApplyQueue}. Confined to one thread.
  */
 final class SimulatedShard {
+  /** How long a decision waits for another record, with which it can share an entry. */
+  private static final double SHARING_MICROS = 20_000;
+
   private final SimulatedNodes nodes;
   private final ShardState placement;
   private final ApplyQueue applying = new ApplyQueue();
@@ -84,7 +87,17 @@ final class SimulatedShard {
   /** Applies an intent in its turn, and logs the decision for the followers. */
   void decide(Intent intent) {
     applying.decide(intent.timestamp(), true, false);
-    replicate(() -> {});
+    List<Runnable> entry = nextEntry;
+    entry.add(() -> {});
+    nodes
+        .time()
+        .after(
+            SHARING_MICROS,
+            () -> {
+              if (!inFlight && !entry.isEmpty()) {
+                sendEntry();
+              }
+            });
   }
 
   private void replicate(Runnable committed) {
@@ -104,6 +117,7 @@ final class SimulatedShard {
           placement.voters(),
           () -> {
             entry.forEach(Runnable::run);
+            entry.clear();
             sendEntry();
           });
     }

@@ -2,24 +2,17 @@ package io.phenixdb.torture.shard;
 
 import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.storage.catalog.ShardMap;
-import io.phenixdb.storage.replication.Intent;
-import java.util.ArrayList;
+import io.phenixdb.storage.distributed.CommitProtocol;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Clients that each run one transaction after the other. Keys go through the real hash and shard
- * map. The coordinator's rounds are a model of those in docs/decisions/0401. Used for one run.
+ * map, and commits through the real {@link CommitProtocol}. Used for one run.
  */
 final class SimulatedTraffic {
   /** The calls of an update to a remote branch: begin, look up, lock and write. */
@@ -122,7 +115,7 @@ final class SimulatedTraffic {
     SimulatedNodes.Task commit =
         first.equals(second)
             ? first::commitAlone
-            : reply -> lock(home, participants, new ArrayList<>(), reply);
+            : reply -> commitJointly(home, participants, reply);
     Runnable credit =
         () ->
             nodes.request(
@@ -140,51 +133,15 @@ final class SimulatedTraffic {
     }
   }
 
-  /** Locks one participant after the other, and goes on with the largest timestamp. */
-  private void lock(
-      String home, List<SimulatedShard> participants, List<Long> votes, Runnable done) {
-    if (votes.size() == participants.size()) {
-      Map<Integer, Long> numbers =
-          participants.stream().collect(Collectors.toMap(SimulatedShard::number, _ -> 0L));
-      logAndDecide(
-          home, participants, new Intent(random.nextLong(), Collections.max(votes), numbers), done);
-      return;
-    }
-    SimulatedShard next = participants.get(votes.size());
-    nodes.call(
-        home,
-        next.leader(),
-        reply ->
-            next.lock(vote -> {
-              votes.add(vote);
-              reply.run();
-            }),
-        () -> lock(home, participants, votes, done));
-  }
-
-  private void logAndDecide(
-      String home, List<SimulatedShard> participants, Intent intent, Runnable done) {
-    Map<SimulatedShard, CompletableFuture<Void>> parts = new LinkedHashMap<>();
-    Runnable applied = SimulatedNodes.atCall(participants.size(), done);
-    BiConsumer<SimulatedShard, CompletableFuture<Void>> decide =
-        (shard, part) ->
-            nodes.call(
-                home,
-                shard.leader(),
-                reply -> {
-                  shard.decide(intent);
-                  var unused = part.thenRun(reply);
-                },
-                applied);
-    Runnable logged = SimulatedNodes.atCall(participants.size(), () -> parts.forEach(decide));
-    for (SimulatedShard shard : participants) {
-      nodes.call(
-          home,
-          shard.leader(),
-          reply -> {
-            var unused = parts.put(shard, shard.log(intent.timestamp(), intent, reply));
-          },
-          logged);
-    }
+  private void commitJointly(String home, List<SimulatedShard> participants, Runnable done) {
+    CommitProtocol protocol =
+        new CommitProtocol(
+            participants.stream().map(shard -> new SimulatedBranch(nodes, home, shard)).toList());
+    var unused =
+        protocol
+            .lock(random.nextLong())
+            .thenApply(CommitProtocol.Agreement::intent)
+            .thenCompose(intent -> protocol.log(intent).thenCompose(_ -> protocol.commit(intent)))
+            .thenRun(done);
   }
 }
