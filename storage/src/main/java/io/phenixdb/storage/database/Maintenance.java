@@ -34,7 +34,9 @@ final class Maintenance {
         logBytes - checkpointLogBytes > parts.settings().current().checkpointLogBytes()
             || (!inMemory && !options.readOnly() && state.hotBudget().isFilling());
     for (TableStore store : state.tables()) {
-      due |= store.deltaSize().rows() >= options.segmentRows();
+      // Replaced versions do not fill a segment, so they have a limit of their own.
+      TableStore.DeltaSize delta = store.deltaSize();
+      due |= Math.max(delta.rows() - delta.endedRows(), delta.endedRows()) >= options.segmentRows();
     }
     if ((due && (checkpointer.isBehind() || inMemory)) || checkpointer.isDue()) {
       checkpointLogBytes = logBytes;
