@@ -186,7 +186,7 @@ final class NodeServer implements AutoCloseable {
     return properties;
   }
 
-  private static TimeDuration milliseconds(int millis) {
+  static TimeDuration milliseconds(int millis) {
     return TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
   }
 

@@ -43,4 +43,11 @@ public final class RaftProvider implements ClusterProvider {
       throw e;
     }
   }
+
+  @Override
+  public void warmUp() throws IOException {
+    try (RaftWarmUp group = new RaftWarmUp(Files.createTempDirectory("phenix-warm-up"))) {
+      group.run();
+    }
+  }
 }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -275,6 +276,15 @@ public final class ServerCommand implements Callable<Integer> {
     return files.given() ? ServerTls.of(files) : null;
   }
 
+  private void warmUpOnceSharded(Database database) throws InterruptedException {
+    while (!stop.await(1, TimeUnit.SECONDS)) {
+      if (database.engine().writesOnEveryNode()) {
+        WarmUp.run();
+        return;
+      }
+    }
+  }
+
   private void serve(ServerOptions options, PrintWriter out) throws InterruptedException {
     OpenIdProvider.Options provider = openId.options();
     DatabaseOptions alone = databaseOptions();
@@ -295,7 +305,8 @@ public final class ServerCommand implements Callable<Integer> {
             (actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
       openOthers(database);
-      if (database.engine().writesOnEveryNode()) {
+      boolean sharded = database.engine().writesOnEveryNode();
+      if (sharded) {
         WarmUp.run();
       }
       log.follow(database, source("log_statements"));
@@ -313,6 +324,9 @@ public final class ServerCommand implements Callable<Integer> {
       }
       out.flush();
       LOG.info(new Hardware(Path.of("/"), database.engine().directory()).summary());
+      if (!sharded && database.engine().shards().self() != null) {
+        warmUpOnceSharded(database);
+      }
       stop.await();
       LOG.info("stopping: running statements have " + drainSeconds + " s to end");
       new ShutdownLimit(database::sessionCount, Runtime.getRuntime()::halt)

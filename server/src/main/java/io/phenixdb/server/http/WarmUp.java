@@ -3,36 +3,73 @@ package io.phenixdb.server.http;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
-import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.replication.ClusterProvider;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
+import java.util.UUID;
 
 /**
- * Runs keyed statements on a small database in memory. The first statement of a process takes
- * seconds to load classes, and drivers route writes to a node as soon as it leads a shard.
+ * Prepares a node for leading shards. The first request of a process takes seconds to load classes,
+ * and drivers route writes to a node as soon as it leads a shard. So keyed statements are run on a
+ * temporary server in memory, which listens on the loopback interface and has a random password.
  */
 final class WarmUp {
-  private static final List<String> STATEMENTS =
+  private static final Logger LOG = System.getLogger(WarmUp.class.getName());
+  private static final String USER = "warm_up";
+  private static final List<String> KEYED_STATEMENTS =
       List.of(
-          "ALTER DATABASE ADD SHARDS 1",
-          "CREATE TABLE item (id INT PRIMARY KEY, n BIGINT) DISTRIBUTED BY (id)",
-          "INSERT INTO item VALUES (1, 1)",
-          "UPDATE item SET n = n + 1 WHERE id = 1",
-          "SELECT n FROM item WHERE id = 1",
-          "SELECT SUM(n) FROM item WHERE n > 0",
-          "DELETE FROM item WHERE id = 1");
+          "INSERT INTO item VALUES (?, 1)",
+          "UPDATE item SET n = n + 1 WHERE id = ?",
+          "SELECT n FROM item WHERE id = ?",
+          "SELECT SUM(n) FROM item WHERE n > ?",
+          "DELETE FROM item WHERE id = ?");
 
   private WarmUp() {}
 
+  /** A failure is only logged. */
   static void run() {
-    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
-        Session session = database.connect("warm-up")) {
-      for (String sql : STATEMENTS) {
-        try (PreparedStatement statement = session.prepare(sql);
-            Result result = statement.execute(List.of(), 0, 0)) {
-          var unused = result.next();
-        }
+    try {
+      runStatements();
+      ClusterProvider.load().warmUp();
+    } catch (IOException | SQLException | RuntimeException e) {
+      LOG.log(
+          Logger.Level.WARNING,
+          "the warm-up failed, so the first requests may be slow: {0}",
+          e.toString());
+    }
+  }
+
+  private static void runStatements() throws SQLException {
+    String password = UUID.randomUUID().toString();
+    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory())) {
+      try (Session session = database.connect(USER);
+          var create =
+              session.prepare("CREATE USER %s PASSWORD '%s' SUPERUSER".formatted(USER, password))) {
+        create.execute(List.of(), 0, 0).close();
+      }
+      try (PhenixServer server = PhenixServer.start(database, ServerOptions.onLoopback(0));
+          Connection connection = DriverManager.getConnection(server.jdbcUrl(), USER, password)) {
+        runStatements(connection);
+      }
+    }
+  }
+
+  private static void runStatements(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("ALTER DATABASE ADD SHARDS 1");
+      statement.execute("CREATE TABLE item (id INT PRIMARY KEY, n BIGINT) DISTRIBUTED BY (id)");
+    }
+    for (String sql : KEYED_STATEMENTS) {
+      try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        statement.setInt(1, 1);
+        statement.execute();
       }
     }
   }

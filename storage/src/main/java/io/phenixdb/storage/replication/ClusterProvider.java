@@ -3,6 +3,7 @@ package io.phenixdb.storage.replication;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.io.IOException;
 import java.util.ServiceLoader;
 
 /** Connects a machine with the others of its cluster; found by {@link ServiceLoader}. */
@@ -18,15 +19,23 @@ public interface ClusterProvider {
    */
   SharedLog join(ClusterOptions options);
 
+  /** Loads the code of a leader ahead of its first use. It affects no cluster. */
+  default void warmUp() throws IOException {}
+
   /**
    * Takes part by the provider that is at hand.
    *
    * @throws DatabaseException 0A000 without one
    */
   static SharedLog joinCluster(ClusterOptions options) {
+    return load().join(options);
+  }
+
+  /** The provider on the class path; 0A000 without one. */
+  static ClusterProvider load() {
     for (ClusterProvider provider :
         ServiceLoader.load(ClusterProvider.class, ClusterProvider.class.getClassLoader())) {
-      return provider.join(options);
+      return provider;
     }
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED,
