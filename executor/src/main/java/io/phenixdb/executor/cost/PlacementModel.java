@@ -4,8 +4,8 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.report.SegmentLoad;
@@ -34,7 +34,10 @@ final class PlacementModel {
 
   /** A segment and its possible places, of which the first is the current one. */
   private record Candidate(
-      TableDefinition table, TableStorage storage, SegmentLoad segment, List<TierPlace> places) {}
+      TableDefinition table,
+      MovableSegments storage,
+      SegmentLoad segment,
+      List<TierPlace> places) {}
 
   PlacementModel(StorageEngine engine, Prices prices) {
     Catalog catalog = engine.catalog();
@@ -45,7 +48,7 @@ final class PlacementModel {
         .filter(tier -> tier.mirror() != null)
         .forEach(tier -> open.remove(tier.place()));
     for (TableDefinition table : catalog.tables().values()) {
-      for (TableStorage storage : engine.storageOf(table.id())) {
+      for (MovableSegments storage : engine.movableSegments(table.id())) {
         double coldRatio = isFree(table, catalog) ? coldRatio(storage) : FIXED;
         List<TierPlace> allowed = Double.isNaN(coldRatio) ? List.of() : open;
         for (SegmentLoad segment : storage.load()) {
@@ -58,7 +61,7 @@ final class PlacementModel {
   }
 
   /** A table that cannot be read stays where it is, and keeps no other from being placed. */
-  private static double coldRatio(TableStorage storage) {
+  private static double coldRatio(MovableSegments storage) {
     try {
       return storage.coldRatio();
     } catch (DatabaseException e) {

@@ -2,7 +2,7 @@ package io.phenixdb.executor.cost;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.engine.TableStorage;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.report.SegmentLoad;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public record PlacementPlan(
   /** Segments of one table that go from one tier to another. */
   public record Move(
       TableDefinition table,
-      TableStorage storage,
+      MovableSegments storage,
       TierPlace from,
       TierPlace to,
       List<SegmentLoad> segments) {}

@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.phenixdb.storage.distributed.ClusterNode;
 import io.phenixdb.storage.distributed.LocalReplica;
 import io.phenixdb.storage.distributed.Peers;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -57,6 +58,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
             List.of(
                 Leaders.class,
                 ShardEngine.class,
+                MovableSegments.class,
                 ClusterBackup.Source.class,
                 ClusterBackup.Sink.class,
                 ClusterFeeds.Replicas.class,

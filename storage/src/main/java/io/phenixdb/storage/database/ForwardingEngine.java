@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
@@ -255,6 +256,11 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public List<TableStorage> storageOf(long tableId) {
     return call(engine -> engine.storageOf(tableId));
+  }
+
+  @Override
+  public List<MovableSegments> movableSegments(long tableId) {
+    return call(engine -> engine.movableSegments(tableId));
   }
 
   @Override

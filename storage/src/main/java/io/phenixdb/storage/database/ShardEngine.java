@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.report.DerivedIndexInfo;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.report.SegmentInfo;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The methods of {@link io.phenixdb.storage.engine.StorageEngine} that are called for a shard on
@@ -32,4 +34,7 @@ interface ShardEngine {
   long lastChange(long tableId);
 
   List<SegmentInfo> segments();
+
+  /** Null if the table does not exist. */
+  @Nullable MovableSegments segmentsOf(long tableId);
 }

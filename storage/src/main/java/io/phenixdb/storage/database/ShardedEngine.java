@@ -11,6 +11,7 @@ import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -188,6 +189,15 @@ final class ShardedEngine extends ForwardingEngine {
     return isAtHome(tableId)
         ? first.storageOf(tableId)
         : concatenated(engine -> engine.storageOf(tableId));
+  }
+
+  @Override
+  public List<MovableSegments> movableSegments(long tableId) {
+    return isAtHome(tableId)
+        ? first.movableSegments(tableId)
+        : IntStream.rangeClosed(0, catalog().sharding().map().count())
+            .<MovableSegments>mapToObj(shard -> new LeaderSegments(shards, shard, tableId))
+            .toList();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
@@ -68,17 +69,7 @@ import org.jspecify.annotations.Nullable;
 /** One open database: the engine that {@link DatabaseFiles} wires together. Thread-safe. */
 final class StorageDatabase implements StorageEngine, ShardEngine {
 
-  private static final String MAINTENANCE = "maintenance";
-  private static final long MAINTENANCE_PAUSE_MILLIS = 500;
-  private static final long INDEX_PAUSE_MILLIS = 50;
-  private static final long KEY_MERGE_PAUSE_MILLIS = 200;
-  private static final long JOURNAL_PAUSE_MILLIS = 100;
-  private static final long LEARNING_PAUSE_MILLIS = 1_000;
-  private static final long POLICY_PAUSE_MILLIS = 60_000;
-  private static final long HEAT_PAUSE_MILLIS = 10_000;
-  private static final long KEYS_PAUSE_MILLIS = 60_000;
-  private static final long REMOTE_PAUSE_MILLIS = 2_000;
-  private static final long TOKEN_PAUSE_MILLIS = 1_000;
+  private static final long LEADING_PAUSE_MILLIS = 1_000;
 
   private final Parts parts;
 
@@ -148,7 +139,10 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     RemotePlaces places = parts.depot().places();
     this.remote = places == null || options.readOnly() ? null : new RemoteUpkeep(state, places);
     if (writesFiles() && options.hotMemory().overflow() == Overflow.FREEZE) {
-      state.hotBudget().onOverflow(checkpointer::checkpointIf, () -> background.hurry(MAINTENANCE));
+      state
+          .hotBudget()
+          .onOverflow(
+              checkpointer::checkpointIf, () -> background.hurry(RecurringTasks.MAINTENANCE));
     }
     IoBudget budget =
         new IoBudget(() -> parts.settings().current().compactionBytesPerSecond(), System::nanoTime);
@@ -182,7 +176,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   public void whenLeading(Consumer<Catalog> action) {
     background.repeat(
         "leading",
-        LEARNING_PAUSE_MILLIS,
+        LEADING_PAUSE_MILLIS,
         () -> {
           Catalog before = foundCatalog;
           if (before != null && mayWrite()) {
@@ -342,36 +336,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
       if (oldFiles != null) {
         background.finish("encryption", this::encryptNext);
       }
-      background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, maintenance::maintainRows);
-      background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, checkpointer::maintainKeys);
-      background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, this::maintainIndexes);
-      JournalFeeder journal = parts.journal();
-      if (journal != null) {
-        background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
-        background.repeat("journal-age", POLICY_PAUSE_MILLIS, journal::retain);
-      }
-      EdgeLearner learner = parts.learner();
-      if (learner != null) {
-        background.repeat(
-            "learning",
-            LEARNING_PAUSE_MILLIS,
-            () -> {
-              if (mayWrite()) {
-                learner.run();
-              }
-            });
-      }
-      if (first && parts.encryption().hasToken()) {
-        background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
-      }
-      background.repeat("heat", HEAT_PAUSE_MILLIS, this::followHeat);
-      if (first || parts.log().isShared()) {
-        background.repeat("tiers", POLICY_PAUSE_MILLIS, tiering::applyPolicies);
-      }
-      background.repeat("keys", KEYS_PAUSE_MILLIS, this::saveKeys);
-      if (remote != null) {
-        background.repeat("remote-tiers", REMOTE_PAUSE_MILLIS, remote::run);
-      }
+      new RecurringTasks(this, maintenance, remote).schedule();
     }
   }
 
@@ -620,6 +585,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public @Nullable MovableSegments segmentsOf(long tableId) {
+    return storages.of(tableId).stream().findAny().orElse(null);
+  }
+
+  @Override
   public long placeByHeat() {
     checkWritable();
     heatWatch.observe();
@@ -635,7 +605,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     maintenance.saveKeys();
   }
 
-  private void followHeat() {
+  void followHeat() {
     heatWatch.run();
     if (parts.settings().current().adaptivePlacement()) {
       heatLayout.runWithin();

@@ -1,13 +1,10 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.report.ClusteringAdvice;
 import io.phenixdb.storage.report.ClusteringTrial;
 import io.phenixdb.storage.report.ColumnProfile;
-import io.phenixdb.storage.report.SegmentLoad;
 import io.phenixdb.storage.report.UnreadData;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The segments and vector indexes that one engine keeps for a table. Nothing here changes the
  * table's rows, or counts as a read of them. An instance serves one task. Thread-safe.
  */
-public interface TableStorage {
+public interface TableStorage extends MovableSegments {
   /**
    * The compression of each column in each segment. A block is read of each local segment once.
    *
@@ -23,22 +20,8 @@ public interface TableStorage {
    */
   List<ColumnProfile> profile(Runnable check);
 
-  /** The size of the rows in COLD divided by their size in WARM, from a sample block; else 1. */
-  double coldRatio();
-
-  /** How much each segment is read. */
-  List<SegmentLoad> load();
-
   /** The blocks that were last read before a time. */
   UnreadData unreadSince(long millis);
-
-  /**
-   * Moves the rows of some segments, as {@link TierControl#moveTo} does.
-   *
-   * @param segmentIds those that were replaced meanwhile are passed over
-   * @return rows moved
-   */
-  long move(Set<Long> segmentIds, TierPlace target, String reason);
 
   /** The column by which clustering would save the recent scans most; null if none would. */
   @Nullable ClusteringAdvice clusteringAdvice();

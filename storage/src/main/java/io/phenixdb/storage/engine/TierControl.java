@@ -70,4 +70,9 @@ public interface TierControl {
 
   /** The storage of a table, one for each engine that keeps its rows; none for an unknown table. */
   List<TableStorage> storageOf(long tableId);
+
+  /** The segments of a table on each of its shards, also those on other nodes. */
+  default List<MovableSegments> movableSegments(long tableId) {
+    return List.copyOf(storageOf(tableId));
+  }
 }

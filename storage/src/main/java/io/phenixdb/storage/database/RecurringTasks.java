@@ -1,0 +1,58 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.learning.EdgeLearner;
+import io.phenixdb.storage.schedule.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/** The background work that an open engine repeats, and its intervals. */
+record RecurringTasks(
+    StorageDatabase engine, Maintenance maintenance, @Nullable RemoteUpkeep remote) {
+  static final String MAINTENANCE = "maintenance";
+  private static final long MAINTENANCE_PAUSE_MILLIS = 500;
+  private static final long INDEX_PAUSE_MILLIS = 50;
+  private static final long KEY_MERGE_PAUSE_MILLIS = 200;
+  private static final long JOURNAL_PAUSE_MILLIS = 100;
+  private static final long LEARNING_PAUSE_MILLIS = 1_000;
+  private static final long POLICY_PAUSE_MILLIS = 60_000;
+  private static final long HEAT_PAUSE_MILLIS = 10_000;
+  private static final long KEYS_PAUSE_MILLIS = 60_000;
+  private static final long REMOTE_PAUSE_MILLIS = 2_000;
+  private static final long TOKEN_PAUSE_MILLIS = 1_000;
+
+  /** Shard 0 also does the work that concerns the database as a whole. */
+  void schedule() {
+    Scheduler background = engine.background();
+    StorageDatabase.Parts parts = engine.parts();
+    boolean first = parts.shard().number() == 0;
+    background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, maintenance::maintainRows);
+    background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, parts.checkpointer()::maintainKeys);
+    background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, engine::maintainIndexes);
+    JournalFeeder journal = parts.journal();
+    if (journal != null) {
+      background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
+      background.repeat("journal-age", POLICY_PAUSE_MILLIS, journal::retain);
+    }
+    EdgeLearner learner = parts.learner();
+    if (learner != null) {
+      background.repeat(
+          "learning",
+          LEARNING_PAUSE_MILLIS,
+          () -> {
+            if (engine.mayWrite()) {
+              learner.run();
+            }
+          });
+    }
+    if (first && parts.encryption().hasToken()) {
+      background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
+    }
+    background.repeat("heat", HEAT_PAUSE_MILLIS, engine::followHeat);
+    if (first || parts.log().isShared()) {
+      background.repeat("tiers", POLICY_PAUSE_MILLIS, engine.tiering()::applyPolicies);
+    }
+    background.repeat("keys", KEYS_PAUSE_MILLIS, maintenance::saveKeys);
+    if (remote != null) {
+      background.repeat("remote-tiers", REMOTE_PAUSE_MILLIS, remote::run);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.phenixdb.storage.engine;
+
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.report.SegmentLoad;
+import java.util.List;
+import java.util.Set;
+
+/** The segments that one shard has of a table, for placing them in tiers. Thread-safe. */
+public interface MovableSegments {
+  /** The size of the rows in COLD divided by their size in WARM, from a sample block; else 1. */
+  double coldRatio();
+
+  /** How much each segment is read. */
+  List<SegmentLoad> load();
+
+  /**
+   * Moves the rows of some segments, as {@link TierControl#moveTo} does.
+   *
+   * @param segmentIds those that were replaced meanwhile are passed over
+   * @return rows moved
+   */
+  long move(Set<Long> segmentIds, TierPlace target, String reason);
+}
