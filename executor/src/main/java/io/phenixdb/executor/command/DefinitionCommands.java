@@ -14,6 +14,7 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * transaction: what fails is undone by the session.
  */
 final class DefinitionCommands {
+  private static final String NOT_SHREDDED =
+      "the distributed tables of the schema are dropped, but stay readable in backups, because a cluster encrypts them with the key of the database";
+
   private final PlanRunner runner;
   private final TierMirrors mirrors;
   private final AggregateRefresh aggregates;
@@ -58,6 +62,7 @@ final class DefinitionCommands {
         requireSameKey(alter.table(), context);
       }
     }
+    boolean keepsKey = dropsSchemaWithoutShredding(change, context);
     boolean open = context.transaction().catalog().access().isOpen();
     apply(change.changes().stream().map(this::asked).toList(), context);
     List<CatalogChange> ofRoles =
@@ -77,8 +82,20 @@ final class DefinitionCommands {
         context.afterOwnCommit(() -> awaitArranged(create.index().id(), context));
       }
     }
-    String notice = change.notice();
+    String notice = keepsKey ? NOT_SHREDDED : change.notice();
     return notice == null ? Outcome.DONE : Outcome.warning(notice);
+  }
+
+  private static boolean dropsSchemaWithoutShredding(
+      Command.ChangeCatalog change, CommandContext context) {
+    if (context.engine().encryption() == null || !context.engine().writesOnEveryNode()) {
+      return false;
+    }
+    Catalog catalog = context.transaction().catalog();
+    return catalog.tables().values().stream()
+        .anyMatch(table ->
+            catalog.sharding().of(table.id()) != null
+                && change.changes().contains(new CatalogChange.DropSchema(table.name().schema())));
   }
 
   /** The rows of an encrypted database have the key of their schema. */
