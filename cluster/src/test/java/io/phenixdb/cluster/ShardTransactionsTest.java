@@ -5,17 +5,17 @@ import static io.phenixdb.cluster.ShardedCluster.inThread;
 import static io.phenixdb.cluster.ShardedCluster.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.backup.BackupRestore;
-import io.phenixdb.storage.crypt.Encryption;
-import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.effects.CommitTimestamp;
+import io.phenixdb.storage.engine.MovableSegments;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.report.SegmentLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -287,20 +289,74 @@ class ShardTransactionsTest {
     assertEquals(
         "0A000", assertThrows(DatabaseException.class, () -> nodes.warnings(node, backup)).code());
 
-    String key = cluster.key(node).toString();
-    Path restored = folder.resolve("restored");
-    BackupRestore.restore(
-        Encryption.found(new LocalDisk(), folder.resolve("backup"), key, false),
-        new BackupRestore.Request(folder.resolve("backup"), restored, List.of(), null),
-        (_, _) -> {});
-    StorageOptions options = StorageOptions.at(restored);
-    try (Database database =
-            EmbeddedDatabase.open(
-                new DatabaseOptions(
-                    options.with(options.operations().withEncryptionKey(key)), 64 << 20));
-        Session session = database.connect("me")) {
-      assertEquals(60, run(session, "SELECT COUNT(*) FROM bank.saved"));
-      assertEquals(2, run(session, "SELECT COUNT(DISTINCT balance) FROM bank.saved"));
+    assertEquals(
+        2,
+        cluster.readRestored(
+            node,
+            folder,
+            List.of(),
+            null,
+            "SELECT COUNT(DISTINCT balance) FROM bank.saved HAVING COUNT(*) = 60"));
+    assertTrue(
+        nodes
+            .warnings(nodes.leader(), "DROP SCHEMA bank CASCADE")
+            .contains("stay readable in backups"));
+  }
+
+  @Test
+  void theLogsOfAnyReplicasContinueABackup(@TempDir Path folder) {
+    cluster.createAccounts("recovered");
+    nodes.warnings(0, "BACKUP DATABASE TO '" + folder.resolve("backup") + "'");
+    nodes.write("UPDATE recovered SET balance = 1");
+    nodes.write(deposit("recovered", 2));
+    long moment = CommitTimestamp.millis(nodes.database(nodes.leader()).engine().clock());
+    LocalNodes.waitUntil(() -> System.currentTimeMillis() > moment);
+    nodes.write("UPDATE recovered SET balance = 5");
+    String sum = "SELECT SUM(balance)::BIGINT FROM recovered";
+    assertEquals(300, cluster.read(0, sum));
+
+    List<Path> all = logsOf(_ -> true);
+    assertEquals(61, cluster.readRestored(0, folder, all, moment, sum));
+    assertEquals(300, cluster.readRestored(0, folder, all.reversed(), null, sum));
+
+    // Without the log of shard 2, no commit on all shards is complete.
+    List<Path> some =
+        logsOf(node -> !nodes.shards(node).replicas(2).contains(nodes.address(node).id()));
+    assertEquals(6_000, cluster.readRestored(0, folder, some, null, sum));
+    assertEquals(
+        "22023",
+        assertThrows(
+                DatabaseException.class, () -> cluster.readRestored(0, folder, some, moment, sum))
+            .code());
+  }
+
+  private static List<Path> logsOf(IntPredicate wanted) {
+    return IntStream.range(0, ShardedCluster.NODES)
+        .filter(wanted)
+        .mapToObj(node -> nodes.data(node).resolve("wal"))
+        .toList();
+  }
+
+  @Test
+  void placementMovesTheSegmentsOfAllShardsFromAnyNode() {
+    cluster.createAccounts("placed");
+    nodes.write("ALTER TABLE placed SET TIER WARM");
+    int node = cluster.leadingNone(1, 2, 3);
+    assertEquals(60, cluster.read(node, "SELECT COUNT(*) FROM placed"));
+    StorageEngine engine = nodes.database(node).engine();
+    long tableId =
+        engine.catalog().tables().values().stream()
+            .filter(table -> table.name().name().equals("placed"))
+            .findAny()
+            .orElseThrow()
+            .id();
+    for (MovableSegments shard : engine.movableSegments(tableId)) {
+      assertTrue(shard.coldRatio() > 0);
+      shard.move(
+          shard.load().stream().map(SegmentLoad::segmentId).collect(Collectors.toSet()),
+          TierPlace.of(Tier.COLD),
+          "test");
     }
+    assertEquals(60, cluster.read(node, "SELECT COUNT(*) FROM placed p WHERE TIER_OF(p) = 'COLD'"));
   }
 }

@@ -2,10 +2,16 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.file.LocalDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +20,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Five encrypted nodes with three shards, so that each shard is missing on two nodes. */
 final class ShardedCluster implements AutoCloseable {
@@ -113,6 +121,26 @@ final class ShardedCluster implements AutoCloseable {
       }
     });
     return value[0];
+  }
+
+  /** Restores what a node has backed up to {@code folder/backup}, and queries the result. */
+  long readRestored(
+      int node, Path folder, List<Path> logs, @Nullable Long untilMillis, String sql) {
+    String key = key(node).toString();
+    Path backup = folder.resolve("backup");
+    Path restored = folder.resolve(UUID.randomUUID().toString());
+    BackupRestore.restore(
+        Encryption.found(new LocalDisk(), backup, key, false),
+        new BackupRestore.Request(backup, restored, logs, untilMillis),
+        (_, _) -> {});
+    StorageOptions options = StorageOptions.at(restored);
+    try (Database database =
+            EmbeddedDatabase.open(
+                new DatabaseOptions(
+                    options.with(options.operations().withEncryptionKey(key)), 64 << 20));
+        Session session = database.connect("me")) {
+      return LocalNodes.run(session, sql);
+    }
   }
 
   /** The SQLSTATE of a statement; empty if it succeeds. */

@@ -98,12 +98,7 @@ class ShardsSqlTest {
           "BACKUP DATABASE TO " + backup,
           "UPDATE account SET balance = 20",
           "BACKUP DATABASE TO " + backup);
-      String moment =
-          one(connection, "SELECT to_char(clock_timestamp(), 'YYYY-MM-DD HH24:MI:SS.MS')");
-      while (moment.equals(
-          one(connection, "SELECT to_char(clock_timestamp(), 'YYYY-MM-DD HH24:MI:SS.MS')"))) {
-        Thread.onSpinWait(); // Moments are milliseconds.
-      }
+      String moment = pastMoment(connection);
       Answers.run(
           connection,
           "UPDATE account SET balance = 30",
@@ -123,6 +118,36 @@ class ShardsSqlTest {
     }
     assertHolds("then", List.of("300 | 6000 | 3 | "));
     assertHolds("last", List.of("300 | 9000 | 4 | "));
+  }
+
+  private static String pastMoment(Connection connection) throws SQLException {
+    String now = "SELECT to_char(clock_timestamp(), 'YYYY-MM-DD HH24:MI:SS.MS')";
+    String moment = one(connection, now);
+    while (moment.equals(one(connection, now))) {
+      Thread.onSpinWait(); // Moments are milliseconds.
+    }
+    return moment;
+  }
+
+  @Test
+  void idleShardsDoNotLimitPointInTimeRecovery() throws Exception {
+    try (Connection connection = open("db")) {
+      fill(connection);
+      Answers.run(
+          connection,
+          "SET TIME ZONE 'UTC'",
+          "BACKUP DATABASE TO '" + folder.resolve("backup") + "'",
+          "UPDATE account SET balance = 20");
+      String restore =
+          "RESTORE DATABASE FROM '%s' TO '%s' UNTIL TIMESTAMP '%s' WITH (log = '%s')"
+              .formatted(
+                  folder.resolve("backup"),
+                  folder.resolve("then"),
+                  pastMoment(connection),
+                  folder.resolve("db/wal"));
+      Answers.run(connection, "UPDATE account SET balance = 0 WHERE id = 1", restore);
+    }
+    assertHolds("then", List.of("300 | 6000 | 3 | "));
   }
 
   @Test

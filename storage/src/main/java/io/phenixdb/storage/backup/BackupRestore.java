@@ -6,12 +6,9 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.crypt.Encryption;
-import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.log.LogReader;
-import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.manifest.Manifest;
 import io.phenixdb.storage.manifest.ManifestFile;
@@ -42,8 +39,8 @@ public final class BackupRestore {
   private final FileCopy copy;
   private final Set<String> lostSchemas = new TreeSet<>();
 
-  /** The highest shard that the restored log names. */
-  private int lastShard;
+  /** The logs of the shards that are restored so far, in their order. */
+  private final List<RestoredLog> logs = new ArrayList<>();
 
   private long files;
   private long bytes;
@@ -109,7 +106,7 @@ public final class BackupRestore {
       requireEmpty(disk, request.directory());
       boolean existed = disk.exists(request.directory());
       try {
-        return new BackupRestore(source, request, contents, progress).restore(extent);
+        return new BackupRestore(source, request, contents, progress).restore(extent, false);
       } catch (IOException | RuntimeException e) {
         clear(disk, request.directory(), existed);
         throw e;
@@ -148,7 +145,7 @@ public final class BackupRestore {
   }
 
   /** Restores one engine; shard 0 also restores the others and the encryption keys. */
-  private BackupReport restore(Extent extent) throws IOException {
+  private BackupReport restore(Extent extent, boolean amongShards) throws IOException {
     Base base = base();
     List<LogPiece> pieces = new ArrayList<>();
     for (LogPiece piece : contents.log()) {
@@ -173,7 +170,17 @@ public final class BackupRestore {
     }
     // The logs of a cluster's shards go on beyond their common moment.
     boolean sharded = extent == Extent.DATABASE && manifest.shards() > 0;
-    long reached = copyLog(base, sharded ? commonEnd() : request.untilMillis());
+    Request limited = sharded ? ofShard(0) : request;
+    RestoredLog log = new RestoredLog(encryption, limited, base, contents.reach(base));
+    for (LogPiece piece : log.write(copy, sharded || amongShards)) {
+      files++;
+      bytes += piece.sizeBytes();
+    }
+    logs.add(log);
+    lostSchemas.addAll(log.lostSchemas());
+    if (!sharded && !amongShards && !log.reachesMoment()) {
+      throw outside(request.untilMillis());
+    }
     Set<String> lost = new HashSet<>();
     for (BackupFiles.Item item : items.values()) {
       if (!copyFile(item)) {
@@ -183,8 +190,11 @@ public final class BackupRestore {
     copy.syncFolders();
     List<BackupReport> shards = new ArrayList<>();
     if (extent == Extent.DATABASE) {
-      for (int shard = 1; shard <= Math.max(lastShard, manifest.shards()); shard++) {
+      for (int shard = 1; shard <= Math.max(log.lastShard(), manifest.shards()); shard++) {
         shards.add(restoreShard(shard));
+      }
+      if (!shards.isEmpty()) {
+        requireCompleteShards();
       }
     }
     if (extent != Extent.OTHER_SHARD) {
@@ -208,7 +218,7 @@ public final class BackupRestore {
             0,
             copy.copiedBytes(),
             CommitTime.millis(base.timestamp()),
-            CommitTime.millis(reached),
+            CommitTime.millis(log.lastTimestamp()),
             false,
             List.copyOf(lostSchemas));
     return shards.stream().reduce(own, BackupReport::and);
@@ -223,14 +233,34 @@ public final class BackupRestore {
 
   /** A shard's backup may go further than that of shard 0, if a later backup was not completed. */
   private BackupReport restoreShard(int shard) throws IOException {
-    Request own =
-        new Request(
-            Sharding.folder(request.backup(), shard),
-            Sharding.folder(request.directory(), shard),
-            request.logFolders().stream().map(folder -> logOfShard(folder, shard)).toList(),
-            commonEnd());
-    return new BackupRestore(encryption, own, BackupFile.read(disk, own.backup()), progress)
-        .restore(Extent.OTHER_SHARD);
+    Request own = ofShard(shard);
+    BackupRestore restore =
+        new BackupRestore(encryption, own, BackupFile.read(disk, own.backup()), progress);
+    BackupReport report = restore.restore(Extent.OTHER_SHARD, true);
+    logs.addAll(restore.logs);
+    return report;
+  }
+
+  private Request ofShard(int shard) {
+    return new Request(
+        Sharding.folder(request.backup(), shard),
+        Sharding.folder(request.directory(), shard),
+        request.logFolders().stream().map(folder -> logOfShard(folder, shard)).toList(),
+        commonEnd());
+  }
+
+  private void requireCompleteShards() throws IOException {
+    if (logs.stream().noneMatch(RestoredLog::reachesMoment)) {
+      throw outside(request.untilMillis());
+    }
+    for (int shard = 0; shard < logs.size(); shard++) {
+      if (!logs.get(shard).isComplete()) {
+        throw new DatabaseException(
+            SqlState.INVALID_ARGUMENT,
+            "the log of shard %d is known only up to %s; name the log archive and the wal folder of every node, or restore to an earlier moment"
+                .formatted(shard, CommitTime.text(logs.get(shard).knownMillis())));
+      }
+    }
   }
 
   /** The folder that corresponds to an archive of shard 0, or to its own log. */
@@ -268,74 +298,6 @@ public final class BackupRestore {
       throw outside(request.untilMillis());
     }
     return chosen;
-  }
-
-  /** Writes the log after the base; returns the timestamp of its last commit. */
-  private long copyLog(Base base, @Nullable Long until) throws IOException {
-    long limit = until == null ? Long.MAX_VALUE : CommitTime.lastOf(until);
-    List<Path> folders = new ArrayList<>();
-    folders.add(request.backup().resolve("log"));
-    folders.addAll(request.logFolders());
-    Path wal = request.directory().resolve("wal");
-    long[] lastTimestamp = {base.timestamp()};
-    boolean[] passed = {false};
-    try (LogPieceWriter writer = new LogPieceWriter(disk, wal, false, copy)) {
-      long reached =
-          new LogReader(disk, folders)
-              .read(
-                  base.appliedIndex(),
-                  frame -> {
-                    long timestamp = frame.content().commitTimestamp();
-                    if (timestamp > limit) {
-                      passed[0] = true;
-                      return false;
-                    }
-                    String lost = encryption.lostSchema(frame.content());
-                    if (lost != null) {
-                      lostSchemas.add(lost);
-                    }
-                    if (frame.content().type() == LogRecordType.PREPARE) {
-                      lastShard =
-                          Math.max(
-                              lastShard,
-                              Participants.of(encryption.open(frame.content())).shards().getLast());
-                    }
-                    writer.add(frame);
-                    if (frame.completes()) {
-                      lastTimestamp[0] = Math.max(lastTimestamp[0], timestamp);
-                    }
-                    return true;
-                  });
-      if (!passed[0] && reached < contents.reach(base).endIndex()) {
-        throw new DatabaseException(
-            SqlState.DATA_CORRUPTED,
-            "the log of the backup in "
-                + request.backup()
-                + " ends with record "
-                + reached
-                + ", not "
-                + contents.reach(base).endIndex()
-                + "; verify the backup, and try again if it was taken just now");
-      }
-      List<LogPiece> written = writer.finish();
-      files += written.size();
-      written.forEach(piece -> bytes += piece.sizeBytes());
-      if (written.isEmpty()) {
-        // The log must reach up to the manifest: a file that begins right after it says so.
-        Path file = wal.resolve(String.format("%016x.log", base.appliedIndex() + 1));
-        disk.create(file).close();
-        copy.created(file);
-      }
-    }
-    boolean known =
-        until == null
-            || passed[0]
-            || until <= contents.reach(base).untilMillis()
-            || until <= CommitTime.millis(lastTimestamp[0]);
-    if (!known) {
-      throw outside(until);
-    }
-    return lastTimestamp[0];
   }
 
   private DatabaseException outside(@Nullable Long untilMillis) {

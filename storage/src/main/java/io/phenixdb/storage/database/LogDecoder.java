@@ -14,7 +14,6 @@ import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
-import io.phenixdb.storage.log.LogRecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +96,7 @@ final class LogDecoder implements CommitLog.LogConsumer {
                   + content.type()
                   + ", which this release does not know; open it with a newer release");
     }
-    if (content.type() != LogRecordType.PLACE && content.type() != LogRecordType.PART) {
+    if (content.type().endsGroup()) {
       place = begun;
     }
   }

@@ -21,15 +21,20 @@ public record Participants(List<Integer> shards) {
 
   /** The record that precedes the effects on one shard. */
   public LogRecord toRecord(CommitEffects effects) {
+    return toRecord(effects.transactionId(), effects.commitTimestamp(), effects.catalogVersion());
+  }
+
+  /** The same for effects that are encoded already, given their COMMIT record. */
+  public LogRecord toRecord(LogRecord commit) {
+    return toRecord(commit.transactionId(), commit.commitTimestamp(), commit.schemaVersion());
+  }
+
+  private LogRecord toRecord(long transactionId, long timestamp, long catalogVersion) {
     ByteWriter out = new ByteWriter(1 + shards.size());
     out.putVarLong(shards.size());
     shards.forEach(out::putVarLong);
     return new LogRecord(
-        LogRecordType.PREPARE,
-        effects.transactionId(),
-        effects.commitTimestamp(),
-        effects.catalogVersion(),
-        out.toByteArray());
+        LogRecordType.PREPARE, transactionId, timestamp, catalogVersion, out.toByteArray());
   }
 
   /**

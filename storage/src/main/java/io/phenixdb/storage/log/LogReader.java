@@ -60,6 +60,14 @@ public final class LogReader {
       return bytes.duplicate();
     }
 
+    /** The same record at a position of another log. */
+    public Frame at(LogPosition position) {
+      Envelope moved = new Envelope(position, position.index() - 1, content());
+      ByteBuffer encoded = ByteBuffer.allocate(Envelope.sizeBytes(content()));
+      moved.write(encoded);
+      return new Frame(moved, encoded.flip());
+    }
+
     /** Whether a commit (or a sequence's position) is complete with it. */
     public boolean completes() {
       LogRecordType type = envelope.content().type();

@@ -45,4 +45,9 @@ public enum LogRecordType {
     }
     return null;
   }
+
+  /** Whether it is the last of the records that are applied together. */
+  public boolean endsGroup() {
+    return this != PLACE && this != PREPARE && this != PART;
+  }
 }

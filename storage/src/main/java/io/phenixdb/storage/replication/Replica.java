@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.EffectsCodec;
+import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.effects.RowBoundaries;
 import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.SharedLog;
@@ -18,6 +19,7 @@ import io.phenixdb.storage.transaction.CommitSequencer;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -165,7 +167,16 @@ public final class Replica implements SharedLog.Reader {
       }
     } else if (type != LogRecordType.ABORT) {
       if (place.isAfter(applied)) {
-        distributed.queue().add(intent, proposed, () -> apply(unit, place, proposed));
+        Intent joint = intent;
+        distributed
+            .queue()
+            .add(
+                joint,
+                proposed,
+                () -> {
+                  apply(unit, heading(place, joint, unit), proposed);
+                  applied = place;
+                });
       }
       if (intent != null) {
         distributed.logged(intent);
@@ -173,13 +184,29 @@ public final class Replica implements SharedLog.Reader {
     }
   }
 
+  /**
+   * The records that precede a group in the local log. With shards, point-in-time recovery needs
+   * their links.
+   */
+  private List<LogRecord> heading(SharedPlace place, @Nullable Intent joint, CommitParts unit) {
+    LogRecord placed =
+        place.toRecord(state.published().catalog().sharding().hasShards() ? applied : null);
+    return joint == null
+        ? List.of(placed)
+        : List.of(
+            placed,
+            new Participants(List.copyOf(joint.participants().keySet())).toRecord(unit.last()));
+  }
+
   private void apply(
-      CommitParts unit, SharedPlace place, @Nullable CompletableFuture<LogPosition> proposed) {
+      CommitParts unit,
+      List<LogRecord> heading,
+      @Nullable CompletableFuture<LogPosition> proposed) {
     if (proposed != null) {
       // The sequencer applies it, on this thread or on another that is about to.
       LogPosition written;
       try {
-        written = log.write(place, unit);
+        written = log.write(heading, unit);
       } catch (RuntimeException | Error e) {
         log.endTerm(log.leadingTerm()); // It must serve no snapshot without this commit.
         proposed.completeExceptionally(ReplicatedLog.unknown());
@@ -187,18 +214,17 @@ public final class Replica implements SharedLog.Reader {
       }
       boolean unused = proposed.complete(written);
     } else if (unit.last().type() == LogRecordType.COMMIT) {
-      follow(unit, place);
+      follow(unit, heading);
     } else {
-      sequencer.follow(() -> log.write(place, unit), effect(unit.last()));
+      sequencer.follow(() -> log.write(heading, unit), effect(unit.last()));
     }
-    applied = place;
   }
 
   /** Decodes first: what this release cannot read must not get into its own log. */
-  private void follow(CommitParts unit, SharedPlace place) {
+  private void follow(CommitParts unit, List<LogRecord> heading) {
     CommitEffects effects = sequencer.quiesced(() -> unit.effects(state.published().catalog()));
     Runnable afterwards = sequencer.prepareKeys(effects.catalogChanges());
-    sequencer.follow(() -> log.write(place, unit), position -> commit(effects));
+    sequencer.follow(() -> log.write(heading, unit), position -> commit(effects));
     if (afterwards != null) {
       log.sync();
       afterwards.run();
@@ -235,6 +261,11 @@ public final class Replica implements SharedLog.Reader {
     log.begin(term);
     log.elect(term);
     distributed.queue().add(null, null, () -> acceptCommits(term));
+    if (distributed.ledger().ceiling() > 0) {
+      // A shard's followers learn the commit index from the next entry or heartbeat. The former
+      // leader needs it to retry the commits that it had proposed.
+      var unused = distributed.barrier();
+    }
   }
 
   private void acceptCommits(long term) {

@@ -2,7 +2,6 @@ package io.phenixdb.storage.replication;
 
 import io.phenixdb.storage.crypt.SharedLogCipher;
 import io.phenixdb.storage.effects.CommitParts;
-import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
@@ -379,9 +378,9 @@ public final class ReplicatedLog implements CommitLog {
   }
 
   /** Writes what came through the shared log into the machine's own. */
-  LogPosition write(SharedPlace place, CommitParts parts) {
+  LogPosition write(List<LogRecord> heading, CommitParts parts) {
     try {
-      return writeOnce(place, parts);
+      return writeOnce(heading, parts);
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof DatabaseException cause)) {
         throw e;
@@ -392,9 +391,8 @@ public final class ReplicatedLog implements CommitLog {
     }
   }
 
-  private LogPosition writeOnce(SharedPlace place, CommitParts parts) {
-    Iterator<LogRecord> all =
-        Stream.concat(Stream.of(place.toRecord()), stream(parts.records())).iterator();
+  private LogPosition writeOnce(List<LogRecord> heading, CommitParts parts) {
+    Iterator<LogRecord> all = Stream.concat(heading.stream(), stream(parts.records())).iterator();
     CompletableFuture<LogPosition> written;
     if (parts.isStored()) {
       written = own.enqueueLarge(all, Durability.OFF);

@@ -3,11 +3,13 @@ package io.phenixdb.storage.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.CommitEffects;
+import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -20,6 +22,7 @@ import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.FileCommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.MemoryCommitLog;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;
@@ -246,5 +249,28 @@ class ReplayTest {
     List<List<Object>> rows = Tables.scan(engine, TABLE);
     rows.sort(java.util.Comparator.comparingLong(row -> (Long) row.getFirst()));
     return rows;
+  }
+
+  @Test
+  void aPartThatACrashHasCutOffAfterItsPrepareRecordIsNotTakenAsApplied() {
+    LogDecoder decoder =
+        new LogDecoder(
+            CatalogVersion.empty(),
+            null,
+            new LogDecoder.Target() {
+              @Override
+              public void commit(CommitEffects effects) {
+                throw new AssertionError("no commit is complete");
+              }
+
+              @Override
+              public void sequence(CommitEffects.SequenceAdvance advance) {
+                throw new AssertionError("the log has no sequence");
+              }
+            });
+    decoder.accept(new LogPosition(1, 1), new SharedPlace(7, 1, 0).toRecord(SharedPlace.NONE));
+    decoder.accept(
+        new LogPosition(1, 2), new LogRecord(LogRecordType.PREPARE, 1, 1, 0, new byte[0]));
+    assertEquals(SharedPlace.NONE, decoder.place());
   }
 }
