@@ -21,6 +21,9 @@ final class SimulatedShard {
   /** How long a decision waits for another record, with which it can share an entry. */
   private static final double SHARING_MICROS = 20_000;
 
+  /** How far ahead a leader logs the ceiling of its snapshots. */
+  private static final double CEILING_MICROS = 300_000;
+
   private final SimulatedNodes nodes;
   private final ShardState placement;
   private final ApplyQueue applying = new ApplyQueue();
@@ -30,6 +33,8 @@ final class SimulatedShard {
 
   private List<Runnable> nextEntry = new ArrayList<>();
   private boolean inFlight;
+  private double ceilingMicros;
+  private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
   private long loggedTimestamp;
   private long appliedTimestamp;
 
@@ -44,6 +49,23 @@ final class SimulatedShard {
 
   String leader() {
     return requireNonNull(placement.leader());
+  }
+
+  /** Serves a snapshot below the logged ceiling, which is renewed when half of it is used up. */
+  void awaitSnapshot(Runnable served) {
+    double now = nodes.time().nowMicros();
+    if (ceilingMicros - now < CEILING_MICROS / 2 && renewal.isDone()) {
+      renewal = new CompletableFuture<>();
+      replicate(() -> {
+        ceilingMicros = now + CEILING_MICROS;
+        renewal.complete(null);
+      });
+    }
+    if (ceilingMicros >= now) {
+      served.run();
+    } else {
+      var unused = renewal.thenRun(served);
+    }
   }
 
   /** Locks the sequencer, and gives the least timestamp at which the shard can commit. */

@@ -82,7 +82,8 @@ final class SimulatedTraffic {
     if (kind == Workload.READ) {
       nodes.request(shard.leader(), nodes::fetchRow, done);
     } else if (kind == Workload.UPDATE) {
-      nodes.request(shard.leader(), reply -> nodes.fetchRow(() -> shard.commitAlone(reply)), done);
+      nodes.request(
+          shard.leader(), reply -> readInSnapshot(shard, () -> shard.commitAlone(reply)), done);
     } else {
       transfer(shard, shardOfNextKey(), done);
     }
@@ -122,12 +123,16 @@ final class SimulatedTraffic {
                 home,
                 reply -> update(home, second, UPDATE_CALLS, reply),
                 () -> nodes.request(home, commit, done));
-    nodes.request(home, nodes::fetchRow, credit);
+    nodes.request(home, reply -> readInSnapshot(first, reply), credit);
+  }
+
+  private void readInSnapshot(SimulatedShard shard, Runnable done) {
+    shard.awaitSnapshot(() -> nodes.fetchRow(done));
   }
 
   private void update(String home, SimulatedShard shard, int calls, Runnable done) {
     if (calls == 0) {
-      nodes.fetchRow(done);
+      readInSnapshot(shard, done);
     } else {
       nodes.call(home, shard.leader(), Runnable::run, () -> update(home, shard, calls - 1, done));
     }
