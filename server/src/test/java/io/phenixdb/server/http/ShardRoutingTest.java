@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JDBC driver on a cluster of five nodes with four shards. */
+/** The JDBC driver on a cluster of five nodes with four shards, and TLS between the nodes. */
 @Tag("long")
 class ShardRoutingTest {
   private static final int ROWS = 100;
@@ -45,6 +45,10 @@ class ShardRoutingTest {
 
   @BeforeAll
   static void start() throws Exception {
+    TestKeys keys = new TestKeys(folder);
+    keys.store("authority", "-ext", "bc:c");
+    keys.certificate("authority");
+    keys.signed("node", "authority", "-ext", "san=ip:127.0.0.1");
     List<Node> nodes = new ArrayList<>();
     for (int port : LocalCluster.freePorts(5)) {
       nodes.add(new Node("n" + (nodes.size() + 1), "127.0.0.1", port));
@@ -65,8 +69,13 @@ class ShardRoutingTest {
 
   private static Database open(Node node, List<Node> nodes) {
     Path data = folder.resolve(node.id());
+    ClusterOptions.Tls tls =
+        new ClusterOptions.Tls(
+            folder.resolve("node.key"),
+            folder.resolve("node.crt"),
+            folder.resolve("authority.crt"));
     SharedLog log =
-        ClusterProvider.joinCluster(new ClusterOptions(data, node.id(), nodes, null, 2_000));
+        ClusterProvider.joinCluster(new ClusterOptions(data, node.id(), nodes, tls, 2_000));
     return EmbeddedDatabase.open(
         new DatabaseOptions(StorageOptions.at(data).sharedBy(log), 64 << 20));
   }
