@@ -98,6 +98,21 @@ class ShardRepairTest {
   }
 
   @Test
+  void aNodeIsNotOpenedForWritingOutsideOfItsCluster() throws IOException {
+    start(1);
+    int stopped = (nodes.leader() + 1) % 3;
+    nodes.close(stopped);
+    assertEquals(
+        "55000",
+        assertThrows(
+                DatabaseException.class,
+                () -> EmbeddedDatabase.open(DatabaseOptions.at(nodes.data(stopped))).close())
+            .code());
+    nodes.open(stopped, 0, 1, 2);
+    insertAndCompare(stopped, 1);
+  }
+
+  @Test
   void aReplicaThatIsTooFarBehindIsCopiedAndADeadOneIsReplaced() throws IOException {
     start(1);
     int away = (nodes.leader() + 1) % 3;

@@ -6,7 +6,9 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.storage.database.KeylessCheck;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.manifest.DatabaseDirectory;
 import io.phenixdb.storage.report.CheckReport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -62,7 +64,7 @@ final class CheckCommand {
   private static DatabaseOptions existing(Path directory) {
     DatabaseOptions defaults = DatabaseOptions.at(directory);
     StorageOptions storage = defaults.storage();
-    return new DatabaseOptions(
+    StorageOptions existing =
         new StorageOptions(
             storage.directory(),
             false,
@@ -71,7 +73,9 @@ final class CheckCommand {
             storage.segmentRows(),
             storage.coldDirectory(),
             false,
-            storage.clock()),
-        defaults.memoryBytes());
+            storage.clock());
+    // A checkpoint outside of its cluster would make a node differ from the others.
+    boolean isNode = Files.isDirectory(directory.resolve(DatabaseDirectory.CLUSTER));
+    return new DatabaseOptions(isNode ? existing.forReading() : existing, defaults.memoryBytes());
   }
 }

@@ -188,6 +188,9 @@ public final class DatabaseFiles {
               ? SettingsFile.forReading(disk, directory.path(), options.operations())
               : SettingsFile.read(disk, directory.path(), options.operations());
       StorageOptions wanted = options.with(read.current());
+      if (options.shared() == null) {
+        ShardFiles.requireNoReplicas(directory, options.readOnly());
+      }
       // A node has only some shards, unless it founds a cluster with its database.
       ShardLogs logs =
           options.shared() instanceof SharedLog shared && !shared.isNew()

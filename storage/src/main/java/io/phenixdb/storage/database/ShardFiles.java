@@ -21,6 +21,7 @@ import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,31 @@ record ShardFiles(StorageDatabase.Parts first) {
               .formatted(shard, folder));
     }
     return folder;
+  }
+
+  /**
+   * Raises 55000 if the directory of a node with shards is opened outside of its cluster, unless it
+   * has all shards and is only read. Recovery would discard commits that are complete on other
+   * nodes.
+   */
+  static void requireNoReplicas(DatabaseDirectory directory, boolean readOnly) {
+    Disk disk = directory.disk();
+    Path root = directory.path();
+    if (!disk.isFolder(root.resolve(DatabaseDirectory.CLUSTER))
+        || !(directory.manifest() instanceof Manifest manifest)) {
+      return;
+    }
+    boolean refused =
+        readOnly
+            ? IntStream.rangeClosed(1, manifest.shards())
+                .anyMatch(shard -> !disk.isFolder(Sharding.folder(root, shard)))
+            : manifest.shards() > 0 || disk.isFolder(root.resolve(Sharding.FOLDER));
+    if (refused) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          root
+              + " belongs to a node of a cluster with shards; start it with --node-id and --cluster-peers and connect to it, or restore a backup");
+    }
   }
 
   /** Opens a shard that the catalog names. The caller starts and closes it. */
