@@ -26,22 +26,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures {@link Costs} on five real processes, from each kind of transaction alone with few
- * clients. It also measures the mixed workload with more clients, which the simulation then has to
- * predict. Used for one run.
+ * Measures {@link Costs} on five real processes, from each kind of transaction alone. It also
+ * measures the mixed workload, which the simulation then has to predict. Used for one run.
  */
 final class Calibration {
   static final int NODES = 5;
   static final int SHARDS = 10;
-  static final int MIXED_CLIENTS = 16;
 
-  private static final int CLIENTS = 4;
+  /** Enough to saturate a small machine. */
+  static final int CLIENTS = 16;
 
-  /**
-   * The workloads alternate, so that a drift of the machine affects all alike. One more round warms
-   * up.
-   */
-  private static final int ROUNDS = 3;
+  /** The workloads alternate often, so that a drift of the machine affects all alike. */
+  private static final int ROUNDS = 12;
+
+  private static final int WARM_UP_ROUNDS = 4;
 
   private static final int SYNCS = 200;
 
@@ -51,8 +49,14 @@ final class Calibration {
   private final Statement admin;
   private final List<AccountClient> clients = new ArrayList<>();
 
-  /** The costs, and the real transactions a second of the mixed workload. */
-  record Result(Costs costs, double mixedPerSecond) {}
+  /**
+   * What was measured.
+   *
+   * @param usableCores the CPU that the processes got while they wrote; the kernel's own work and
+   *     waits for the disk take the rest
+   * @param mixedPerSecond the real transactions a second of the mixed workload
+   */
+  record Result(Costs costs, double usableCores, double mixedPerSecond) {}
 
   /** What a stretch of time has done and taken. */
   private record Sample(
@@ -99,12 +103,12 @@ final class Calibration {
       routed.setProperty("routing", "transactions");
       List<Connection> connections = new ArrayList<>();
       try {
-        for (int i = 0; i < MIXED_CLIENTS; i++) {
+        for (int i = 0; i < CLIENTS; i++) {
           connections.add(DriverManager.getConnection(cluster.url(), routed));
           calibration.clients.add(new AccountClient(connections.getLast(), i));
         }
         return calibration.measure(
-            length.dividedBy((ROUNDS + 1L) * Workload.values().length + 1), syncMicros(folder));
+            length.dividedBy((long) ROUNDS * Workload.values().length + 1), syncMicros(folder));
       } finally {
         for (Connection each : connections) {
           each.close();
@@ -115,19 +119,22 @@ final class Calibration {
 
   private Result measure(Duration phase, double syncMicros) throws Exception {
     Map<Workload, Sample> samples = new EnumMap<>(Workload.class);
-    for (int round = 0; round <= ROUNDS; round++) {
+    for (int round = 0; round < ROUNDS; round++) {
       for (Workload workload : Workload.values()) {
-        Sample sample =
-            sample(workload, workload == Workload.MIXED ? MIXED_CLIENTS : CLIENTS, phase);
-        if (round > 0) {
+        Sample sample = sample(workload, CLIENTS, phase);
+        if (round >= WARM_UP_ROUNDS) {
           samples.merge(workload, sample, Sample::plus);
         }
       }
     }
     Sample rest = sample(Workload.READ, 0, phase);
     Sample mixed = requireNonNull(samples.get(Workload.MIXED));
+    Sample writes =
+        requireNonNull(samples.get(Workload.UPDATE))
+            .plus(requireNonNull(samples.get(Workload.TRANSFER)));
     return new Result(
         costs(samples, rest.serverMicros() / rest.micros(), syncMicros),
+        (writes.serverMicros() + writes.clientMicros()) / writes.micros(),
         mixed.transactions() * 1e6 / mixed.micros());
   }
 

@@ -15,10 +15,11 @@ final class Cores {
   private final double speed;
 
   /** Some cores, of which background work takes a part. */
-  Cores(VirtualTime time, int count, double backgroundCores) {
+  Cores(VirtualTime time, double cores, double backgroundCores) {
+    int count = (int) Math.ceil(cores);
     this.time = time;
     this.freeAtMicros = new PriorityQueue<>(Collections.nCopies(count, 0.0));
-    this.speed = Math.max(MIN_SPEED, 1 - backgroundCores / count);
+    this.speed = Math.max(MIN_SPEED, (cores - backgroundCores) / count);
   }
 
   void work(double micros, Runnable then) {

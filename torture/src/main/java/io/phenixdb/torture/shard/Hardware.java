@@ -9,11 +9,11 @@ package io.phenixdb.torture.shard;
  * @param hopMicros the delay of a message in one direction
  * @param fetchMicros the wait for a row that is not in memory, at every access
  */
-record Hardware(int cores, boolean oneMachine, double hopMicros, double fetchMicros) {
+record Hardware(double cores, boolean oneMachine, double hopMicros, double fetchMicros) {
   static final Hardware DATA_CENTRE = new Hardware(16, false, 250, 200);
 
   /** The machine of the calibration, whose rows are all in memory. */
-  static Hardware local() {
-    return new Hardware(Runtime.getRuntime().availableProcessors(), true, 0, 0);
+  static Hardware local(double usableCores) {
+    return new Hardware(usableCores, true, 0, 0);
   }
 }

@@ -43,10 +43,10 @@ public final class Simulation {
     double predicted =
         new SimulatedTraffic(
                 new SimulatedPlacement(Calibration.NODES, Calibration.SHARDS, 0),
-                Hardware.local(),
+                Hardware.local(real.usableCores()),
                 costs,
                 new SimulatedTraffic.Load(
-                    Workload.MIXED, Calibration.MIXED_CLIENTS, AccountClient.ROWS, seed))
+                    Workload.MIXED, Calibration.CLIENTS, AccountClient.ROWS, seed))
             .run()
             .perSecond();
     double error = predicted / real.mixedPerSecond() - 1;
