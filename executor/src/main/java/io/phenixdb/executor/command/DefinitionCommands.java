@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,8 +83,13 @@ final class DefinitionCommands {
         context.afterOwnCommit(() -> awaitArranged(create.index().id(), context));
       }
     }
-    String notice = keepsKey ? NOT_SHREDDED : change.notice();
-    return notice == null ? Outcome.DONE : Outcome.warning(notice);
+    return new Outcome(
+        0,
+        List.of(),
+        Stream.concat(
+                Stream.ofNullable(change.notice()),
+                Stream.ofNullable(keepsKey ? NOT_SHREDDED : null))
+            .toList());
   }
 
   private static boolean dropsSchemaWithoutShredding(
