@@ -5,8 +5,7 @@ import io.phenixdb.storage.schedule.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** The background work that an open engine repeats, and its intervals. */
-record RecurringTasks(
-    StorageDatabase engine, Maintenance maintenance, @Nullable RemoteUpkeep remote) {
+record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
   static final String MAINTENANCE = "maintenance";
   private static final long MAINTENANCE_PAUSE_MILLIS = 500;
   private static final long INDEX_PAUSE_MILLIS = 50;
@@ -23,6 +22,7 @@ record RecurringTasks(
   void schedule() {
     Scheduler background = engine.background();
     StorageDatabase.Parts parts = engine.parts();
+    Maintenance maintenance = engine.maintenance();
     boolean first = parts.shard().number() == 0;
     background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, maintenance::maintainRows);
     background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, parts.checkpointer()::maintainKeys);

@@ -336,7 +336,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
       if (oldFiles != null) {
         background.finish("encryption", this::encryptNext);
       }
-      new RecurringTasks(this, maintenance, remote).schedule();
+      new RecurringTasks(this, remote).schedule();
     }
   }
 
@@ -601,8 +601,8 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     return moves.all();
   }
 
-  void saveKeys() {
-    maintenance.saveKeys();
+  Maintenance maintenance() {
+    return maintenance;
   }
 
   void followHeat() {

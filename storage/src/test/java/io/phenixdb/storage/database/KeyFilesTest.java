@@ -150,8 +150,8 @@ class KeyFilesTest {
           case 2 -> change(engine, random);
           case 3 -> {
             engine.checkpoint();
-            engine.saveKeys();
-            engine.saveKeys(); // They are settled now.
+            engine.maintenance().saveKeys();
+            engine.maintenance().saveKeys(); // They are settled now.
           }
           case 4 -> {
             engine.close();
@@ -227,7 +227,7 @@ class KeyFilesTest {
       Tables.create(engine, TABLE);
       insert(engine, 3 * ROWS);
       assertTrue(below(engine) > engine.state().table(TABLE.id()).frozenBelow());
-      engine.saveKeys();
+      engine.maintenance().saveKeys();
       assertTrue(below(engine) <= engine.state().table(TABLE.id()).frozenBelow());
     }
   }
