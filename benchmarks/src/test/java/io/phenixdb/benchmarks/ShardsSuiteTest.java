@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
@@ -13,6 +14,7 @@ class ShardsSuiteTest {
   @TempDir Path folder;
 
   @Test
+  @Timeout(900) // Several server processes share the machine with other tests.
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();

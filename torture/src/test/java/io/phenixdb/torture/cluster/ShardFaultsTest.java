@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class ShardFaultsTest {
   @Test
+  @Timeout(900) // Several server processes share the machine with other tests.
   void shardsSurviveAKilledNodeAndALostMajority(@TempDir Path work) throws Exception {
     assumeTrue(Network.isPossible(), "this machine has one loopback address only");
     Tally tally = new Tally();
