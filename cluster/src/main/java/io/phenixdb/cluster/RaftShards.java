@@ -155,13 +155,6 @@ final class RaftShards implements ShardHosting {
   }
 
   @Override
-  public void refresh(int shard) {
-    if (started) {
-      directory.refresh();
-    }
-  }
-
-  @Override
   public NodeChannel call(String node, String service, NodeChannel.Receiver receiver) {
     Node address = started ? first.knownNodes().find(node) : null;
     return channels.call(

@@ -25,6 +25,9 @@ public final class Peers {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+  /** A pause between attempts lasts this fraction of the wait so far. */
+  private static final int BACKOFF_DIVISOR = 8;
+
   private final ShardNodes nodes;
   private final RpcNode rpc;
   private final PeerService answers;
@@ -50,7 +53,8 @@ public final class Peers {
    * @throws DatabaseException 55000 if the shard stays without a leader
    */
   <T> T atLeader(int shard, Function<String, @Nullable T> attempt) {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
+    long start = System.nanoTime();
+    long end = start + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
     while (System.nanoTime() - end < 0) {
       T result = nodes.leader(shard) instanceof String leader ? attempt.apply(leader) : null;
       if (result != null) {
@@ -60,8 +64,8 @@ public final class Peers {
       if (rpc.isClosed()) {
         throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is being closed");
       }
-      nodes.refresh(shard);
-      LockSupport.parkNanos(RETRY_NANOS);
+      // New leaders announce themselves. Frequent retries would take the CPU from their elections.
+      LockSupport.parkNanos(Math.max(RETRY_NANOS, (System.nanoTime() - start) / BACKOFF_DIVISOR));
     }
     throw QuorumWait.unavailable("a leader of shard " + shard);
   }
@@ -72,15 +76,10 @@ public final class Peers {
 
   /** Asks the presumed leader of a shard once. */
   <T extends @Nullable Object> T askLeader(int shard, Function<PeerService, T> call) {
-    try {
-      if (nodes.leader(shard) instanceof String leader) {
-        return ask(leader, call);
-      }
-      throw noLeader(shard);
-    } catch (DatabaseException e) {
-      nodes.refresh(shard);
-      throw e;
+    if (nodes.leader(shard) instanceof String leader) {
+      return ask(leader, call);
     }
+    throw noLeader(shard);
   }
 
   /** Asks the leader of a shard, and its successors if it fails. */

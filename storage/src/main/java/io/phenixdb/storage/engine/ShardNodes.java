@@ -15,9 +15,6 @@ public interface ShardNodes {
   /** The last known leader of a shard, from shard 0 on, or null. It does not block. */
   @Nullable String leader(int shard);
 
-  /** Asks the other nodes who leads a shard, because {@link #leader} was wrong or null. */
-  void refresh(int shard);
-
   /**
    * Opens a channel to a service of another node, without blocking. If that node is unreachable or
    * stops responding, the receiver is told that the channel has ended.

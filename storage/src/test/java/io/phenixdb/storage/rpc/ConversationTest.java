@@ -98,9 +98,6 @@ class ConversationTest {
     }
 
     @Override
-    public void refresh(int shard) {}
-
-    @Override
     public NodeChannel call(String node, String service, NodeChannel.Receiver receiver) {
       return new Pipe(answerer.apply(new Pipe(receiver, _ -> {})), sent::add);
     }
