@@ -49,6 +49,7 @@ final class PeerClient implements AutoCloseable {
   PeerClient(Node node, @Nullable GrpcTlsConfig tls) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(node.host(), node.port())
+            .intercept(new DetachedCalls())
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(SILENCE_SECONDS, TimeUnit.SECONDS);

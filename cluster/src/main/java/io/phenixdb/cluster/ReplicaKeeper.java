@@ -35,6 +35,7 @@ final class ReplicaKeeper {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaKeeper.class);
   private static final Duration LOOK = Duration.ofMillis(200);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(15);
+  private static final int SOURCE_ATTEMPTS = 3;
   private static final long MIN_PAUSE_NANOS = 250_000_000;
   private static final long MAX_PAUSE_NANOS = 16_000_000_000L;
 
@@ -220,17 +221,34 @@ final class ReplicaKeeper {
     Files.createDirectories(host.folder(shard));
     new LocalDisk().syncFolder(root.resolve(Sharding.FOLDER));
     new LocalDisk().syncFolder(root);
-    List<DatabaseCopy.Source> sources =
-        DatabaseCopy.ask(host.directory().otherHolders(shard), site).stream()
-            .filter(source -> source.status().clusterId().equals(groupId.toString()))
-            .toList();
-    Membership copied = new DatabaseCopy(site, null).fromAny(sources, () -> {});
+
+    Membership copied = new DatabaseCopy(site, null).fromAny(sources(site, groupId), () -> {});
     if (copied == null) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "shard %d could not be copied; see the log of node %s".formatted(shard, host.self()));
     }
     return new RaftLog(copied, past);
+  }
+
+  /**
+   * The replicas that answer. A failed copy ends a move, so one missed answer must not cause it.
+   */
+  private List<DatabaseCopy.Source> sources(ReplicaSite site, UUID groupId) {
+    for (int attempt = 0; attempt < SOURCE_ATTEMPTS; attempt++) {
+      List<DatabaseCopy.Source> sources =
+          DatabaseCopy.ask(host.directory().otherHolders(shard), site).stream()
+              .filter(source -> source.status().clusterId().equals(groupId.toString()))
+              .toList();
+      if (!sources.isEmpty()) {
+        return sources;
+      }
+      requireOpen();
+      host.directory().survey();
+    }
+    throw new DatabaseException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "no other replica of shard %d responds to node %s".formatted(shard, host.self()));
   }
 
   private void open(RaftLog next) {
