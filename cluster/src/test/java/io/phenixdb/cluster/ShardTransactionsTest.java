@@ -20,12 +20,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,51 @@ class ShardTransactionsTest {
           Set.of("", SqlState.DEADLOCK_DETECTED.code()),
           Set.of(state(right, first), waiting.join()));
     }
+  }
+
+  @Test
+  void anUpdateOfAllRowsIsNotStarvedByOlderSessions() {
+    cluster.createAccounts("busy");
+    AtomicBoolean done = new AtomicBoolean();
+    AtomicInteger commits = new AtomicInteger();
+    List<CompletableFuture<Boolean>> clients =
+        IntStream.range(0, 10)
+            .mapToObj(client ->
+                inThread(() -> {
+                  Random random = new Random(client);
+                  try (Session session = cluster.connect(client % ShardedCluster.NODES)) {
+                    while (!done.get()) {
+                      run(session, "BEGIN ISOLATION LEVEL READ COMMITTED");
+                      boolean moved =
+                          Stream.of(-1, 1)
+                              .allMatch(amount ->
+                                  state(
+                                          session,
+                                          "UPDATE busy SET balance = balance + %d WHERE id = %d"
+                                              .formatted(amount, random.nextInt(1, 61)))
+                                      .isEmpty());
+                      if (state(session, moved ? "COMMIT" : "ROLLBACK").isEmpty() && moved) {
+                        commits.incrementAndGet();
+                      }
+                    }
+                  }
+                  return true;
+                }))
+            .toList();
+    try {
+      LocalNodes.waitUntil(() -> commits.get() > 50);
+      for (int node = 0; node < 3; node++) {
+        int at = node;
+        CompletableFuture<Long> updated =
+            inThread(() -> nodes.run(at, "UPDATE busy SET balance = balance + 1"));
+        LocalNodes.waitUntil(updated::isDone);
+        assertEquals(60, updated.join());
+      }
+    } finally {
+      done.set(true);
+      clients.forEach(CompletableFuture::join);
+    }
+    assertEquals(60 * 103, cluster.read(0, "SELECT SUM(balance)::BIGINT FROM busy"));
   }
 
   @Test

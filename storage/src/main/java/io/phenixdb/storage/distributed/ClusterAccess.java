@@ -36,8 +36,12 @@ final class ClusterAccess implements ShardAccess {
   private Object caller = Thread.currentThread();
   private LockWait wait = LockWait.SLEEPING;
   private boolean ofOneStatement;
+  private boolean committed;
   private boolean readsFollowers;
   private volatile boolean holdsLocks;
+
+  /** Guarded by this object, since branches begin in parallel. */
+  private CallerNames.@Nullable Name name;
 
   ClusterAccess(ClusterNode node) {
     this.node = node;
@@ -116,7 +120,21 @@ final class ClusterAccess implements ShardAccess {
   }
 
   private void awaitLock(CompletableFuture<Void> granted) {
-    node.deadlocks().await(caller, granted, wait);
+    node.deadlocks().await(name(), granted, wait);
+  }
+
+  private synchronized String name() {
+    if (name == null) {
+      name = node.callers().acquire(caller);
+    }
+    return name.text;
+  }
+
+  private synchronized void releaseName() {
+    if (name != null) {
+      node.callers().release(name, committed);
+      name = null;
+    }
   }
 
   @Override
@@ -133,6 +151,9 @@ final class ClusterAccess implements ShardAccess {
   @Override
   public void setCaller(Object driving, LockWait waiting, boolean single) {
     boolean changed = !driving.equals(caller) || single != ofOneStatement;
+    if (!driving.equals(caller)) {
+      releaseName();
+    }
     caller = driving;
     wait = waiting;
     ofOneStatement = single;
@@ -145,7 +166,7 @@ final class ClusterAccess implements ShardAccess {
 
   private void tellCaller(BranchService service) {
     try {
-      service.setCaller(node.deadlocks().name(caller), ofOneStatement);
+      service.setCaller(name(), ofOneStatement);
     } catch (DatabaseException lost) {
       // The branch fails at its next use.
     }
@@ -161,6 +182,7 @@ final class ClusterAccess implements ShardAccess {
   public long commit(Commit commit) {
     long timestamp = new ClusterCommit(node, commit, this::service).run();
     node.snapshots().committed(timestamp);
+    committed = true;
     commit.participants().forEach(branch -> services.remove(branch.shard()));
     return timestamp;
   }
@@ -185,6 +207,7 @@ final class ClusterAccess implements ShardAccess {
 
   @Override
   public void finish() {
+    releaseName();
     ending.forEach(ended -> QuorumWait.completes(ended, QuorumWait.LIMIT_MILLIS));
   }
 }

@@ -55,6 +55,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
   private final IntentRecovery recovery = new IntentRecovery(this);
   private final DeadlockDetector deadlocks = new DeadlockDetector(this);
+  private final CallerNames callers = new CallerNames(() -> clock().now() + "@" + nodes().self());
   private final PeerService answers = new PeerService.Local(this);
   private final ShardParticipant first;
   private final RpcNode rpc;
@@ -225,6 +226,10 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
 
   DeadlockDetector deadlocks() {
     return deadlocks;
+  }
+
+  CallerNames callers() {
+    return callers;
   }
 
   ShardTask.Decoder tasks() {

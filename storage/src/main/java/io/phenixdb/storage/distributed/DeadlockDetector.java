@@ -5,44 +5,36 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.state.QuorumWait;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
  * Finds deadlocks that span shards. While a transaction waits for a lock, its coordinator collects
- * the wait-for graph from all nodes. The caller with the greatest name in a cycle is the victim.
- * Thread-safe.
+ * the wait-for graph from all nodes. The youngest caller in a cycle is the victim. A caller ages
+ * until it commits, so a transaction that is retried wins in the end. Thread-safe.
  */
 final class DeadlockDetector {
   private static final long FIRST_CHECK_MILLIS = 50;
   private static final long MAX_INTERVAL_MILLIS = 1_000;
 
   private final ClusterNode node;
-  private final Map<Object, String> names = Collections.synchronizedMap(new WeakHashMap<>());
 
   DeadlockDetector(ClusterNode node) {
     this.node = node;
   }
 
-  /** The name of a caller in the lock tables of all nodes. */
-  String name(Object caller) {
-    return names.computeIfAbsent(caller, _ -> node.clock().now() + "@" + node.nodes().self());
-  }
-
   /** Waits for a lock; it fails for the victim of a deadlock. */
-  void await(Object caller, CompletableFuture<Void> granted, LockWait wait) {
+  void await(String caller, CompletableFuture<Void> granted, LockWait wait) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     var unused = granted.whenComplete((_, _) -> over.complete(null));
-    watch(name(caller), over, FIRST_CHECK_MILLIS);
+    watch(caller, over, FIRST_CHECK_MILLIS);
     try {
       wait.await(over);
     } finally {
@@ -74,7 +66,7 @@ final class DeadlockDetector {
     return graph;
   }
 
-  /** Whether a caller is on a cycle in which all other names are less. */
+  /** Whether a caller is on a cycle in which all other {@link CallerNames} are less. */
   static boolean isVictim(String caller, Map<String, Set<String>> graph) {
     Set<String> seen = new HashSet<>();
     Deque<String> ahead = new ArrayDeque<>(List.of(caller));
