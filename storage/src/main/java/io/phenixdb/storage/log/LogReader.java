@@ -70,8 +70,7 @@ public final class LogReader {
 
     /** Whether a commit (or a sequence's position) is complete with it. */
     public boolean completes() {
-      LogRecordType type = envelope.content().type();
-      return type != LogRecordType.PART && type != LogRecordType.PREPARE;
+      return content().type().endsGroup();
     }
   }
 
