@@ -46,6 +46,10 @@ public final class TableStore {
   private volatile TableContents contents = TableContents.EMPTY;
   private volatile long lastCommitTimestamp;
   private volatile long liveRows;
+
+  /** The commit that deleted the last row, until another commit begins. */
+  private volatile long emptiedAt = Long.MAX_VALUE;
+
   private final RecentTombstones recentEnds = new RecentTombstones();
   private volatile long deadRows;
   private final ScanFilters filters = new ScanFilters();
@@ -92,6 +96,11 @@ public final class TableStore {
   /** Rows that the newest snapshot sees. */
   public long liveRows() {
     return liveRows;
+  }
+
+  /** Whether it is known that a snapshot sees no row, and that none was committed since. */
+  public boolean isEmptySince(long snapshot) {
+    return liveRows == 0 && emptiedAt <= snapshot;
   }
 
   TableContents contents() {
@@ -239,6 +248,7 @@ public final class TableStore {
    */
   public void apply(long timestamp, TableEffects effects, long oldest) {
     raiseOldestSnapshot(oldest);
+    emptiedAt = Long.MAX_VALUE;
     if (!effects.ended().isEmpty()) {
       long count = 0;
       for (long[] rowIds : effects.ended()) {
@@ -266,6 +276,9 @@ public final class TableStore {
     }
     settledBelow = appliedBelow;
     lastCommitTimestamp = timestamp;
+    if (liveRows == 0) {
+      emptiedAt = timestamp;
+    }
   }
 
   /**

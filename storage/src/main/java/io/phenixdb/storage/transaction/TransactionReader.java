@@ -280,7 +280,10 @@ final class TransactionReader implements TableReader, LongPredicate {
   int firstTaken(KeyProbe probe, ColumnVector[] key, int rows) {
     KeyIndex index = committedIndex(probe);
     TableStore committed = store;
-    if (index == null || committed == null || index.isAboveAllKeys(key, rows)) {
+    if (index == null
+        || committed == null
+        || committed.isEmptySince(transaction.snapshotTimestamp())
+        || index.isAboveAllKeys(key, rows)) {
       return -1;
     }
     boolean changed = committed.lastCommitTimestamp() > transaction.snapshotTimestamp();

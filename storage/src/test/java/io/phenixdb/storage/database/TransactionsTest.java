@@ -132,6 +132,23 @@ class TransactionsTest {
   }
 
   @Test
+  void keysStayUniqueInATableThatWasEmptied() {
+    try (Transaction before = begin(engine);
+        Transaction emptying = begin(engine)) {
+      emptying.truncate(ACCOUNT);
+      emptying.commit();
+      assertState(SqlState.UNIQUE_VIOLATION, () -> Tables.insert(before, ACCOUNT, row(1, 0, null)));
+    }
+    try (Transaction after = begin(engine)) {
+      Tables.insert(after, ACCOUNT, row(1, 0, null));
+      assertState(SqlState.UNIQUE_VIOLATION, () -> Tables.insert(after, ACCOUNT, row(1, 0, null)));
+      Tables.insert(engine, ACCOUNT, row(1, 0, null), row(2, 0, null));
+      assertState(SqlState.UNIQUE_VIOLATION, () -> Tables.insert(after, ACCOUNT, row(2, 0, null)));
+      assertState(SqlState.UNIQUE_VIOLATION, after::commit);
+    }
+  }
+
+  @Test
   void aKeyThatExistsIsRefusedAtOnceAndARaceForOneAtCommit() {
     try (Transaction transaction = begin(engine)) {
       assertState(
