@@ -106,6 +106,23 @@ public final class BlockTombstones {
   }
 
   /**
+   * Puts the rows in {@code [from, to)} that end after a snapshot into an array, and counts them.
+   */
+  public int standing(long snapshot, int from, int to, int[] positions) {
+    long[] bits = each == null ? ended : null;
+    int found = 0;
+    for (int row = from; row < to; ) {
+      long doubtful = bits == null ? -1 : (long) WORDS.getAcquire(bits, row >>> 6);
+      for (int limit = Math.min(to, (row | 63) + 1); row < limit; row++) {
+        if ((doubtful & 1L << row) == 0 || snapshot < end(row)) {
+          positions[found++] = row;
+        }
+      }
+    }
+    return found;
+  }
+
+  /**
    * Ends a row; false when it had an end already. Writer only.
    *
    * @param oldest no snapshot is older than this one, now or later

@@ -33,9 +33,9 @@ public final class SegmentTombstones {
     return count;
   }
 
-  /** Whether a block has no ended row. */
-  public boolean isUntouched(int block) {
-    return blocks.get(block) == null;
+  /** Those of a block; null if it has no ended row. */
+  public @Nullable BlockTombstones of(int block) {
+    return blocks.get(block);
   }
 
   /** When a row ends. */

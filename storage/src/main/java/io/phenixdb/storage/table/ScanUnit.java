@@ -54,6 +54,18 @@ interface ScanUnit {
   /** Number of leading rows that a snapshot sees when it sees a prefix exactly, else -1. */
   int visiblePrefix(long snapshot);
 
+  /** Puts the rows in {@code [from, to)} that a snapshot sees into an array, and counts them. */
+  default int visibleRows(long snapshot, int from, int to, int[] positions) {
+    int prefix = visiblePrefix(snapshot);
+    int count = 0;
+    for (int row = from; row < to; row++) {
+      if (row < prefix || (begin(row) <= snapshot && snapshot < end(row))) {
+        positions[count++] = row;
+      }
+    }
+    return count;
+  }
+
   /** The zone map of a column, or null when there is none. */
   default @Nullable ZoneMap zone(int columnId) {
     return null;

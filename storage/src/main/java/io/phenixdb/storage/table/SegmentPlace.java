@@ -3,6 +3,7 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.delta.BlockTombstones;
 import io.phenixdb.storage.heat.BlockHeat;
 import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.segment.Segment;
@@ -199,7 +200,14 @@ final class SegmentPlace {
       if (snapshot < segment.minBegin(block)) {
         return 0;
       }
-      return snapshot >= maxBegin && ends.isUntouched(block) ? rows() : -1;
+      return snapshot >= maxBegin && ends.of(block) == null ? rows() : -1;
+    }
+
+    @Override
+    public int visibleRows(long snapshot, int from, int to, int[] positions) {
+      return snapshot >= maxBegin && ends.of(block) instanceof BlockTombstones tombstones
+          ? tombstones.standing(snapshot, from, to, positions)
+          : ScanUnit.super.visibleRows(snapshot, from, to, positions);
     }
 
     @Override

@@ -323,19 +323,25 @@ public final class TableScan implements BatchCursor {
       return columns.read(unit.block(), prefix, unit::rowIds);
     }
     int[] positions = new int[slice.to() - slice.from()];
-    int count = 0;
-    for (int row = slice.from(); row < slice.to(); row++) {
-      if (row < prefix) {
-        positions[count++] = row;
-      } else if (unit.begin(row) <= snapshot
-          && snapshot < unit.end(row)
-          && (hidden == null || !hidden.test(unit.rowId(row)))) {
-        positions[count++] = row;
-      }
-    }
+    int count =
+        withoutHidden(
+            unit, positions, unit.visibleRows(snapshot, slice.from(), slice.to(), positions));
     return count == 0
         ? Batch.of(0)
         : columns.read(unit.block(), unit.count(), unit::rowIds).select(positions, count);
+  }
+
+  private int withoutHidden(ScanUnit unit, int[] positions, int count) {
+    if (hidden == null) {
+      return count;
+    }
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      if (!hidden.test(unit.rowId(positions[i]))) {
+        positions[kept++] = positions[i];
+      }
+    }
+    return kept;
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.phenixdb.storage.delta;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +41,13 @@ class BlockTombstonesTest {
             "row " + row + " ends at " + end + " and not at " + model[row]);
       }
       assertEquals(ended, ends.count());
+      long snapshot = random.nextLong(oldest, now + 1);
+      int from = random.nextInt(ROWS);
+      int to = random.nextInt(from, ROWS + 1);
+      int[] positions = new int[to - from];
+      assertArrayEquals(
+          IntStream.range(from, to).filter(row -> snapshot < model[row]).toArray(),
+          Arrays.copyOf(positions, ends.standing(snapshot, from, to, positions)));
     }
   }
 
@@ -68,6 +77,7 @@ class BlockTombstonesTest {
       assertEquals(BlockTombstones.NO_END, ends.end(2_000));
       assertEquals(6, ends.end(2_001));
       assertEquals(others + 1, ends.count());
+      assertEquals(ROWS - ends.count(), ends.standing(ROWS, 0, ROWS, new int[ROWS]));
       assertTrue(ends.mark(2_000, 9, 0));
       assertEquals(9, ends.end(2_000));
     }
