@@ -65,6 +65,11 @@ public final class Encryption {
     return keys == null ? this : new Encryption(stored, keys, keys.data().sharedIn(folder));
   }
 
+  /** The same keys for files on another disk. */
+  public Encryption on(Disk other) {
+    return new Encryption(other, keys, replicaKeys);
+  }
+
   /** That of a plain database. */
   public static Encryption none(Disk disk) {
     return new Encryption(disk, null);

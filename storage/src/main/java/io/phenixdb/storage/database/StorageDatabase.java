@@ -30,6 +30,7 @@ import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.indexing.IndexBuildWait;
+import io.phenixdb.storage.journal.ClosedJournalCheck;
 import io.phenixdb.storage.learning.EdgeLearner;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.CommitLog.Role;
@@ -478,11 +479,18 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
           new DatabaseCheck(state, parts.depot())
               .run(pin, transactions.catalogAt(pin))
               .with(checkpointer.verifyIndexes());
-      JournalFeeder journal = parts.journal();
-      return journal == null ? report : report.with(journal.verify());
+      return report.with(verifyJournal());
     } finally {
       state.snapshots().unpin(pin);
     }
+  }
+
+  private List<String> verifyJournal() {
+    if (options.readOnly() && options.directory() instanceof Path directory) {
+      return UninterruptibleCall.call(
+          () -> ClosedJournalCheck.run(parts.encryption(), directory, options.clock()));
+    }
+    return parts.journal() instanceof JournalFeeder journal ? journal.verify() : List.of();
   }
 
   @Override

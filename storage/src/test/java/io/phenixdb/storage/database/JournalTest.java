@@ -44,12 +44,21 @@ class JournalTest {
   @TempDir Path folder;
 
   private StorageEngine open(Path path, boolean audit, boolean changes) {
-    return DatabaseFiles.open(
-        new StorageOptions(path, true, Durability.OFF, 10, 1024, null, false, Clock.systemUTC())
-            .with(
-                OperationOptions.defaults()
-                    .withJournal(JournalOptions.off().withAudit(audit).withChanges(changes))),
-        new NoDerivedIndexes());
+    return DatabaseFiles.open(options(path, audit, changes), new NoDerivedIndexes());
+  }
+
+  private static StorageOptions options(Path path, boolean audit, boolean changes) {
+    return new StorageOptions(path, true, Durability.OFF, 10, 1024, null, false, Clock.systemUTC())
+        .with(
+            OperationOptions.defaults()
+                .withJournal(JournalOptions.off().withAudit(audit).withChanges(changes)));
+  }
+
+  private String checkReadOnly() {
+    try (StorageEngine engine =
+        DatabaseFiles.open(options(folder, true, false).forReading(), new NoDerivedIndexes())) {
+      return String.join("; ", engine.check().problems());
+    }
   }
 
   /** What the feed tells of a table: "-id" for a removed row, "+id" for an added one. */
@@ -229,12 +238,15 @@ class JournalTest {
     try (Stream<Path> files = Files.list(folder.resolve("journal/audit"))) {
       file = files.filter(path -> path.toString().endsWith(".cq4")).findFirst().orElseThrow();
     }
+    assertEquals("", checkReadOnly());
     byte[] bytes = Files.readAllBytes(file);
     String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
     bytes[text.indexOf("number 1025") + 8] = '7';
     Files.write(file, bytes);
+    assertTrue(checkReadOnly().contains(file + " was changed"));
     // As after a crash: a seal would tell before the entry's own checksum is looked at.
     Files.delete(file.resolveSibling(file.getFileName() + ".seal"));
+    assertTrue(checkReadOnly().contains("entry 26"));
     DatabaseException error =
         assertThrows(DatabaseException.class, () -> open(folder, true, false).close());
     assertEquals(SqlState.DATA_CORRUPTED, error.state());
