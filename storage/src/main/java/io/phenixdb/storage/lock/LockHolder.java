@@ -23,6 +23,9 @@ public final class LockHolder implements LockTable.Entry {
   /** What it waits for, guarded by the table's mutex. */
   @Nullable Waiter waiting;
 
+  /** Guarded by the table's mutex. */
+  boolean lostDeadlock;
+
   private volatile boolean contended;
   private volatile Object caller;
 

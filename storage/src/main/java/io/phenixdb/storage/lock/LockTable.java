@@ -4,13 +4,9 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The locks that open transactions have. Thread-safe.
@@ -33,8 +28,8 @@ public final class LockTable {
   private final ManyLocks many = new ManyLocks();
   private final AtomicInteger keyHolders = new AtomicInteger();
 
-  /** What callers wait for, guarded by the mutex. */
-  private final Map<Object, Waiter> waitingCallers = new HashMap<>();
+  private final WaitForGraph waits = new WaitForGraph();
+  private final DeadlockLosses losses = new DeadlockLosses();
 
   /** Who has a lock: its only holder, or a queue. */
   sealed interface Entry permits LockHolder, LockQueue {}
@@ -69,26 +64,33 @@ public final class LockTable {
       return true;
     }
     Waiter waiter;
+    Set<Waiter> victims;
     mutex.lock();
     try {
       LockQueue queue = queue(claim);
       if (queue.tryGrant(holder, strength)) {
         return true;
       }
-      if (isFutile(queue, holder)) {
+      WaitForGraph.Obstacles obstacles = waits.obstacles(queue, holder);
+      if (obstacles.ownCaller()) {
         holder.goOnWithout(claim);
         return false;
       }
+      victims = obstacles.cycles();
+      breakCycles(victims, holder);
       waiter = queue.enqueue(holder, strength);
-      holder.waiting = waiter;
-      waitingCallers.put(holder.caller(), waiter);
+      waits.add(waiter);
     } finally {
       mutex.unlock();
     }
     try {
+      tell(victims);
       wait.await(waiter.granted);
     } finally {
       stopWaiting(waiter);
+    }
+    if (waiter.isVictim) {
+      throw deadlock();
     }
     return true;
   }
@@ -203,38 +205,28 @@ public final class LockTable {
   }
 
   /**
-   * Whether somebody before whom a transaction would wait is driven by its own caller.
+   * Makes victims of the waits that lead back to a transaction. The caller has the mutex.
    *
-   * @throws DatabaseException 40001 when one of them waits for the transaction itself
+   * @throws DatabaseException 40001 unless the transaction outranks them all
    */
-  private boolean isFutile(LockQueue queue, LockHolder holder) {
-    boolean circle = false;
-    Set<LockHolder> seen = new HashSet<>();
-    Deque<LockHolder> ahead = new ArrayDeque<>(queue.before(holder, null));
-    while (!ahead.isEmpty()) {
-      LockHolder blocker = ahead.remove();
-      if (blocker == holder) {
-        circle = true;
-      } else if (blocker.caller().equals(holder.caller())) {
-        return true;
-      } else if (seen.add(blocker)) {
-        addBlockers(blocker.waiting, ahead);
-        addBlockers(waitingCallers.get(blocker.caller()), ahead);
+  private void breakCycles(Set<Waiter> cycles, LockHolder holder) {
+    for (Waiter other : cycles) {
+      if (!losses.outranks(holder, other.holder)) {
+        losses.add(holder);
+        throw deadlock();
       }
     }
-    if (circle) {
-      throw new DatabaseException(
-          SqlState.DEADLOCK_DETECTED,
-          "this transaction and others wait for rows that they have locked from each other; run"
-              + " the transaction again");
+    for (Waiter victim : cycles) {
+      victim.isVictim = true;
+      losses.add(victim.holder);
+      waits.remove(victim);
     }
-    return false;
   }
 
-  private static void addBlockers(@Nullable Waiter waiter, Deque<LockHolder> ahead) {
-    if (waiter != null) {
-      ahead.addAll(waiter.queue.before(waiter.holder, waiter));
-    }
+  private static DatabaseException deadlock() {
+    return new DatabaseException(
+        SqlState.DEADLOCK_DETECTED,
+        "this transaction and others wait for rows that they have locked from each other; run the transaction again");
   }
 
   /** Ends a wait, whether it was successful or given up. */
@@ -242,9 +234,8 @@ public final class LockTable {
     List<Waiter> next;
     mutex.lock();
     try {
-      waiter.holder.waiting = null;
-      waitingCallers.remove(waiter.holder.caller(), waiter);
-      if (waiter.granted.isDone()) {
+      waits.remove(waiter);
+      if (waiter.granted.isDone() && !waiter.isVictim) {
         return;
       }
       waiter.queue.leave(waiter);
@@ -264,7 +255,7 @@ public final class LockTable {
     return next;
   }
 
-  private static void tell(List<Waiter> granted) {
+  private static void tell(Collection<Waiter> granted) {
     for (Waiter waiter : granted) {
       waiter.granted.complete(null);
     }
@@ -299,14 +290,7 @@ public final class LockTable {
   public void forEachWait(BiConsumer<Object, Object> edges) {
     mutex.lock();
     try {
-      waitingCallers.forEach((caller, waiter) -> {
-        if (!waiter.granted.isDone()) {
-          waiter
-              .queue
-              .before(waiter.holder, waiter)
-              .forEach(blocker -> edges.accept(caller, blocker.caller()));
-        }
-      });
+      waits.forEachEdge(edges);
     } finally {
       mutex.unlock();
     }
@@ -316,7 +300,7 @@ public final class LockTable {
   public int waiting() {
     mutex.lock();
     try {
-      return waitingCallers.size();
+      return waits.size();
     } finally {
       mutex.unlock();
     }
@@ -340,6 +324,7 @@ public final class LockTable {
     mutex.lock();
     try {
       many.release(holder);
+      losses.ended(holder);
       for (LockQueue queue : holder.queues) {
         Claim replaced = queue.forgetReplaced();
         if (replaced != null) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LockTableTest {
@@ -239,5 +240,45 @@ class LockTableTest {
       taken.forEach(row -> owners.set(row, 0));
       table.release(holder);
     }
+  }
+
+  /** Lets a caller close a cycle with another one, and returns the caller that fails. */
+  private String victim(String closing, String waiting) {
+    LockHolder closer = transaction(closing);
+    LockHolder other = transaction(waiting);
+    LockHolder bystander = transaction("bystander");
+    table.tryTake(ROW, closer, EXCLUSIVE);
+    table.tryTake(OTHER_ROW, other, EXCLUSIVE);
+    CompletableFuture<Boolean> ahead =
+        waitFor(ROW, bystander).whenComplete((_, _) -> table.release(bystander));
+    CompletableFuture<Boolean> first = failsThenEnds(ROW, other);
+    boolean closerFails = failsThenEnds(OTHER_ROW, closer).join();
+    assertEquals(!closerFails, first.join());
+    assertTrue(ahead.join());
+    return closerFails ? closing : waiting;
+  }
+
+  private CompletableFuture<Boolean> failsThenEnds(Claim claim, LockHolder holder) {
+    return waitFor(claim, holder)
+        .handle((_, failure) -> {
+          table.release(holder);
+          return failure instanceof DatabaseException e && e.state() == SqlState.DEADLOCK_DETECTED;
+        });
+  }
+
+  @Test
+  void aCallerThatLostThreeDeadlocksInARowWinsTheNext() {
+    assertEquals(
+        List.of("a", "a", "a", "b", "a"),
+        Stream.generate(() -> victim("a", "b")).limit(5).toList());
+  }
+
+  @Test
+  void ofTwoStarvingCallersTheEarlierWins() {
+    for (String caller : List.of("a", "a", "a", "b", "b", "b")) {
+      assertEquals(caller, victim(caller, "c"));
+    }
+    assertEquals("b", victim("b", "a"));
+    assertEquals("a", victim("b", "a"));
   }
 }
