@@ -90,13 +90,22 @@ class SchemaChangeReportsTest {
         Statement statement = connection.createStatement()) {
       run(
           statement,
-          "CREATE TABLE t (id INT PRIMARY KEY, name TEXT)",
-          "INSERT INTO t VALUES (1, 'A'), (2, 'B')",
+          "CREATE TABLE t (id INT PRIMARY KEY, name TEXT, tags TEXT[], v VECTOR(2), d DOUBLE PRECISION, n DECIMAL(30, 2))",
+          "INSERT INTO t VALUES (1, 'A', ARRAY['x', NULL], '[1, 2]', 0.5, 7), (2, 'B', NULL, NULL, NULL, NULL)",
+          "INSERT INTO t (id, name) VALUES (3, 'C'), (4, 'D')",
+          "ALTER TABLE t SET TIER COLD WHERE id % 2 = 0",
           "CREATE INDEX ON t (LOWER(name)) WHERE id > 1",
           "ALTER TABLE t ALTER COLUMN name SET NOT NULL");
-      assertEquals(2, changes(statement));
+      assertEquals(4, changes(statement));
       run(statement, "ALTER TABLE t ADD COLUMN twice INT GENERATED ALWAYS AS (id * 2) STORED");
-      assertTrue(changes(statement) > 2);
+      assertEquals(8, changes(statement));
+      run(
+          statement,
+          "BEGIN",
+          "CREATE INDEX ON t (UPPER(name))",
+          "UPDATE t SET id = 7 - id WHERE id > 2",
+          "COMMIT");
+      assertTrue(changes(statement) > 8);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.TableEffects;
@@ -13,7 +12,6 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,42 +48,30 @@ final class RemovedRows {
 
   /**
    * Whether a commit only wrote rows again with the values that users see unchanged, as the
-   * creation of an index over an expression and the validation of a constraint do.
+   * creation of an index over an expression and the validation of a constraint do. They write in
+   * the order of a scan, which need not be that of the row ids.
    */
   static boolean areWrittenAgain(FedTable changes, TableDefinition table) {
-    Iterator<ChangedRows> added = changes.added().rows().iterator();
-    ChangedRows current = null;
-    int next = 0;
-    for (ChangedRows removed : changes.removed().rows()) {
-      for (int row = 0; row < removed.rows().size(); row++) {
-        while (current == null || next == current.rows().size()) {
-          if (!added.hasNext()) {
-            return false;
-          }
-          current = added.next();
-          next = 0;
-        }
-        if (!looksSame(table, removed, row, current, next++)) {
-          return false;
-        }
-      }
+    if (changes.removed().count() == 0 || changes.added().count() == 0) {
+      return false;
     }
-    return current != null && next == current.rows().size() && !added.hasNext();
-  }
-
-  /** The removed rows have the columns of the table in their order. */
-  private static boolean looksSame(
-      TableDefinition table, ChangedRows removed, int row, ChangedRows added, int other) {
-    int[] ids = added.columnIds();
-    for (int i = 0; i < ids.length; i++) {
-      int ordinal = table.ordinalOf(ids[i]);
-      if (ordinal >= 0
-          && !table.columns().get(ordinal).isHidden()
-          && !SameValues.at(removed.rows().column(ordinal), row, added.rows().column(i), other)) {
+    int[] ids = changes.added().rows().iterator().next().columnIds();
+    int[] visible =
+        IntStream.range(0, ids.length)
+            .filter(i -> table.ordinalOf(ids[i]) >= 0)
+            .filter(i -> !table.columns().get(table.ordinalOf(ids[i])).isHidden())
+            .toArray();
+    RowsDigest added = new RowsDigest();
+    for (ChangedRows batch : changes.added().rows()) {
+      if (!Arrays.equals(ids, batch.columnIds())) {
         return false;
       }
+      added.add(batch.rows(), visible);
     }
-    return true;
+    int[] ordinals = Arrays.stream(visible).map(i -> table.ordinalOf(ids[i])).toArray();
+    RowsDigest removed = new RowsDigest();
+    changes.removed().rows().forEach(batch -> removed.add(batch.rows(), ordinals));
+    return removed.matches(added);
   }
 
   private static Stream<long[]> batches(EndedRows ended) {
