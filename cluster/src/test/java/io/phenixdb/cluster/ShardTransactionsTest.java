@@ -391,6 +391,13 @@ class ShardTransactionsTest {
     nodes.write("ALTER TABLE placed SET TIER WARM");
     int node = cluster.leadingNone(1, 2, 3);
     assertEquals(60, cluster.read(node, "SELECT COUNT(*) FROM placed"));
+    for (int any = 0; any < ShardedCluster.NODES; any++) {
+      assertEquals(
+          60,
+          nodes.run(
+              any,
+              "SELECT SUM(row_count)::BIGINT FROM sys.heat_map_segment WHERE table_name = 'placed'"));
+    }
     StorageEngine engine = nodes.database(node).engine();
     long tableId =
         engine.catalog().tables().values().stream()

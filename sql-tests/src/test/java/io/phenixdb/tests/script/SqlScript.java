@@ -25,10 +25,13 @@ import java.util.Set;
  *
  * <p>Scripts also run with their tables on shards. A block whose result depends on where rows are
  * follows a comment that begins with {@value #UNSHARDED} and gives the reason. As the first line of
- * a script, that comment exempts all of it.
+ * a script, that comment exempts all of it. A block after {@value #STANDALONE} does not run in a
+ * cluster.
  */
-record SqlScript(String name, List<Block> blocks, Set<Integer> unshardedLines) {
+record SqlScript(
+    String name, List<Block> blocks, Set<Integer> unshardedLines, Set<Integer> standaloneLines) {
   private static final String UNSHARDED = "# Unsharded:";
+  private static final String STANDALONE = "# Standalone:";
 
   SqlScript {
     blocks = List.copyOf(blocks);
@@ -77,6 +80,7 @@ record SqlScript(String name, List<Block> blocks, Set<Integer> unshardedLines) {
     List<Block> blocks = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     Set<Integer> unsharded = new HashSet<>();
+    Set<Integer> standalone = new HashSet<>();
     int start = 0;
     int number = 0;
     for (String line : (text + "\n\n").split("\n", -1)) {
@@ -84,6 +88,8 @@ record SqlScript(String name, List<Block> blocks, Set<Integer> unshardedLines) {
       if (line.startsWith("#")) {
         if (line.startsWith(UNSHARDED)) {
           unsharded.add(number + 1);
+        } else if (line.startsWith(STANDALONE)) {
+          standalone.add(number + 1);
         }
         continue;
       }
@@ -99,7 +105,7 @@ record SqlScript(String name, List<Block> blocks, Set<Integer> unshardedLines) {
         lines.add(line);
       }
     }
-    return new SqlScript(name, blocks, unsharded);
+    return new SqlScript(name, blocks, unsharded, standalone);
   }
 
   /** Whether any of it runs on shards. */

@@ -94,6 +94,9 @@ class SqlScriptTest {
         Connection connection = database.connect()) {
       List<Executable> checks = new ArrayList<>();
       for (Block block : script.blocks()) {
+        if (way == Way.CLUSTER && script.standaloneLines().contains(block.line())) {
+          continue;
+        }
         Outcome outcome = Outcomes.run(connection, block.sql());
         if (!way.hasShards()) {
           checks.add(() -> check(script, block, outcome));

@@ -5,6 +5,7 @@ import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.indexing.IndexBuildWait;
 import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.report.DerivedIndexInfo;
+import io.phenixdb.storage.report.SegmentHeat;
 import io.phenixdb.storage.report.SegmentInfo;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.List;
@@ -34,6 +35,8 @@ interface ShardEngine {
   long lastChange(long tableId);
 
   List<SegmentInfo> segments();
+
+  List<SegmentHeat> heat();
 
   /** Null if the table does not exist. */
   @Nullable MovableSegments segmentsOf(long tableId);

@@ -273,7 +273,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public List<SegmentHeat> heat() {
-    return concatenated(StorageDatabase::heat);
+    return shards.report(ShardEngine::heat).stream().flatMap(List::stream).toList();
   }
 
   @Override
