@@ -44,6 +44,9 @@ final class GrowingColumn {
   private final @Nullable GrowingColumn elements;
   private int size;
 
+  /** The view of a full chunk, which all readers share as they do the blocks of a segment. */
+  private volatile @Nullable ColumnVector full;
+
   /** Bytes of a row beyond which room is not made before it is needed. */
   private static final int MAX_RESERVED_ROW_BYTES = 64;
 
@@ -277,7 +280,20 @@ final class GrowingColumn {
    * @param as the type that the column has in the reader's catalog, of the same layout
    * @param rows a count that the reader has learnt from the writer by a volatile read
    */
+  @SuppressWarnings("ReferenceEquality")
   ColumnVector view(DataType as, int rows) {
+    if (rows != DeltaChunk.ROWS) {
+      return newView(as, rows);
+    }
+    ColumnVector shared = full;
+    if (shared == null || shared.type() != as) {
+      shared = newView(as, rows);
+      full = shared;
+    }
+    return shared;
+  }
+
+  private ColumnVector newView(DataType as, int rows) {
     long[] bits = nulls; // Each case has an acquire fence behind this load.
     return switch (layout) {
       case LONG -> new LongColumn(as, acquired(longs), bits, rows);
@@ -291,7 +307,7 @@ final class GrowingColumn {
         int[] ends = acquired(offsets);
         GrowingColumn child = Objects.requireNonNull(elements);
         DataType component = Objects.requireNonNull(as.component());
-        yield new ArrayColumn(as, child.view(component, ends[rows]), ends, bits, rows);
+        yield new ArrayColumn(as, child.newView(component, ends[rows]), ends, bits, rows);
       }
     };
   }
