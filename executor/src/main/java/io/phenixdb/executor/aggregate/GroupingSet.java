@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupingSet {
   private static final int MAX_LEVEL = 6;
   private static final int LEAST_ROWS_PER_GROUP = 8;
+  private static final int KEY_SEARCH_ROWS = 512;
   private static final Set<AggregateFunction> COUNTING =
       EnumSet.of(
           AggregateFunction.COUNT_ROWS,
@@ -246,10 +247,12 @@ final class GroupingSet {
   private void keepNewKeys(ColumnVector[] columns, int[] groups, int size, int known) {
     int[] positions = new int[size];
     int count = 0;
-    for (int i = 0; i < size; i++) {
-      positions[count] = i;
-      // Numbers grow by one: the first row of a group has the next one, no row has a later one.
-      count += (known + count - 1 - groups[i]) >>> 31;
+    for (int from = 0; from < size && known + count < index.size(); from += KEY_SEARCH_ROWS) {
+      for (int i = from, to = Math.min(size, from + KEY_SEARCH_ROWS); i < to; i++) {
+        positions[count] = i;
+        // Numbers grow by one: the first row of a group has the next one, no row has a later one.
+        count += (known + count - 1 - groups[i]) >>> 31;
+      }
     }
     for (int i = 0; i < columns.length; i++) {
       ColumnVector fresh = columns[i].gather(positions, count);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds a session to the lifetime and the rate of its token, if it has one. Thread-safe. */
 final class SessionToken {
   private final Identity identity;
+  private final boolean hasToken;
   private final SessionServices services;
   private final SessionInfo session;
   private final Runnable check = this::endInBackground;
@@ -31,6 +32,7 @@ final class SessionToken {
    */
   SessionToken(Identity identity, SessionServices services, SessionInfo session) {
     this.identity = identity;
+    this.hasToken = identity.token() != null;
     this.services = services;
     this.session = session;
     AccessControl access = services.engine().catalog().access();
@@ -50,7 +52,7 @@ final class SessionToken {
 
   /** Lets the session end with its token even while it is idle, or while a statement runs. */
   void watch() {
-    if (identity.token() != null) {
+    if (hasToken) {
       services.registry().tokens().watch(check);
     }
   }
@@ -85,7 +87,7 @@ final class SessionToken {
 
   /** Whether a statement may run without {@link #count}. */
   boolean isUnchecked() {
-    return rated.isEmpty() && lapse() == null;
+    return !hasToken || (rated.isEmpty() && lapse() == null);
   }
 
   /** Counts a statement; 53400 if it exceeds a rate. A transaction can always be ended. */

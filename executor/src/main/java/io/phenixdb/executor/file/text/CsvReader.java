@@ -12,6 +12,7 @@ import java.util.Set;
 public final class CsvReader implements RecordReader {
   private final TextRecord record;
   private final CsvDialect dialect;
+  private final String[] nullTexts;
   private final boolean skipsEmptyLines;
   private boolean complete;
   private boolean again;
@@ -36,6 +37,7 @@ public final class CsvReader implements RecordReader {
   public CsvReader(Reader reader, CsvDialect dialect, boolean skipsEmptyLines, String name) {
     this.record = new TextRecord(reader, name);
     this.dialect = dialect;
+    this.nullTexts = dialect.nullTexts().toArray(String[]::new);
     this.skipsEmptyLines = skipsEmptyLines;
   }
 
@@ -89,7 +91,7 @@ public final class CsvReader implements RecordReader {
 
   @Override
   public boolean isNullText(int field) {
-    for (String text : dialect.nullTexts()) {
+    for (String text : nullTexts) {
       if (record.equals(field, text)) {
         return true;
       }
