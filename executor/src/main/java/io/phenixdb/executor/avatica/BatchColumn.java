@@ -32,21 +32,30 @@ final class BatchColumn implements ColumnSource {
 
   /** Reads from another batch's column, which has the same layout. */
   void load(ColumnVector column) {
-    nulls = column.nulls();
-    switch (column) {
-      case LongColumn values -> longs = values.values();
-      case DoubleColumn values -> doubles = values.values();
-      case BytesColumn values -> bytes = values;
-      case VectorColumn values -> vectors = values;
-      case ArrayColumn values -> {
-        arrays = values;
-        RowPosition child = new RowPosition();
-        BatchColumn childColumn = new BatchColumn(child);
-        childColumn.load(values.elements());
-        elementPosition = child;
-        elements = childColumn;
-      }
+    // A lookup comes here for each value. A type switch and a megamorphic call would slow it down.
+    if (column instanceof LongColumn values) {
+      nulls = values.nulls();
+      longs = values.values();
+    } else if (column instanceof BytesColumn values) {
+      nulls = values.nulls();
+      bytes = values;
+    } else if (column instanceof DoubleColumn values) {
+      nulls = values.nulls();
+      doubles = values.values();
+    } else if (column instanceof VectorColumn values) {
+      nulls = values.nulls();
+      vectors = values;
+    } else {
+      loadArrays((ArrayColumn) column);
     }
+  }
+
+  private void loadArrays(ArrayColumn values) {
+    nulls = values.nulls();
+    arrays = values;
+    elementPosition = new RowPosition();
+    elements = new BatchColumn(elementPosition);
+    elements.load(values.elements());
   }
 
   @Override

@@ -28,7 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -72,7 +72,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
   private volatile long idleTransactionLimitMillis;
   private final RequestCancel requestCancel = new RequestCancel();
   private volatile String isolationText = IsolationNames.text(IsolationLevel.SNAPSHOT);
-  private final LongAdder statements = new LongAdder();
+  private final AtomicLong statements = new AtomicLong();
   private final SequenceValues sequences = new SequenceValues();
   private final StatementRecorder recorder;
   private @Nullable CopySource copySource;
@@ -303,7 +303,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
   }
 
   void countStatement() {
-    statements.increment();
+    statements.setOpaque(statements.getPlain() + 1); // Only the holder of the lock counts.
   }
 
   /** The catalog that the next statement sees. */
@@ -529,7 +529,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public long statements() {
-    return statements.sum();
+    return statements.get();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.metrics;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,10 +18,14 @@ final class LatencyHistogram {
   private static final int MAX_EXPONENT = 43;
   private static final int BUCKETS = (MAX_EXPONENT - SUB_BITS + 2) * SUB_BUCKETS;
   private static final int STRIPES = 8;
+
+  /** Where a stripe has the sum of its times. */
+  private static final int TOTAL = BUCKETS;
+
   private static final long WINDOW_NANOS = 60_000_000_000L;
 
   private final AtomicLongArray[] stripes = new AtomicLongArray[STRIPES];
-  private final LongAdder totalNanos = new LongAdder();
+
   private final LongSupplier nanoClock;
 
   // Guarded by this: counts at the beginning of this window and of the one before.
@@ -31,15 +35,16 @@ final class LatencyHistogram {
 
   LatencyHistogram(LongSupplier nanoClock) {
     for (int i = 0; i < STRIPES; i++) {
-      stripes[i] = new AtomicLongArray(BUCKETS);
+      stripes[i] = new AtomicLongArray(TOTAL + 1);
     }
     this.nanoClock = nanoClock;
     this.windowNanos = nanoClock.getAsLong();
   }
 
   void add(long nanos) {
-    stripes[(int) Thread.currentThread().threadId() & (STRIPES - 1)].getAndIncrement(bucket(nanos));
-    totalNanos.add(Math.max(0, nanos));
+    AtomicLongArray stripe = stripes[(int) Thread.currentThread().threadId() & (STRIPES - 1)];
+    stripe.getAndIncrement(bucket(nanos));
+    stripe.getAndAdd(TOTAL, Math.max(0, nanos));
   }
 
   private static int bucket(long nanos) {
@@ -85,7 +90,7 @@ final class LatencyHistogram {
 
   /** Their sum. */
   long totalNanos() {
-    return totalNanos.sum();
+    return Arrays.stream(stripes).mapToLong(stripe -> stripe.get(TOTAL)).sum();
   }
 
   /** The time that a share of the recent statements did not exceed; 0 when there were none. */
