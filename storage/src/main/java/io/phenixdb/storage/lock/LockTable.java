@@ -7,7 +7,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +20,9 @@ import java.util.function.ToLongFunction;
  * <p>A lock that one transaction alone wants is an entry of a concurrent map, taken and given back
  * without a mutex. It becomes a {@link LockQueue} when somebody else asks for it; all of these are
  * guarded by one mutex, under which it is also found out whether waiting would have an end.
+ *
+ * <p>A row in a bitmap of {@link ManyLocks} belongs to the holder of that bitmap. An entry of
+ * another holder for it is an attempt that is about to fail.
  */
 public final class LockTable {
   private final ConcurrentHashMap<Claim, Entry> locks = new ConcurrentHashMap<>();
@@ -134,11 +136,8 @@ public final class LockTable {
     mutex.lock();
     try {
       for (int i = from; i < count; i++) {
-        // In this order: whoever takes the row without the mutex looks here after that.
-        many.add(tableId, rowIds[i], holder);
-        Entry entry = locks.get(new Claim(tableId, rowIds[i]));
-        if ((entry != null && entry != holder) || many.other(tableId, rowIds[i], holder) != null) {
-          many.remove(tableId, rowIds[i], holder);
+        LockHolder owner = many.holder(tableId, rowIds[i]);
+        if (owner != holder && (owner != null || !addToMany(tableId, rowIds[i], holder))) {
           return i;
         }
       }
@@ -148,6 +147,19 @@ public final class LockTable {
     }
   }
 
+  /** Locks a row that is in no bitmap, unless another has its entry. The caller has the mutex. */
+  private boolean addToMany(long tableId, long rowId, LockHolder holder) {
+    // In this order: takeFree makes its entry first, and then looks at the bitmaps.
+    many.add(tableId, rowId, holder);
+    Entry entry = locks.get(new Claim(tableId, rowId));
+    if (entry == null || entry == holder) {
+      return true;
+    }
+    many.remove(tableId, rowId, holder);
+    return false;
+  }
+
+  /** Takes an uncontended lock. After false the caller must ask the lock's {@link #queue}. */
   private boolean takeFree(Claim claim, LockHolder holder, LockStrength strength) {
     if (strength != LockStrength.EXCLUSIVE) {
       return false;
@@ -157,21 +169,18 @@ public final class LockTable {
       return before == holder;
     }
     holder.claims.add(claim);
+    // In this order: a bitmap that had the row may have passed it on through a queue meanwhile.
+    return !isInOtherBitmap(claim, holder) && locks.get(claim) == holder;
+  }
+
+  private boolean isInOtherBitmap(Claim claim, LockHolder holder) {
     if (many.isEmpty()) {
-      return true;
+      return false;
     }
     mutex.lock();
     try {
-      LockHolder other = many.other(claim.tableId(), claim.rowId(), holder);
-      if (other == null) {
-        return true;
-      }
-      // Somebody has already asked for it here: he waits for the other one now, as we do.
-      LockQueue queue = queue(claim);
-      queue.release(holder);
-      holder.queues.remove(queue);
-      queue.grant(other, LockStrength.EXCLUSIVE);
-      return false;
+      LockHolder owner = many.holder(claim.tableId(), claim.rowId());
+      return owner != null && owner != holder;
     } finally {
       mutex.unlock();
     }
@@ -179,27 +188,15 @@ public final class LockTable {
 
   /** The queue of a lock, made of its single holder if need be. The caller has the mutex. */
   private LockQueue queue(Claim claim) {
-    LockQueue[] made = new LockQueue[1];
-    Entry[] before = new Entry[1];
-    Entry entry =
-        locks.compute(
-            claim,
-            (key, found) -> {
-              if (found instanceof LockQueue queue) {
-                return queue;
-              }
-              before[0] = found;
-              made[0] = new LockQueue(key);
-              return made[0];
-            });
-    LockQueue queue = (LockQueue) Objects.requireNonNull(entry);
-    if (before[0] instanceof LockHolder single) {
+    if (locks.get(claim) instanceof LockQueue known) {
+      return known;
+    }
+    LockQueue queue = new LockQueue(claim);
+    Entry replaced = locks.put(claim, queue);
+    if (many.holder(claim.tableId(), claim.rowId()) instanceof LockHolder owner) {
+      queue.grant(owner, LockStrength.EXCLUSIVE);
+    } else if (replaced instanceof LockHolder single) {
       queue.grant(single, LockStrength.EXCLUSIVE);
-    } else if (made[0] != null) {
-      LockHolder other = many.other(claim.tableId(), claim.rowId(), null);
-      if (other != null) {
-        queue.grant(other, LockStrength.EXCLUSIVE);
-      }
     }
     return queue;
   }

@@ -18,7 +18,17 @@ final class ManyLocks {
   private final Map<Long, List<Rows>> tables = new HashMap<>();
   private volatile int size;
 
-  private record Rows(LockHolder holder, Roaring64Bitmap rowIds) {}
+  private static final class Rows {
+    final LockHolder holder;
+    final Roaring64Bitmap rowIds = new Roaring64Bitmap();
+
+    /** An upper bound of the ids, which spares scans a search for each row. */
+    long highest;
+
+    Rows(LockHolder holder) {
+      this.holder = holder;
+    }
+  }
 
   /** Whether nobody has locks here; may be asked without the mutex. */
   boolean isEmpty() {
@@ -26,30 +36,32 @@ final class ManyLocks {
   }
 
   void add(long tableId, long rowId, LockHolder holder) {
-    rows(tableId, holder).addLong(rowId);
+    Rows rows = rows(tableId, holder);
+    rows.rowIds.addLong(rowId);
+    rows.highest = Math.max(rows.highest, rowId);
   }
 
   void remove(long tableId, long rowId, LockHolder holder) {
-    rows(tableId, holder).removeLong(rowId);
+    rows(tableId, holder).rowIds.removeLong(rowId);
   }
 
-  private Roaring64Bitmap rows(long tableId, LockHolder holder) {
+  private Rows rows(long tableId, LockHolder holder) {
     List<Rows> all = tables.computeIfAbsent(tableId, id -> new ArrayList<>());
     for (Rows rows : all) {
       if (rows.holder == holder) {
-        return rows.rowIds;
+        return rows;
       }
     }
-    Rows fresh = new Rows(holder, new Roaring64Bitmap());
+    Rows fresh = new Rows(holder);
     all.add(fresh);
     size = size + 1;
-    return fresh.rowIds;
+    return fresh;
   }
 
-  /** Who else than {@code holder} has locked a row here, or null. */
-  @Nullable LockHolder other(long tableId, long rowId, @Nullable LockHolder holder) {
+  /** Who has locked a row here, or null. */
+  @Nullable LockHolder holder(long tableId, long rowId) {
     for (Rows rows : tables.getOrDefault(tableId, List.of())) {
-      if (rows.holder != holder && rows.rowIds.contains(rowId)) {
+      if (rowId <= rows.highest && rows.rowIds.contains(rowId)) {
         return rows.holder;
       }
     }
