@@ -73,6 +73,11 @@ public final class DeltaChunk {
     static final Columns NONE = new Columns(new int[0], new GrowingColumn[0]);
 
     @Nullable GrowingColumn find(int id) {
+      // The ids are consecutive unless a column was dropped.
+      int likely = ids.length == 0 ? -1 : id - ids[0];
+      if (likely >= 0 && likely < ids.length && ids[likely] == id) {
+        return columns[likely];
+      }
       for (int i = 0; i < ids.length; i++) {
         if (ids[i] == id) {
           return columns[i];

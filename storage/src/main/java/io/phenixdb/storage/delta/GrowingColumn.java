@@ -45,7 +45,10 @@ final class GrowingColumn {
   private int size;
 
   /** The view of a full chunk, which all readers share as they do the blocks of a segment. */
-  private volatile @Nullable ColumnVector full;
+  private volatile @Nullable View full;
+
+  /** With its type, which saves each lookup a megamorphic call. */
+  private record View(DataType type, ColumnVector column) {}
 
   /** Bytes of a row beyond which room is not made before it is needed. */
   private static final int MAX_RESERVED_ROW_BYTES = 64;
@@ -285,12 +288,12 @@ final class GrowingColumn {
     if (rows != DeltaChunk.ROWS) {
       return newView(as, rows);
     }
-    ColumnVector shared = full;
+    View shared = full;
     if (shared == null || shared.type() != as) {
-      shared = newView(as, rows);
+      shared = new View(as, newView(as, rows));
       full = shared;
     }
-    return shared;
+    return shared.column();
   }
 
   private ColumnVector newView(DataType as, int rows) {

@@ -51,6 +51,9 @@ public final class HashIndex {
   /** Lets inserts in key order skip the search. A commit publishes it. */
   private long maxKey = Long.MIN_VALUE;
 
+  /** Whether all keys so far are serial, so that the shards are empty. A commit publishes it. */
+  private boolean onlySerial = true;
+
   private long memoryBytes;
 
   /** The hash at which the next sweep continues. */
@@ -108,6 +111,9 @@ public final class HashIndex {
     if (key > maxKey) {
       return 0;
     }
+    if (onlySerial) {
+      return serial.find(key, accepts);
+    }
     int hash = HashShard.hash(key);
     long found = shard(hash).find(key, hash, accepts);
     return found != 0 ? found : serial.find(key, accepts);
@@ -141,6 +147,7 @@ public final class HashIndex {
       return;
     }
     int hash = hash(key, row, encoder);
+    onlySerial = false;
     HashShard shard = withRoom(hash);
     long before = shard.memoryBytes();
     if (longKeys) {
@@ -179,6 +186,7 @@ public final class HashIndex {
       return;
     }
     prepareFor(loadRows);
+    onlySerial = false;
     for (int from = first; from < rowIds.length; from += PREFETCHED_KEYS) {
       int to = Math.min(rowIds.length, from + PREFETCHED_KEYS);
       prefetch(keys, from, to);

@@ -168,6 +168,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private int fetch(@Nullable ColumnVector[] columns) {
     RowPage of = page;
     RowBlock block = of == null ? null : of.block(found);
@@ -181,7 +182,9 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
       if (column == null) {
         return readSingly(block, offset, columns);
       }
-      columns[i] = column;
+      if (columns[i] != column) { // A store costs a type check and a write barrier.
+        columns[i] = column;
+      }
     }
     count(block, offset);
     return offset;
