@@ -168,7 +168,8 @@ final class EngineRecovery {
               .filter(segment -> !isLost.test(segment))
               .map(depot::open)
               .toList(),
-          table.frozenBelow());
+          table.frozenBelow(),
+          manifest.timestamp());
       stores.add(store);
       for (SegmentFiles segment : table.segments()) {
         lastSegmentId = Math.max(lastSegmentId, segment.id());

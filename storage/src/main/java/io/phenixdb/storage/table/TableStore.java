@@ -45,6 +45,7 @@ public final class TableStore {
   private final TableKeys keys;
   private volatile TableContents contents = TableContents.EMPTY;
   private volatile long lastCommitTimestamp;
+  private volatile long restoredTimestamp;
   private volatile long liveRows;
 
   /** The commit that deleted the last row, until another commit begins. */
@@ -91,6 +92,14 @@ public final class TableStore {
   /** The timestamp of the last commit that changed the table. */
   public long lastCommitTimestamp() {
     return lastCommitTimestamp;
+  }
+
+  /**
+   * A timestamp since which the table is unchanged. Unlike {@link #lastCommitTimestamp}, it also
+   * covers the commits before the database was opened, so it can be compared between replicas.
+   */
+  public long unchangedSince() {
+    return Math.max(lastCommitTimestamp, restoredTimestamp);
   }
 
   /** Rows that the newest snapshot sees. */
@@ -443,7 +452,8 @@ public final class TableStore {
   }
 
   /** Puts the segments of a manifest in place, before anything else is done with the store. */
-  public void restore(List<Segment> segments, long restoredFrozenBelow) {
+  public void restore(List<Segment> segments, long restoredFrozenBelow, long timestamp) {
+    restoredTimestamp = timestamp;
     frozenBelow = restoredFrozenBelow;
     appliedBelow = restoredFrozenBelow;
     settledBelow = restoredFrozenBelow;

@@ -505,7 +505,7 @@ final class TransactionReader implements TableReader, LongPredicate {
       return NO_VERSION;
     }
     // A commit that is being applied now is behind the snapshot: what it changes is not seen.
-    long last = committed.lastCommitTimestamp();
+    long last = committed.unchangedSince();
     return last <= transaction.snapshotTimestamp() ? last : NO_VERSION;
   }
 
