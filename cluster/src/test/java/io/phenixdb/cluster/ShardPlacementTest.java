@@ -65,6 +65,33 @@ class ShardPlacementTest {
     }
   }
 
+  @Test
+  void everyNodeListsAllMovesEvenAfterARollingRestart() throws IOException {
+    try (LocalNodes nodes = new LocalNodes(folder, 3, 4096)) {
+      nodes.useElectionMillis(1500);
+      nodes.openTogether(0, 1, 2);
+      nodes.write("CREATE TABLE t AS SELECT x FROM generate_series(1, 100) AS g (x)");
+      nodes.write("ALTER DATABASE ADD SHARDS 1");
+      nodes.write("ALTER DATABASE SET shard_balancing = off");
+      nodes.write("ALTER TABLE t SET DISTRIBUTED BY (x)");
+      nodes.write("ALTER DATABASE REBALANCE SHARDS");
+      move(nodes, 1, null, "n2");
+      move(nodes, 1, null, "n3");
+      for (int node = 0; node < 3; node++) {
+        assertEquals(
+            100, nodes.run(node, "SELECT CAST(SUM(row_count) AS BIGINT) FROM sys.shard_moves"));
+      }
+      for (int node = 0; node < 3; node++) {
+        nodes.close(node);
+        nodes.open(node, 0, 1, 2);
+        nodes.waitForShards(node, 1);
+        assertEquals(
+            2,
+            nodes.run(node, "SELECT COUNT(*) FROM sys.shard_moves WHERE reason = 'MOVE SHARD 1'"));
+      }
+    }
+  }
+
   private static void change(LocalNodes nodes, NodeChange change) {
     nodes.database(nodes.leader()).engine().changeNodes(change, () -> {});
   }

@@ -59,6 +59,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
                 Leaders.class,
                 ShardEngine.class,
                 MovableSegments.class,
+                ClusterMoveHistory.KnownMoves.class,
                 ClusterBackup.Source.class,
                 ClusterBackup.Sink.class,
                 ClusterFeeds.Replicas.class,

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The shards of a database in a cluster, for one opening of a node's shard 0. Thread-safe. */
 final class ClusterShards implements ShardControl {
   private static final Duration MANIFEST_PAUSE = Duration.ofMillis(500);
+  private static final Duration HISTORY_PAUSE = Duration.ofSeconds(1);
 
   /** How often a change of the shard map is tried while others change the catalog. */
   private static final int ATTEMPTS = 10;
@@ -35,6 +36,7 @@ final class ClusterShards implements ShardControl {
   private final ShardHosting hosting;
   private final LocalReplicas local;
   private final ClusterShardSet set;
+  private final ClusterMoveHistory history;
 
   /** Held while the number of shards changes. */
   private final Object growing = new Object();
@@ -45,6 +47,8 @@ final class ClusterShards implements ShardControl {
     this.local =
         new LocalReplicas(first, (shard, reason) -> grow(map -> map.splitting(shard), reason));
     this.set = new ClusterShardSet(first, this);
+    this.history =
+        new ClusterMoveHistory(set.node().peers(), hosting::decisions, set.moves()::history);
   }
 
   /**
@@ -52,9 +56,15 @@ final class ClusterShards implements ShardControl {
    */
   void start() {
     hosting.attach(local);
+    set.node().rpc().offer(ClusterMoveHistory.KnownMoves.class, _ -> history.local());
     set.start();
     first.start(() -> replicas().forEach(StorageDatabase::releaseLog));
     first.background().schedule("shard-manifest", MANIFEST_PAUSE, _ -> checkpointOnceSharded());
+    first.background().schedule("shard-history", HISTORY_PAUSE, _ -> fetchHistoryOnceSharded());
+  }
+
+  private @Nullable Duration fetchHistoryOnceSharded() {
+    return map().count() > 0 && history.fetchDecisions() ? null : HISTORY_PAUSE;
   }
 
   /** An older release refuses the directory once its manifest names shards. */
@@ -197,7 +207,7 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public List<ShardDecision> decisions() {
-    return hosting.decisions();
+    return map().count() == 0 ? List.of() : history.decisions();
   }
 
   @Override
@@ -207,12 +217,11 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public List<ShardMove> moves() {
-    return set.moves().history();
+    return map().count() == 0 ? List.of() : history.moves();
   }
 
   /** Closes the replicas from shard 1 on; shard 0 closes afterwards. */
   void close() {
-
     hosting.close();
   }
 }

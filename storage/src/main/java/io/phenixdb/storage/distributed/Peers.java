@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,7 @@ public final class Peers {
     throw QuorumWait.unavailable("a leader of shard " + shard);
   }
 
-  private <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
+  <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
     return node.equals(nodes.self()) ? call.apply(answers) : rpc.ask(node, PeerService.class, call);
   }
 
@@ -105,11 +106,22 @@ public final class Peers {
 
   /** The answers of those nodes, this one included, that give one soon. */
   <T> Map<String, T> askAll(Function<PeerService, T> call) {
+    return answersOf(nodes.nodes().stream(), node -> ask(node, call));
+  }
+
+  /** The answers of a service on those other nodes that give one soon. */
+  public <S, T> Map<String, T> askOthers(Class<S> service, Function<S, T> call) {
+    return answersOf(
+        nodes.nodes().stream().filter(node -> !node.equals(nodes.self())),
+        node -> rpc.ask(node, service, call));
+  }
+
+  private <T> Map<String, T> answersOf(Stream<String> asked, Function<String, T> call) {
     Map<String, T> results = new ConcurrentHashMap<>();
     CompletableFuture<?>[] calls =
-        nodes.nodes().stream()
+        asked
             .map(node ->
-                CompletableFuture.runAsync(() -> results.put(node, ask(node, call)), threads))
+                CompletableFuture.runAsync(() -> results.put(node, call.apply(node)), threads))
             .toArray(CompletableFuture[]::new);
     QuorumWait.completes(CompletableFuture.allOf(calls), BRIEF_MILLIS);
     return Map.copyOf(results);

@@ -34,7 +34,7 @@ public interface ShardControl {
   /** All shards from 0 on; none for a database without shards. */
   List<ShardInfo> list();
 
-  /** The latest moves since opening, the oldest first. */
+  /** The latest moves of rows that any node has made since it was opened, the oldest first. */
   List<ShardMove> moves();
 
   /** The id of this node; null outside a cluster. */
@@ -75,7 +75,7 @@ public interface ShardControl {
         "shards are placed on nodes only in a cluster; start the server with --node-id and --cluster-peers");
   }
 
-  /** The latest changes of placement that this node has heard of, the oldest first. */
+  /** The latest changes of placement that any node knows, the oldest first. */
   default List<ShardDecision> decisions() {
     return List.of();
   }

@@ -28,7 +28,7 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
   /** Moves a replica or a leadership as {@link ShardControl#place} does. */
   void move(PlacementChange.Move move, Runnable alive);
 
-  /** As {@link ShardControl#decisions}. */
+  /** The latest changes of placement that this node was told since it was started. */
   List<ShardDecision> decisions();
 
   /** Closes this node's replicas of the shards from 1 on. */
