@@ -170,6 +170,7 @@ public final class EmbeddedDatabase implements Database {
                 : SessionRegistry.ofNode(countFailure);
     if (options.storage().shared() != null) {
       registry.channels().connectTo(engine);
+      registry.snapshots().connectTo(engine);
     }
     registry.publish(name);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());

@@ -316,7 +316,7 @@ final class TransactionScope {
     IsolationLevel level = isolation();
     boolean onlyRead = readOnly();
     discard(); // It may be older than the snapshot.
-    snapshots.importInto(openNew(level, onlyRead), id);
+    snapshots.importInto(engine, openNew(level, onlyRead), id);
     steps++; // The next statement is not the first, so it never restarts with a newer snapshot.
   }
 

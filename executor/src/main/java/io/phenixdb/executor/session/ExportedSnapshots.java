@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -9,15 +10,18 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots that {@code pg_export_snapshot()} has named on this node. Thread-safe.
+ * The snapshots that {@code pg_export_snapshot()} has named. Thread-safe.
  *
  * <p>A read-only transaction holds each one, because an exporter at READ COMMITTED moves on to
- * newer snapshots. Identifiers are random, so only a session that was told one can import it.
+ * newer snapshots. Identifiers are random, so only a session that was told one can import it. In a
+ * cluster with shards, an identifier ends with the exporter's node, which the other nodes ask.
  */
 public final class ExportedSnapshots {
   private static final int MAX_EXPORTS = 10_000;
+  private static final char BEFORE_NODE = '@';
 
   private final Map<String, Export> exports = new HashMap<>();
 
@@ -25,25 +29,36 @@ public final class ExportedSnapshots {
 
   ExportedSnapshots() {}
 
+  /** Lets the other nodes of a cluster import the snapshots. */
+  public void connectTo(StorageEngine engine) {
+    engine.offerSnapshots(this::find);
+  }
+
   /** Names the current snapshot of a transaction. The caller must {@link #release} it. */
   public String export(StorageEngine engine, Transaction exporter) {
     Transaction holder = engine.begin(IsolationLevel.SNAPSHOT, true);
     try {
       holder.adoptSnapshot(exporter.snapshotTimestamp(), exporter.committedCatalog());
-      return register(new Export(holder, exporter.isolation(), exporter.readOnly()));
+      return register(newId(engine), new Export(holder, exporter.isolation(), exporter.readOnly()));
     } catch (RuntimeException e) {
       holder.close();
       throw e;
     }
   }
 
-  private synchronized String register(Export export) {
+  private static String newId(StorageEngine engine) {
+    String random = UUID.randomUUID().toString().toUpperCase(Locale.ROOT);
+    return engine.catalog().sharding().hasShards() && engine.shards().self() instanceof String node
+        ? random + BEFORE_NODE + node
+        : random;
+  }
+
+  private synchronized String register(String id, Export export) {
     if (exports.size() == MAX_EXPORTS) {
       throw new DatabaseException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           MAX_EXPORTS + " snapshots are exported already; end the transactions that exported them");
     }
-    String id = UUID.randomUUID().toString().toUpperCase(Locale.ROOT);
     exports.put(id, export);
     return id;
   }
@@ -61,17 +76,41 @@ public final class ExportedSnapshots {
    * @throws DatabaseException 42704 if there is no such export, 0A000 if the isolation levels do
    *     not fit
    */
-  public synchronized void importInto(Transaction importer, String id) {
+  public void importInto(StorageEngine engine, Transaction importer, String id) {
     require(
         !importer.isolation().hasStatementSnapshots(),
         "a transaction that imports a snapshot must have isolation level REPEATABLE READ or SERIALIZABLE");
-    Export export = exports.get(id);
+    int separator = id.indexOf(BEFORE_NODE);
+    String node = id.substring(separator + 1);
+    if (separator >= 0 && !node.equals(engine.shards().self())) {
+      adopt(importer, id, engine.findSnapshot(node, id));
+      return;
+    }
+    synchronized (this) { // The holder must stay open until the importer has the snapshot.
+      adopt(importer, id, find(id));
+    }
+  }
+
+  private synchronized @Nullable ExportedSnapshot find(String id) {
+    if (!(exports.get(id) instanceof Export export)) {
+      return null;
+    }
+    Transaction holder = export.holder();
+    holder.startStatement(); // Fails if the node has reopened its database since the export.
+    return new ExportedSnapshot(
+        holder.snapshotTimestamp(),
+        holder.committedCatalog(),
+        export.isolation(),
+        export.readOnly());
+  }
+
+  private static void adopt(Transaction importer, String id, @Nullable ExportedSnapshot export) {
     if (export == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT,
           "snapshot '"
               + id
-              + "' does not exist; it is valid only in the database and on the node that exported it, while the exporting transaction is open");
+              + "' does not exist; it is valid only while the exporting transaction is open, in its database and, without shards, on its node");
     }
     if (importer.isolation() == IsolationLevel.SERIALIZABLE) {
       require(
@@ -81,9 +120,7 @@ public final class ExportedSnapshots {
           importer.readOnly() || !export.readOnly(),
           "a serializable transaction that may write cannot import the snapshot of a read-only transaction");
     }
-    Transaction holder = export.holder();
-    holder.startStatement(); // Fails if the node has reopened its database since the export.
-    importer.adoptSnapshot(holder.snapshotTimestamp(), holder.committedCatalog());
+    importer.adoptSnapshot(export.timestamp(), export.catalog());
   }
 
   private static void require(boolean condition, String message) {

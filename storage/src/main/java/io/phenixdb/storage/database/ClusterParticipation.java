@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.distributed.ClusterNode;
+import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
@@ -87,6 +88,16 @@ final class ClusterParticipation {
     if (node instanceof ClusterNode part) {
       part.onBroadcast(receiver);
     }
+  }
+
+  void offerSnapshots(ExportedSnapshot.Source snapshots) {
+    if (node instanceof ClusterNode part) {
+      part.exports().offer(snapshots);
+    }
+  }
+
+  @Nullable ExportedSnapshot findSnapshot(String exporter, String id) {
+    return shardedNode() instanceof ClusterNode part ? part.exports().find(exporter, id) : null;
   }
 
   /** Ends the calls between nodes, for which background tasks may be waiting. */

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.NodeChange;
@@ -326,6 +327,16 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public void broadcast(Supplier<byte[]> message) {
     run(engine -> engine.broadcast(message));
+  }
+
+  @Override
+  public void offerSnapshots(ExportedSnapshot.Source snapshots) {
+    register(engine -> engine.offerSnapshots(snapshots));
+  }
+
+  @Override
+  public @Nullable ExportedSnapshot findSnapshot(String node, String id) {
+    return call(engine -> engine.findSnapshot(node, id));
   }
 
   @Override

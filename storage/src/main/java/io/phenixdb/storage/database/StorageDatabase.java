@@ -9,6 +9,7 @@ import io.phenixdb.storage.crypt.PlainFileWork;
 import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.MovableSegments;
@@ -245,6 +246,16 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   @Override
   public void broadcast(Supplier<byte[]> message) {
     cluster.broadcast(message);
+  }
+
+  @Override
+  public void offerSnapshots(ExportedSnapshot.Source snapshots) {
+    cluster.offerSnapshots(snapshots);
+  }
+
+  @Override
+  public @Nullable ExportedSnapshot findSnapshot(String node, String id) {
+    return cluster.findSnapshot(node, id);
   }
 
   @Override

@@ -3,8 +3,11 @@ package io.phenixdb.storage.distributed;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.proxy.StorageProtocol;
 import io.phenixdb.storage.rpc.Protocol;
 import io.phenixdb.storage.rpc.RpcNode;
@@ -40,6 +43,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   private static final long TRUSTED_SKEW_MILLIS = 250;
+  private static final long FORWARD_READS_MILLIS = 250;
 
   private final ShardNodes nodes;
   private final LocalReplica.Source replicas;
@@ -53,6 +57,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final Map<Integer, ShardParticipant> participants = new ConcurrentHashMap<>();
   private final ClusterSnapshots snapshots = new ClusterSnapshots(this);
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
+  private final ClusterExports exports = new ClusterExports(this);
   private final IntentRecovery recovery = new IntentRecovery(this);
   private final DeadlockDetector deadlocks = new DeadlockDetector(this);
   private final CallerNames callers = new CallerNames(() -> clock().now() + "@" + nodes().self());
@@ -94,6 +99,22 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     background.repeat("shard-heartbeats", RpcNode.HEARTBEAT_MILLIS, rpc::beat);
     background.repeat("shard-recovery", IntentRecovery.SWEEP_MILLIS, recovery::sweep);
     background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
+    background.repeat("shard-reads", FORWARD_READS_MILLIS, this::forwardReads);
+  }
+
+  /** Sends the reads that graphs learn from to the leader of shard 0, which runs the learner. */
+  private void forwardReads() {
+    if (!home().isCoordinated()
+        || first.leads()
+        || !(home().learning() instanceof AccessRecorder recorder)) {
+      return;
+    }
+    List<AccessEvent> reads = recorder.take();
+    try {
+      var unused = !reads.isEmpty() && peers.askLeader(0, leader -> leader.learnFrom(reads));
+    } catch (DatabaseException e) {
+      // The reads are a sample, so those during a failover may be dropped.
+    }
   }
 
   /** Asks all nodes for their oldest snapshots, so that older row versions can be dropped. */
@@ -168,6 +189,11 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   /** Begins the transactions. */
   public ShardCoordinator coordinator() {
     return coordinator;
+  }
+
+  /** The exported snapshots of all nodes. */
+  public ClusterExports exports() {
+    return exports;
   }
 
   /** The node's clock. */

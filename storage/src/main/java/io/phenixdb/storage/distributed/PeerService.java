@@ -1,9 +1,12 @@
 package io.phenixdb.storage.distributed;
 
+import io.phenixdb.storage.engine.AccessEvent;
+import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.replication.CommitLedger;
 import io.phenixdb.storage.replication.Intent;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,12 @@ interface PeerService {
   /** Takes a broadcast message, and returns true. */
   boolean deliver(byte[] message);
 
+  /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
+  boolean learnFrom(List<AccessEvent> reads);
+
+  /** The snapshot that the node has exported under an identifier, or null. */
+  ClusterExports.@Nullable Export exportedSnapshot(String id);
+
   /** The answers of this node. */
   record Local(ClusterNode node) implements PeerService {
     private ShardParticipant participant(int shard) {
@@ -60,6 +69,19 @@ interface PeerService {
     public boolean deliver(byte[] message) {
       node.broadcasts().accept(message);
       return true;
+    }
+
+    @Override
+    public boolean learnFrom(List<AccessEvent> reads) {
+      if (node.home().learning() instanceof AccessRecorder recorder) {
+        reads.forEach(recorder::add);
+      }
+      return true;
+    }
+
+    @Override
+    public ClusterExports.@Nullable Export exportedSnapshot(String id) {
+      return node.exports().local(id);
     }
 
     @Override

@@ -86,4 +86,12 @@ public interface ClusterControl {
 
   /** Names who takes the messages that other nodes broadcast. */
   void onBroadcast(Consumer<byte[]> receiver);
+
+  /** Names this node's exported snapshots, for which other nodes may ask. */
+  void offerSnapshots(ExportedSnapshot.Source snapshots);
+
+  /**
+   * With shards in a cluster, the snapshot that a node has exported under an identifier; else null.
+   */
+  @Nullable ExportedSnapshot findSnapshot(String node, String id);
 }

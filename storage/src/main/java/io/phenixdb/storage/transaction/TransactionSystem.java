@@ -93,7 +93,7 @@ public final class TransactionSystem {
   }
 
   /** Where it is recorded what is learned from, or null. */
-  @Nullable AccessRecorder learning() {
+  public @Nullable AccessRecorder learning() {
     return learning;
   }
 
