@@ -103,6 +103,16 @@ class RoutingKeysTest extends RoutingFixture {
   }
 
   @Test
+  void queriesThatAGraphLearnsFromStayAtHome() throws SQLException {
+    run("CREATE TABLE link (a INT, b INT)");
+    run(
+        "CREATE PROPERTY GRAPH g VERTEX TABLES (t) EDGE TABLES (link SOURCE KEY (a) REFERENCES t DESTINATION KEY (b) REFERENCES t WITH (PROBABILITY LEARNED))");
+    int key = keyOn(2);
+    runOn(0, SELECT, key);
+    runOn(2, UPDATE, key);
+  }
+
+  @Test
   void statementsThatDependOnTheirNodeStayAtHome() throws SQLException {
     int key = keyOn(2);
     for (String sql :

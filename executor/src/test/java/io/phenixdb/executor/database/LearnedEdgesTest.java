@@ -82,7 +82,11 @@ class LearnedEdgesTest {
     database.close();
   }
 
+  /** Prepares the empty database. */
+  void prepare(Session first) {}
+
   private void create() {
+    prepare(session);
     run(session, "CREATE TABLE note (id INT PRIMARY KEY, body VARCHAR)");
     run(session, "CREATE TABLE knows (id INT PRIMARY KEY, a INT, b INT)");
     run(session, "INSERT INTO note VALUES (1, 'a'), (2, 'b'), (3, 'c'), (4, 'd'), (5, 'e')");
@@ -155,6 +159,15 @@ class LearnedEdgesTest {
     run(session, "COMMIT");
     assertEquals(
         2, database.engine().learnFromReads(), "2 from 1 an hour ago; also rows changed since");
+  }
+
+  @Test
+  void theLastReadsBeforeClosingAreLearned() {
+    create();
+    read(1, 3);
+    database.close();
+    open(true);
+    assertEquals(0.6, probability(1, 3), 1e-3);
   }
 
   @Test

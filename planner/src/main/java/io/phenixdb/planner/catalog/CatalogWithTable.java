@@ -146,6 +146,11 @@ public record CatalogWithTable(Catalog base, TableDefinition table) implements C
   }
 
   @Override
+  public boolean isLearnedFrom(long tableId) {
+    return base.isLearnedFrom(tableId);
+  }
+
+  @Override
   public List<FunctionDefinition> functions() {
     return base.functions();
   }

@@ -45,9 +45,18 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
 
   /** The key of the first table that a plan confines to one key; null if it is not routed. */
   public static @Nullable StatementKey of(PhysicalPlan plan, Catalog catalog) {
-    return runsAnywhere(plan, catalog) && !Effects.callsFunction(plan, StatementKey::dependsOnNode)
+    return runsAnywhere(plan, catalog)
+            && !Effects.callsFunction(plan, StatementKey::dependsOnNode)
+            && (plan instanceof ModifyPlan || !teachesGraph(plan, catalog))
         ? find(plan, catalog)
         : null;
+  }
+
+  /** A graph learns from the order of a session's reads, so they must run on one node. */
+  private static boolean teachesGraph(PhysicalPlan plan, Catalog catalog) {
+    return (TableAccess.of(plan) instanceof TableAccess access
+            && catalog.isLearnedFrom(access.table().id()))
+        || plan.inputs().stream().anyMatch(input -> teachesGraph(input, catalog));
   }
 
   private static boolean dependsOnNode(ScalarFunction function) {

@@ -104,6 +104,9 @@ public interface Catalog {
 
   SortedMap<QualifiedName, PropertyGraphDefinition> graphs();
 
+  /** Whether a graph learns from the reads of a table. */
+  boolean isLearnedFrom(long tableId);
+
   /** The functions and procedures that users have defined, in the order of their names. */
   List<FunctionDefinition> functions();
 

@@ -378,7 +378,7 @@ public final class CatalogVersion implements Catalog {
     return followers.isEmpty() ? List.of() : followers.getOrDefault(tableId, List.of());
   }
 
-  /** Whether it is learned from what is read of a table. */
+  @Override
   public boolean isLearnedFrom(long tableId) {
     return !learnedFrom.isEmpty() && learnedFrom.contains(tableId);
   }

@@ -86,18 +86,9 @@ final class ShardedTables {
         requireSupported(table, distribution);
       }
     }
-    for (PropertyGraphDefinition graph : catalog.graphs.values()) {
-      if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)
-          && graph.tableIds().stream().anyMatch(sharding::isPartitioned)) {
-        throw unsupported(
-            "property graph %s has learned probabilities, so its tables cannot have a distribution key"
-                .formatted(graph.name()));
-      }
-    }
   }
 
   private static void requireSupported(TableDefinition table, Distribution distribution) {
-
     if (table.versioning() instanceof SystemVersioning time
         && !Collections.disjoint(
             distribution.columnIds(), List.of(time.startColumnId(), time.endColumnId()))) {

@@ -12,12 +12,17 @@ final class Closing {
 
   private Closing() {}
 
-  /** Called while commits are still possible, so that a database open for seconds learns too. */
+  /**
+   * Called while commits are still possible, so that a database open for seconds learns too. A node
+   * of a cluster with shards can no longer call the others, so it drops its last reads.
+   */
   static void learnFromLastReads(StorageDatabase.Parts parts) {
     EdgeLearner learner = parts.learner();
     if (learner != null) {
       try {
-        learner.learn();
+        if (!parts.log().isShared() || !parts.transactions().isCoordinated()) {
+          learner.learn();
+        }
       } catch (DatabaseException e) {
         LOGGER.warn("nothing is learned from the last reads: {}", e.getMessage());
       }

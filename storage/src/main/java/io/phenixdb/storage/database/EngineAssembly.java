@@ -101,7 +101,9 @@ final class EngineAssembly {
       transactions.record(journal.recorder());
     }
     EdgeLearner learner = null;
-    if (options.operations().learning()) {
+    if (options.operations().learning() && opened.shard().number() > 0) {
+      transactions.learn(EdgeLearner.newRecorder(options.clock())); // Shard 0 has the learner.
+    } else if (options.operations().learning()) {
       learner =
           new EdgeLearner(
               () -> state.published().catalog(), transactions::beginUnrecorded, options.clock());

@@ -40,6 +40,8 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
           () -> {
             if (engine.mayWrite()) {
               learner.run();
+            } else {
+              learner.close(); // Its snapshot would hold back the collection of row versions.
             }
           });
     }

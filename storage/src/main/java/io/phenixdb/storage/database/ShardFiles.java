@@ -171,7 +171,6 @@ record ShardFiles(StorageDatabase.Parts first) {
         options.clock(),
         operations
             .withJournal(JournalOptions.off().withChanges(operations.journal().changes()))
-            .withLearning(false)
             .withLogArchive(folder(operations.logArchive(), number)),
         memory.share() == null ? memory : memory.sharedBy(memory.share().sibling()),
         options.readOnly());

@@ -241,6 +241,7 @@ final class Shards implements ShardControl, ShardSet {
     try {
       if (engines.size() > 1) {
         first.background().close();
+        Closing.learnFromLastReads(first.parts());
         engines.stream().skip(1).forEach(ShardFiles::close);
       }
     } finally {

@@ -57,6 +57,10 @@ final class GraphMaintainer implements GraphIndex {
   private final List<VertexSide> vertexSides = new ArrayList<>();
   private final List<EdgeSide> edgeSides = new ArrayList<>();
   private final VertexDirectory directory;
+
+  /** Identifies the directory without keeping it from the garbage collector. */
+  private final Object vertexIdSpace = new Object();
+
   private final DenseGraphs denseGraphs = new DenseGraphs();
   private final VisibleVertices visibleVertices = new VisibleVertices();
   private final LongAdder changes = new LongAdder();
@@ -137,6 +141,10 @@ final class GraphMaintainer implements GraphIndex {
   /** What readers have found out about vertices. */
   VisibleVertices visibleVertices() {
     return visibleVertices;
+  }
+
+  Object vertexIdSpace() {
+    return vertexIdSpace;
   }
 
   VertexDirectory directory() {

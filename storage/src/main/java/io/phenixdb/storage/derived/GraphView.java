@@ -89,6 +89,11 @@ final class GraphView implements GraphReader, GraphTopology {
   }
 
   @Override
+  public Object vertexIdSpace() {
+    return graph.vertexIdSpace();
+  }
+
+  @Override
   public void vertexIds(int vertexTable, Batch keys, int[] ids) {
     int[] columns = graph.vertexSides().get(vertexTable).key().positions();
     for (int row = 0; row < keys.size(); row++) {

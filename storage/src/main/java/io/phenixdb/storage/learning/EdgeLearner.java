@@ -6,11 +6,9 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.derived.LearnedRows;
 import io.phenixdb.storage.engine.AccessEvent;
-import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.learning.UsedEdges.Edge;
@@ -28,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +76,13 @@ public final class EdgeLearner implements AutoCloseable {
     this.catalog = catalog;
     this.transactions = transactions;
     this.clock = clock;
-    this.reads = new AccessRecorder(clock, MAX_EVENTS);
+    this.reads = newRecorder(clock);
     this.lastTurnMillis = clock.millis();
+  }
+
+  /** A recorder with room for the events of one step. */
+  public static AccessRecorder newRecorder(Clock clock) {
+    return new AccessRecorder(clock, MAX_EVENTS);
   }
 
   /** Where transactions record what they read. */
@@ -148,45 +150,25 @@ public final class EdgeLearner implements AutoCloseable {
   private void gather(
       PropertyGraphDefinition graph, List<AccessEvent> events, Transaction now, long since) {
     GraphReader reader = now.read(graph);
-    UsedEdges used = usedOfGraph.computeIfAbsent(graph.id(), id -> new UsedEdges(graph));
+    UsedEdges used =
+        usedOfGraph.compute(
+            graph.id(),
+            (_, known) ->
+                known != null && known.fits(reader)
+                    ? known
+                    : new UsedEdges(graph, reader.vertexIdSpace()));
+    ReadVertices read = new ReadVertices(graph, reader, events);
+    for (int i = 0; i < graph.vertexTables().size(); i++) {
+      TableDefinition table = now.catalog().table(graph.vertexTables().get(i).tableId());
+      read.find(i, now.read(Objects.requireNonNull(table)), since);
+    }
     NeighbourPrefetch prefetch = new NeighbourPrefetch(now, graph, reader, used.outgoing());
     for (AccessEvent event : events) {
-      int[] vertices =
-          event.tables().stream()
-              .flatMapToInt(access -> vertices(graph, reader, access, now, since))
-              .toArray();
+      int[] vertices = read.of(event);
       long untilMillis = event.atMillis() + event.micros() / 1000;
       used.read(reader.topology(), event.sessionId(), untilMillis, vertices);
       prefetch.around(vertices);
     }
-  }
-
-  /** The vertices whose rows were read; none when there were more than an event names. */
-  private static IntStream vertices(
-      PropertyGraphDefinition graph,
-      GraphReader reader,
-      TableAccess access,
-      Transaction now,
-      long since) {
-    TableDefinition definition = now.catalog().table(access.tableId());
-    boolean inBulk = Arrays.stream(access.rowsByTier()).sum() > access.rowIds().length;
-    if (definition == null || inBulk) {
-      return IntStream.empty();
-    }
-    TableReader table = now.read(definition);
-    long[] rows =
-        Arrays.stream(access.rowIds()).filter(row -> table.isKeptSince(row, since)).toArray();
-    IntStream vertices = IntStream.empty();
-    for (int i = 0; rows.length > 0 && i < graph.vertexTables().size(); i++) {
-      VertexTable vertexTable = graph.vertexTables().get(i);
-      if (vertexTable.tableId() == access.tableId()) {
-        int[] columns = vertexTable.keyColumns().stream().mapToInt(Integer::intValue).toArray();
-        int[] ids = new int[rows.length];
-        reader.vertexIds(i, table.fetch(rows, rows.length, columns, new ScanStatistics()), ids);
-        vertices = IntStream.concat(vertices, Arrays.stream(ids).filter(id -> id >= 0));
-      }
-    }
-    return vertices;
   }
 
   private long strengthen(UsedEdges used) {
@@ -200,6 +182,9 @@ public final class EdgeLearner implements AutoCloseable {
         return 0; // Changed meanwhile: the ids of its vertices may mean others.
       }
       GraphReader reader = transaction.read(graph);
+      if (!used.fits(reader)) {
+        return 0;
+      }
       for (int i = 0; i < graph.edgeTables().size(); i++) {
         int edgeTable = i;
         List<Map.Entry<Edge, Use>> own =

@@ -5,6 +5,7 @@ import io.phenixdb.storage.pgm.EdgeFilter;
 import io.phenixdb.storage.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.pgm.Expansion;
 import io.phenixdb.storage.pgm.GraphTopology;
+import io.phenixdb.storage.read.GraphReader;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ final class UsedEdges {
   private static final int MAX_LOOKS = 1 << 20;
 
   private final PropertyGraphDefinition definition;
+  private final Object vertexIdSpace;
   private final EdgeFilter outgoing;
   private final EdgeFilter incoming;
   private final SessionReads sessions = new SessionReads();
@@ -57,7 +59,9 @@ final class UsedEdges {
     }
   }
 
-  UsedEdges(PropertyGraphDefinition definition) {
+  /** No uses yet, of vertices with the ids of a {@link GraphReader#vertexIdSpace}. */
+  UsedEdges(PropertyGraphDefinition definition, Object vertexIdSpace) {
+    this.vertexIdSpace = vertexIdSpace;
     this.definition = definition;
     Integer[] tables =
         IntStream.range(0, definition.edgeTables().size())
@@ -66,6 +70,11 @@ final class UsedEdges {
             .toArray(Integer[]::new);
     this.outgoing = EdgeFilter.of(Direction.OUT, tables);
     this.incoming = EdgeFilter.of(Direction.IN, tables);
+  }
+
+  /** Whether its vertices have the same ids in a reader; not after the adjacency was rebuilt. */
+  boolean fits(GraphReader reader) {
+    return vertexIdSpace.equals(reader.vertexIdSpace());
   }
 
   /** Selects the learned edges that leave a vertex. */

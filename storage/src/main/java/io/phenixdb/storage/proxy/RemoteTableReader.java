@@ -37,7 +37,7 @@ record RemoteTableReader(Service service) implements TableReader {
 
     long estimatedRows(ScanRequest request);
 
-    boolean isKeptSince(long rowId, long timestamp);
+    long[] keptSince(long[] rowIds, long timestamp);
 
     boolean visible(long rowId);
 
@@ -101,8 +101,8 @@ record RemoteTableReader(Service service) implements TableReader {
   }
 
   @Override
-  public boolean isKeptSince(long rowId, long timestamp) {
-    return service.isKeptSince(rowId, timestamp);
+  public long[] keptSince(long[] rowIds, long timestamp) {
+    return service.keptSince(rowIds, timestamp);
   }
 
   @Override

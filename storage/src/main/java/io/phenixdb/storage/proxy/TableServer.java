@@ -67,8 +67,8 @@ record TableServer(TableReader reader) implements RemoteTableReader.Service {
   }
 
   @Override
-  public boolean isKeptSince(long rowId, long timestamp) {
-    return reader.isKeptSince(rowId, timestamp);
+  public long[] keptSince(long[] rowIds, long timestamp) {
+    return reader.keptSince(rowIds, timestamp);
   }
 
   @Override

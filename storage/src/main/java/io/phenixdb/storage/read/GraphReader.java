@@ -28,6 +28,9 @@ public interface GraphReader {
   /** Exclusive upper bound of dense ids. */
   int vertexLimit();
 
+  /** Two readers give a committed vertex the same id if they return the same object. */
+  Object vertexIdSpace();
+
   /**
    * Dense ids of vertices by key.
    *

@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.report.TierUsage;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -103,11 +104,11 @@ public interface TableReader {
   }
 
   /**
-   * Whether a committed row version, visible or not, is there and ended after a timestamp if at
-   * all. It can be fetched for as long as a snapshot of that timestamp is open.
+   * Those of some committed row versions, visible or not, that exist and had not ended at a
+   * timestamp. They can be fetched for as long as a snapshot of that timestamp is open.
    */
-  default boolean isKeptSince(long rowId, long timestamp) {
-    return visible(rowId);
+  default long[] keptSince(long[] rowIds, long timestamp) {
+    return Arrays.stream(rowIds).filter(this::visible).toArray();
   }
 
   /** Whether a committed row version is visible, or an own row still stands. */

@@ -2,105 +2,46 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.indexing.DerivedIndex;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.read.GraphReader;
-import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.UncommittedRows;
-import io.phenixdb.storage.type.DataType;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 
-/**
- * The adjacency of graphs whose tables are on several shards. It is built from a scan of the keys
- * of all vertices and edges, and kept until one of the tables changes. Thread-safe.
- */
+/** This node's {@link GatheredGraph} for each graph whose tables are elsewhere. Thread-safe. */
 final class GatheredGraphs {
   private final DerivedIndexFactory factory;
-  private final Map<Long, Gathered> latest = new ConcurrentHashMap<>();
-
-  /** An adjacency holds only memory that the garbage collector frees, so it is never closed. */
-  private record Gathered(
-      PropertyGraphDefinition graph,
-      List<Long> versions,
-      DerivedIndex adjacency,
-      Map<Long, RowIdSet> rowIds) {}
+  private final Map<Long, GatheredGraph> byId = new ConcurrentHashMap<>();
 
   GatheredGraphs(DerivedIndexFactory factory) {
     this.factory = factory;
   }
 
   GraphReader read(PropertyGraphDefinition graph, ShardedTransaction transaction) {
-    Rows rows = new Rows(transaction, Map.of());
-    List<Long> versions = graph.tableIds().stream().map(id -> rows.reader(id).version()).toList();
-    Gathered known = latest.get(graph.id());
-    if (known == null || !known.graph().equals(graph) || !known.versions().equals(versions)) {
-      known = gather(graph, versions, rows);
-      if (!versions.contains(TableReader.NO_VERSION)) {
-        latest.put(graph.id(), known);
-      }
-    }
-    return factory.reader(graph, known.adjacency(), new Rows(transaction, known.rowIds()));
+    Catalog catalog = transaction.catalog();
+    GatheredGraph gathered =
+        byId.compute(
+            graph.id(),
+            (_, known) ->
+                known != null && known.isOf(graph, catalog) && !known.isMostlyDeleted()
+                    ? known
+                    : new GatheredGraph(graph, catalog, factory.create(graph, catalog)));
+    return factory.reader(
+        graph, gathered.adjacency(), new Rows(transaction, gathered.catchUp(transaction)));
   }
 
   /** Releases the graphs that a catalog no longer has. */
   void retain(Catalog catalog) {
-    latest
-        .values()
-        .removeIf(gathered -> !gathered.graph().equals(catalog.graph(gathered.graph().name())));
-  }
-
-  private Gathered gather(PropertyGraphDefinition graph, List<Long> versions, Rows rows) {
-    DerivedIndex adjacency = factory.create(graph, rows.transaction().catalog());
-    Map<Long, RowIdSet> rowIds = new HashMap<>();
-    adjacency.load(
-        () -> graph.tableIds().forEach(id -> rowIds.put(id, feed(adjacency, rows.reader(id)))));
-    adjacency.maintain();
-    return new Gathered(graph, versions, adjacency, rowIds);
-  }
-
-  /**
-   * Gives the adjacency the committed rows, and returns their ids. Its reader adds the
-   * transaction's own.
-   */
-  private static RowIdSet feed(DerivedIndex adjacency, TableReader reader) {
-    TableDefinition table = reader.table();
-    List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
-    int[] wanted =
-        Arrays.stream(Batches.allColumns(table))
-            .filter(column -> adjacency.reads(table.id(), column))
-            .toArray();
-    RowIdSet fed = new RowIdSet();
-    Batches.forEach(
-        reader,
-        Batches.withRowId(wanted),
-        batch -> {
-          LongColumn rowIds = (LongColumn) batch.column(wanted.length);
-          int[] committed =
-              IntStream.range(0, batch.size()).filter(row -> rowIds.get(row) > 0).toArray();
-          Arrays.stream(committed).mapToLong(rowIds::get).forEach(fed::add);
-          adjacency.rowsCommitted(
-              table.id(),
-              Arrays.stream(committed).mapToLong(rowIds::get).toArray(),
-              NullColumns.around(types, wanted, batch.select(committed, committed.length)));
-        });
-    return fed;
+    byId.values().removeIf(gathered -> !gathered.isIn(catalog));
   }
 
   /** A traversal tests the visibility of every edge, which must not take a call to another node. */
-  private record Rows(ShardedTransaction transaction, Map<Long, RowIdSet> gathered)
+  private record Rows(ShardedTransaction transaction, Map<Long, VisibleRows> visible)
       implements RowSource {
     private TableDefinition table(long tableId) {
       return requireNonNull(transaction.catalog().table(tableId));
@@ -108,13 +49,12 @@ final class GatheredGraphs {
 
     @Override
     public TableReader reader(long tableId) {
-      TableDefinition table = table(tableId);
-      TableReader reader = transaction.read(table);
-      ShardedTableReader sharded =
-          reader instanceof ShardedTableReader parts
-              ? parts
-              : new ShardedTableReader(transaction.routing().of(table), _ -> reader);
-      return sharded.seeing(gathered.get(tableId));
+      return transaction.readByShard(table(tableId)).seeing(requireNonNull(visible.get(tableId)));
+    }
+
+    @Override
+    public TableReader learnedReader(long tableId) {
+      return transaction.branches().on(0).operations().learned(table(tableId));
     }
 
     @Override
@@ -123,7 +63,10 @@ final class GatheredGraphs {
       long[] rowIds =
           ShardedTableReader.gather(
               transaction.routing().of(table).shards(),
-              shard -> transaction.branches().on(shard).operations().ownRowIds(table));
+              shard ->
+                  transaction.branches().on(shard).status().writes()
+                      ? transaction.branches().on(shard).operations().ownRowIds(table)
+                      : new long[0]);
       return rowIds.length == 0
           ? UncommittedRows.NONE
           : UncommittedRows.of(reader(tableId), rowIds);

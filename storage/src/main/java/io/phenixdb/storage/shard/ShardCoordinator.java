@@ -58,6 +58,8 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
 
   /**
    * A reader of single rows, or null if the key that is looked up does not determine the shard.
+   * There is none for a distributed table that a graph learns from, because a transaction joins the
+   * reads of the shards.
    *
    * @param readers the reader of each shard, or null where this node has no replica with that
    *     catalog
@@ -68,7 +70,8 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
       List<Integer> keyColumns,
       IntFunction<@Nullable PointReader> readers) {
     Router router = new Router(table, catalog, cells);
-    return router.isAtHome() || router.isDeterminedBy(keyColumns)
+    return router.isAtHome()
+            || (router.isDeterminedBy(keyColumns) && !catalog.isLearnedFrom(table.id()))
         ? RoutedPointReader.of(shards, router, keyColumns, readers)
         : null;
   }

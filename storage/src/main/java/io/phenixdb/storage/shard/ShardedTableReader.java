@@ -10,7 +10,6 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.key.MergedCursor;
-import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.ShardRowIds;
@@ -22,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class ShardedTableReader implements TableReader {
   private final Router router;
   private final IntFunction<TableReader> open;
   private final @Nullable TableReader[] readers;
-  private @Nullable RowIdSet committed;
+  private @Nullable VisibleRows committed;
 
   /** A reader that opens a shard's reader when it first needs it. */
   ShardedTableReader(Router router, IntFunction<TableReader> open) {
@@ -40,12 +40,13 @@ final class ShardedTableReader implements TableReader {
   }
 
   /** Names all committed rows that are visible, so that no shard is asked about each one. */
-  ShardedTableReader seeing(@Nullable RowIdSet rowIds) {
-    committed = rowIds;
+  ShardedTableReader seeing(VisibleRows rows) {
+    committed = rows;
     return this;
   }
 
-  private TableReader on(int shard) {
+  /** The part on one shard, with its local row ids. */
+  TableReader on(int shard) {
     TableReader reader = readers[shard];
     if (reader == null) {
       reader = open.apply(shard);
@@ -180,27 +181,39 @@ final class ShardedTableReader implements TableReader {
     return parts.size() == 1 ? parts.getFirst() : Batches.interleave(groups, parts, count);
   }
 
-  /** The timestamp of the last commit to the table on any shard, shard 0 included. */
+  /** The timestamp of the last commit to the table on any shard. */
   @Override
   public long version() {
-    long newest = on(0).version();
-    for (int shard : router.shards()) {
-      long version = on(shard).version();
-      newest =
-          version == NO_VERSION || newest == NO_VERSION ? NO_VERSION : Math.max(newest, version);
-    }
-    return newest;
+    return committed != null
+        ? committed.version()
+        : on(versionedShards())
+            .mapToLong(TableReader::version)
+            .reduce(0, ShardedTableReader::newerVersion);
+  }
+
+  /** The shards that have rows, and shard 0, whose commits count after its rows have left. */
+  int[] versionedShards() {
+    return IntStream.concat(IntStream.of(0), Arrays.stream(router.shards())).distinct().toArray();
+  }
+
+  /** The version of a table, given those of two of its parts. */
+  static long newerVersion(long one, long other) {
+    return one == NO_VERSION || other == NO_VERSION ? NO_VERSION : Math.max(one, other);
   }
 
   @Override
-  public boolean isKeptSince(long rowId, long timestamp) {
-    return on(ShardRowIds.shard(rowId)).isKeptSince(ShardRowIds.local(rowId), timestamp);
+  public long[] keptSince(long[] rowIds, long timestamp) {
+    return RowGroup.of(rowIds, rowIds.length).stream()
+        .flatMapToLong(group ->
+            Arrays.stream(on(group.shard()).keptSince(group.localIds(rowIds), timestamp))
+                .map(local -> ShardRowIds.global(group.shard(), local)))
+        .toArray();
   }
 
   @Override
   public boolean visible(long rowId) {
     if (committed != null && rowId > 0) {
-      return committed.accepts(rowId);
+      return committed.contains(rowId);
     }
     return on(ShardRowIds.shard(rowId)).visible(ShardRowIds.local(rowId));
   }

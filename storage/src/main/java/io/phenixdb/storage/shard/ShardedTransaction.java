@@ -113,9 +113,12 @@ final class ShardedTransaction implements Transaction {
   @Override
   public TableReader read(TableDefinition table) {
     Router router = forReading(table);
-    return router.isAtHome()
-        ? on(0).read(table)
-        : new ShardedTableReader(router, shard -> on(shard).read(table));
+    return router.isAtHome() ? on(0).read(table) : readByShard(table);
+  }
+
+  /** A reader that gives access to the table's part on each shard. */
+  ShardedTableReader readByShard(TableDefinition table) {
+    return new ShardedTableReader(forReading(table), shard -> on(shard).read(table));
   }
 
   @Override

@@ -5,9 +5,11 @@ import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.table.RowBlock;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -32,6 +34,10 @@ final class AccessTrace {
 
     void add(long rowId, Tier tier) {
       rowsByTier[tier.ordinal()]++;
+      name(rowId);
+    }
+
+    void name(long rowId) {
       if (count < AccessEvent.MAX_ROW_IDS) {
         if (count == rowIds.length) {
           rowIds = Arrays.copyOf(rowIds, 2 * count);
@@ -74,6 +80,24 @@ final class AccessTrace {
     lastNanos = System.nanoTime();
   }
 
+  /** A branch has fetched rows on a shard. */
+  synchronized void fetched(int shard, TableAccess access) {
+    Table table = tables.computeIfAbsent(access.tableId(), id -> new Table());
+    Arrays.setAll(table.rowsByTier, tier -> table.rowsByTier[tier] + access.rowsByTier()[tier]);
+    Arrays.stream(access.rowIds()).forEach(rowId -> table.name(ShardRowIds.global(shard, rowId)));
+  }
+
+  synchronized boolean isEmpty() {
+    return tables.isEmpty();
+  }
+
+  /** Removes what was read so far, without recording it. */
+  synchronized List<TableAccess> take() {
+    List<TableAccess> taken = accesses();
+    tables.clear();
+    return taken;
+  }
+
   /** Rows were scanned. */
   synchronized void scanned(long tableId, ScanStatistics statistics) {
     Table table = tables.computeIfAbsent(tableId, id -> new Table());
@@ -98,16 +122,16 @@ final class AccessTrace {
     }
     recorder.add(
         new AccessEvent(
-            atMillis,
-            (untilNanos - beganNanos) / 1000,
-            transactionId,
-            sessionId,
-            tables.entrySet().stream()
-                .map(entry ->
-                    new TableAccess(
-                        entry.getKey(),
-                        entry.getValue().rowsByTier,
-                        Arrays.copyOf(entry.getValue().rowIds, entry.getValue().count)))
-                .toList()));
+            atMillis, (untilNanos - beganNanos) / 1000, transactionId, sessionId, accesses()));
+  }
+
+  private List<TableAccess> accesses() {
+    return tables.entrySet().stream()
+        .map(entry ->
+            new TableAccess(
+                entry.getKey(),
+                entry.getValue().rowsByTier,
+                Arrays.copyOf(entry.getValue().rowIds, entry.getValue().count)))
+        .toList();
   }
 }

@@ -5,11 +5,14 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.rpc.Pipelined;
 import io.phenixdb.storage.state.DatabaseState;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +80,12 @@ public interface BranchOperations {
 
   /** The rows of this shard alone. */
   ConstraintRows rows();
+
+  /** Reads a {@link io.phenixdb.storage.catalog.LearnedTable}, which causes no conflicts. */
+  TableReader learned(TableDefinition table);
+
+  /** The rows of tables that graphs learn from that were fetched since the last call. */
+  List<TableAccess> takeReads();
 
   /** Makes the commit fail with 40001 if others have changed a table on this shard. */
   void dependOn(TableDefinition table);

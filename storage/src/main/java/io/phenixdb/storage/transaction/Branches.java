@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.NamedCommits;
 import io.phenixdb.storage.state.SnapshotRegistry;
@@ -246,14 +247,19 @@ public final class Branches {
    */
   public void startStatement(Consumer<CatalogVersion> validation) {
     checkActive();
-    if (byShard.get(0) instanceof LocalBranch home) {
-      home.local().traces().endStatement();
-    }
+    recordReads();
     if (mode.isolation().hasStatementSnapshots()) {
       DatabaseState.Published newest = access.snapshot(0);
       validation.accept(newest.catalog());
       moveTo(newest);
       begun.forEach(branch -> branch.operations().startStatement(Snapshot.of(newest)));
+    }
+  }
+
+  /** Records what the statement that has ended has fetched, if a graph learns from it. */
+  private void recordReads() {
+    if (catalog().learnsFromReads() && system.learning() instanceof AccessRecorder recorder) {
+      new BranchTraces(recorder, catalog()).record(begun, id, settings.sessionId());
     }
   }
 
@@ -350,6 +356,7 @@ public final class Branches {
   public long commit(CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
     checkActive();
     try {
+      recordReads();
       begun.stream()
           .filter(branch -> branch.status().constrained())
           .forEach(branch -> branch.operations().checkDeferred());
@@ -408,6 +415,7 @@ public final class Branches {
   /** As {@link Transaction#rollback}. */
   public void rollback() {
     if (!ended) {
+      recordReads();
       system.countRollback();
       end();
     }

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
@@ -122,7 +123,8 @@ public final class LocalBranch implements Branch, BranchOperations {
     boolean writes = !local.writeSet().isEmpty();
     boolean participates =
         writes || !local.reads().isEmpty() || !local.locks().unwritten().isEmpty();
-    return new Status(local.position(), writes, participates, isConstrained());
+    return new Status(
+        local.position(), writes, participates, isConstrained(), local.traces().hasLearning());
   }
 
   private boolean isConstrained() {
@@ -176,6 +178,16 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public ConstraintRows rows() {
     return new LocalScope(local);
+  }
+
+  @Override
+  public TableReader learned(TableDefinition table) {
+    return local.reader(table);
+  }
+
+  @Override
+  public List<TableAccess> takeReads() {
+    return local.traces().takeLearning();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.table.RowBlock;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,16 @@ final class ReadTraces {
     if (learning != null) {
       learning.fetched(tableId, rowId, tier);
     }
+  }
+
+  /** Whether {@link #takeLearning} would return something. */
+  boolean hasLearning() {
+    return learning != null && !learning.isEmpty();
+  }
+
+  /** Hands the reads that graphs learn from to a coordinator, which records them. */
+  List<TableAccess> takeLearning() {
+    return learning == null ? List.of() : learning.take();
   }
 
   void endStatement() {

@@ -109,8 +109,8 @@ final class RecordingReader implements TableReader {
   }
 
   @Override
-  public boolean isKeptSince(long rowId, long timestamp) {
-    return reader.isKeptSince(rowId, timestamp);
+  public long[] keptSince(long[] rowIds, long timestamp) {
+    return reader.keptSince(rowIds, timestamp);
   }
 
   @Override

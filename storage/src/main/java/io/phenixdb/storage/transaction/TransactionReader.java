@@ -107,8 +107,10 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   @Override
-  public boolean isKeptSince(long rowId, long timestamp) {
-    return store != null && rowId > 0 && store.end(rowId) > timestamp;
+  public long[] keptSince(long[] rowIds, long timestamp) {
+    return Arrays.stream(rowIds)
+        .filter(rowId -> store != null && rowId > 0 && store.end(rowId) > timestamp)
+        .toArray();
   }
 
   /** Whether a committed row has not been ended by anybody else. */

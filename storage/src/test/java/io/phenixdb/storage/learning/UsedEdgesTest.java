@@ -26,7 +26,8 @@ class UsedEdgesTest {
               new QualifiedName("main", "g"),
               List.of(new VertexTable("v", 1, List.of(0), List.of())),
               List.of(new EdgeTable("e", 2, List.of(), List.of(0), 0, List.of(1), 0, List.of(), 3)),
-              ""));
+              ""),
+          new Object());
 
   /** Edges from vertex to vertex of one edge table. */
   private record Pairs(int[]... pairs) implements GraphTopology {
