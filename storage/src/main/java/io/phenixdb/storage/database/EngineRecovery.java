@@ -104,10 +104,9 @@ final class EngineRecovery {
           new LogReplay(
               state,
               (position, rows) -> {
+                // Other nodes may have frozen the ids below, and would drop a new row among them.
+                state.tables().forEach(store -> store.alignRowIds(rows.nextRowId(store.tableId())));
                 if (shared != null && rows.move() != null) {
-                  state
-                      .tables()
-                      .forEach(store -> store.alignRowIds(rows.nextRowId(store.tableId())));
                   agreed.add(position, rows, state, Math.max(nextObjectId, state.nextObjectId()));
                 }
               });

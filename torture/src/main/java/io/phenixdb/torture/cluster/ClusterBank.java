@@ -92,7 +92,8 @@ SELECT 'balance differs from ledger', id FROM account a WHERE balance <>
     report(
         "INCONSISTENT",
         client.run(
-            "SELECT 'copies of a replicated row differ' FROM account a JOIN currency c ON c.id = a.currency HAVING MIN(rate) <> MAX(rate)"));
+            "SELECT 'copies of a replicated row differ' FROM account a JOIN currency c ON c.id = a.currency HAVING MIN(rate) <> MAX(rate) OR COUNT(*) <> "
+                + ACCOUNTS));
     tally.count("audits");
   }
 
