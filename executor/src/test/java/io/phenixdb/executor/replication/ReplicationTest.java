@@ -15,6 +15,8 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,21 @@ class ReplicationTest {
     void restart() {
       long kept = member.keep();
       database.close();
+      open(data.getFileName().toString(), kept);
+    }
+
+    /** Restarts from the files as they are, without the checkpoint at closing. */
+    void crash() throws IOException {
+      Path image = Files.createTempDirectory(folder, "image").resolve("data");
+      try (Stream<Path> files = Files.walk(data)) {
+        for (Path file : files.toList()) {
+          Files.copy(file, image.resolve(data.relativize(file)));
+        }
+      }
+      long kept = member.keep();
+      database.close();
+      Files.move(data, image.resolveSibling("closed"));
+      Files.move(image, data);
       open(data.getFileName().toString(), kept);
     }
 
@@ -224,6 +242,28 @@ class ReplicationTest {
   }
 
   /** A follower's checkpoint once took row ids for its own that the leader gave out later. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO t VALUES (2, 0)",
+        "INSERT INTO t SELECT n, 0 FROM generate_series(2, 5000) AS g (n)",
+        "UPDATE t SET x = x + 1"
+      })
+  void aLeaderThatCrashedBeforeItsCheckpointWritesRowsThatAllNodesKeep(String write)
+      throws IOException {
+    Node one = node("one");
+    Node two = node("two");
+    shared.elect(one.member);
+    run(one.session, "CREATE TABLE t (id INTEGER PRIMARY KEY, x INTEGER)");
+    run(one.session, "INSERT INTO t VALUES (1, 0)");
+    run(one.session, "CHECKPOINT");
+    two.member.readOn(Integer.MAX_VALUE);
+    two.crash();
+    shared.elect(two.member);
+    run(two.session, write);
+    assertEqualContents();
+  }
+
   @Test
   void aFollowersCheckpointLosesNoRow() {
     Node one = node("one");
