@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.NodeRecovery.Health;
@@ -152,6 +155,22 @@ class RecoveryTest {
   private boolean isCheckedWhole() {
     return health().standstill() == null
         && nodes.database(ill).engine().check().problems().isEmpty();
+  }
+
+  /** The check command of release 0cf23f79 wrote such a checkpoint. */
+  @Test
+  void aNodeWithACheckpointOfItsOwnCopiesTheDatabaseInsteadOfDroppingRows() throws IOException {
+    nodes.close(ill);
+    Path membership = nodes.data(ill).resolve(Membership.FOLDER);
+    Path aside = Files.move(membership, folder.resolve("aside"));
+    try (Database alone = EmbeddedDatabase.open(DatabaseOptions.at(nodes.data(ill)))) {
+      alone.engine().checkpoint();
+    }
+    Files.move(aside, membership);
+    nodes.write("INSERT INTO t VALUES (0, '')");
+    LocalNodes.waitUntil(this::opens);
+    awaitRenewals(1);
+    nodes.waitForCount(ill, "t", ROWS + 1);
   }
 
   @Test

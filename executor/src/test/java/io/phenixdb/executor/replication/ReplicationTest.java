@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Engines that share a log hold the same, whoever leads and whenever each of them checkpoints. */
@@ -71,13 +73,37 @@ class ReplicationTest {
 
     /** Restarts from the files as they are, without the checkpoint at closing. */
     void crash() throws IOException {
+      long kept = member.keep();
       Path image = Files.createTempDirectory(folder, "image").resolve("data");
       try (Stream<Path> files = Files.walk(data)) {
         for (Path file : files.toList()) {
           Files.copy(file, image.resolve(data.relativize(file)));
         }
       }
-      long kept = member.keep();
+      restartFrom(image, kept);
+    }
+
+    /** Restarts from a copy of another node, as a damaged replica does. */
+    void replaceByCopyOf(Node source) throws IOException {
+      Path image = Files.createTempDirectory(folder, "image").resolve("data");
+      Path backup = image.resolveSibling("backup");
+      source.member.readOn(Integer.MAX_VALUE);
+      long kept = source.member.keep();
+      byte[] unused = source.member.reader().copyTo(backup);
+      run(source.session, "RESTORE DATABASE FROM '%s' TO '%s'".formatted(backup, image));
+      restartFrom(image, kept);
+    }
+
+    /** Has the first checkpoint fail, because a file is in the place of the segments' folder. */
+    void failCheckpoint() throws IOException {
+      Path tables = data.resolve("tables");
+      Files.deleteIfExists(tables);
+      Files.createFile(tables);
+      assertState(SqlState.IO_ERROR, () -> database.engine().checkpoint());
+      Files.delete(tables);
+    }
+
+    private void restartFrom(Path image, long kept) throws IOException {
       database.close();
       Files.move(data, image.resolveSibling("closed"));
       Files.move(image, data);
@@ -241,15 +267,26 @@ class ReplicationTest {
     assertEqualContents();
   }
 
-  /** A follower's checkpoint once took row ids for its own that the leader gave out later. */
+  /** How a follower comes to lack a checkpoint that the leader has. */
+  enum MissedCheckpoint {
+    CRASHED,
+    FAILED,
+    COPIED
+  }
+
+  static Stream<Arguments> missedCheckpointsAndWrites() {
+    return Stream.of(MissedCheckpoint.values())
+        .flatMap(missed ->
+            Stream.of(
+                    "INSERT INTO t VALUES (2, 0)",
+                    "INSERT INTO t SELECT n, 0 FROM generate_series(2, 5000) AS g (n)",
+                    "UPDATE t SET x = x + 1")
+                .map(write -> Arguments.of(missed, write)));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "INSERT INTO t VALUES (2, 0)",
-        "INSERT INTO t SELECT n, 0 FROM generate_series(2, 5000) AS g (n)",
-        "UPDATE t SET x = x + 1"
-      })
-  void aLeaderThatCrashedBeforeItsCheckpointWritesRowsThatAllNodesKeep(String write)
+  @MethodSource("missedCheckpointsAndWrites")
+  void aLeaderThatMissedACheckpointWritesRowsThatAllNodesKeep(MissedCheckpoint missed, String write)
       throws IOException {
     Node one = node("one");
     Node two = node("two");
@@ -258,12 +295,20 @@ class ReplicationTest {
     run(one.session, "INSERT INTO t VALUES (1, 0)");
     run(one.session, "CHECKPOINT");
     two.member.readOn(Integer.MAX_VALUE);
-    two.crash();
+    switch (missed) {
+      case CRASHED -> two.crash();
+      case FAILED -> {
+        two.failCheckpoint();
+        two.crash();
+      }
+      case COPIED -> two.replaceByCopyOf(node("three"));
+    }
     shared.elect(two.member);
     run(two.session, write);
     assertEqualContents();
   }
 
+  /** A follower's checkpoint must not freeze row ids that the leader has yet to assign. */
   @Test
   void aFollowersCheckpointLosesNoRow() {
     Node one = node("one");
@@ -286,7 +331,7 @@ class ReplicationTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  void enginesAreEqualAfterAnyHistory(long seed) {
+  void enginesAreEqualAfterAnyHistory(long seed) throws IOException {
     Random random = new Random(seed);
     node("one");
     node("two");
@@ -338,7 +383,11 @@ class ReplicationTest {
           }
           case 11 -> {
             Node restarted = nodes.get(random.nextInt(3));
-            restarted.restart();
+            switch (random.nextInt(3)) {
+              case 0 -> restarted.crash();
+              case 1 -> restarted.replaceByCopyOf(nodes.get(random.nextInt(3)));
+              default -> restarted.restart();
+            }
             if (restarted == leader) {
               leader = nodes.get(random.nextInt(3));
               shared.elect(leader.member);
@@ -358,8 +407,8 @@ class ReplicationTest {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(longs = {2, 3})
-  void enginesAreEqualAfterAnyHistoryWithMoreSeeds(long seed) {
+  @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
+  void enginesAreEqualAfterAnyHistoryWithMoreSeeds(long seed) throws IOException {
     enginesAreEqualAfterAnyHistory(seed);
   }
 }

@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitParts;
 import io.phenixdb.storage.effects.EffectsCodec;
+import io.phenixdb.storage.effects.InsertedRows;
 import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.effects.RowBoundaries;
 import io.phenixdb.storage.effects.SharedPlace;
+import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -15,6 +17,7 @@ import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -224,10 +227,33 @@ public final class Replica implements SharedLog.Reader {
   private void follow(CommitParts unit, List<LogRecord> heading) {
     CommitEffects effects = sequencer.quiesced(() -> unit.effects(state.published().catalog()));
     Runnable afterwards = sequencer.prepareKeys(effects.catalogChanges());
-    sequencer.follow(() -> log.write(heading, unit), position -> commit(effects));
+    sequencer.follow(
+        () -> {
+          effects.tables().forEach(this::requireUnfrozenRowIds);
+          return log.write(heading, unit);
+        },
+        position -> commit(effects));
     if (afterwards != null) {
       log.sync();
       afterwards.run();
+    }
+  }
+
+  /**
+   * Applying or replaying a commit skips the rows that a checkpoint covers. If a new commit has
+   * such rows, this replica's checkpoint differs from the leader's, and XX001 has it replaced by a
+   * copy.
+   */
+  private void requireUnfrozenRowIds(TableEffects table) {
+    if (state.table(table.tableId()) instanceof TableStore store) {
+      for (InsertedRows rows : table.inserted()) {
+        if (rows.count() > 0 && rows.rowId(0) < store.frozenBelow()) {
+          throw new DatabaseException(
+              SqlState.DATA_CORRUPTED,
+              "this replica has diverged from the leader: a commit inserts row %d into table %d, whose checkpoint covers the rows below %d"
+                  .formatted(rows.rowId(0), table.tableId(), store.frozenBelow()));
+        }
+      }
     }
   }
 
