@@ -54,8 +54,7 @@ final class ClusterSurvey {
             .mapToObj(shard -> shard(shard, (double) map.positions(shard) / ShardMap.RING))
             .toList(),
         sharding.settings(),
-        map.count() < ShardMap.MAX_SHARDS
-            && sharding.distributions().stream().allMatch(table -> table.moving() == null));
+        sharding.distributions().stream().anyMatch(table -> table.moving() != null));
   }
 
   private ShardState shard(int shard, double ringShare) {

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>Move leaders off drained nodes.
  *   <li>Spread each shard's voters over the zones.
  *   <li>Add and remove listeners by read load.
- *   <li>Level the voters, then the leaders, until nodes differ by at most one.
+ *   <li>Level the voters, then the leaders, by number and by load.
  *   <li>Split a shard that is large or hot with writes.
  * </ol>
  *
- * <p>The same calls give the same answers. It remembers only since when conditions have held, so a
+ * <p>The same calls give the same answers. It remembers only recent observations and plans, so a
  * new instance can take over at any time. Confined to one thread.
  */
 public final class BalancePolicy {
@@ -36,6 +36,7 @@ public final class BalancePolicy {
 
   private final Streaks<Member> outOfService = new Streaks<>();
   private final LoadRules load = new LoadRules();
+  private final Leveling leveling = new Leveling();
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
   private final Map<Integer, Long> heldUntil = new HashMap<>();
   private final Map<String, Long> avoidedUntil = new HashMap<>();
@@ -106,16 +107,16 @@ public final class BalancePolicy {
     ReplicaRules replicas =
         new ReplicaRules(occupancy, targets(state, welcome.and(NodeState::votes)));
     LeaderRules leaders = new LeaderRules(occupancy);
+    Leveling.Movable movable = new Leveling.Movable(notHeld(led), notHeld(healthy));
     int patience = ShardSetting.SHARD_REPLACE_SECONDS.in(state.settings());
     int maxCopies = ShardSetting.MAX_COPIES.in(state.settings());
     return first(
             led, shard -> first(shard.members(), node -> repair(shard, node, replicas, patience)))
         .or(() -> first(led, replicas::complete))
         .or(() -> first(led, leaders::drain))
-        .or(() -> first(notHeld(healthy), replicas::spread))
+        .or(() -> first(movable.healthy(), replicas::spread))
         .or(() -> first(healthy, shard -> load.copy(shard, maxCopies, occupancy, readers)))
-        .or(() -> replicas.level(notHeld(healthy)))
-        .or(() -> leaders.level(notHeld(led)))
+        .or(() -> leveling.next(state, replicas, leaders, movable))
         .or(() ->
             healthy.size() == state.shards().size()
                 ? load.split(healthy, state).filter(_ -> hasRoomForAShard(state))
@@ -125,6 +126,7 @@ public final class BalancePolicy {
 
   /** Notes that a step has failed, so that other shards and other nodes are tried first. */
   public void failed(Step step, long nowMillis) {
+    leveling.failed(step, nowMillis);
     pausedUntil.put(step.shard(), nowMillis + FAILED_SHARD_MILLIS);
     if (step.to() != null && step.action() != Step.Action.MOVE_LEADER) {
       avoidedUntil.put(step.to(), nowMillis + FAILED_TARGET_MILLIS);
@@ -147,6 +149,7 @@ public final class BalancePolicy {
                     .map(node -> new Member(shard.shard(), node))),
         nowMillis);
     load.observe(state, nowMillis);
+    leveling.observe(state, nowMillis);
   }
 
   private Optional<Step> repair(

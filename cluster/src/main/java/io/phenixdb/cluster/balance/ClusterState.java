@@ -9,13 +9,14 @@ import java.util.Map;
  * @param shards from shard 1 on; shard 0 is on every node and is not balanced
  * @param settings those of {@link io.phenixdb.storage.catalog.ShardSetting} that were set, by their
  *     labels
- * @param maySplit false while rows move between shards, and at the greatest number of shards
+ * @param rowsAreMoving whether rows move between shards, so that their sizes and loads are
+ *     transient
  */
 public record ClusterState(
     List<NodeState> nodes,
     List<ShardState> shards,
     Map<String, String> settings,
-    boolean maySplit) {
+    boolean rowsAreMoving) {
   public ClusterState {
     nodes = List.copyOf(nodes);
     shards = List.copyOf(shards);

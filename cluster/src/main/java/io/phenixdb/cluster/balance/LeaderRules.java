@@ -15,7 +15,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that take leaders off drained nodes and level them. */
-record LeaderRules(Occupancy occupancy) {
+record LeaderRules(Occupancy occupancy) implements Role {
+  @Override
+  public Step.Action move() {
+    return Step.Action.MOVE_LEADER;
+  }
+
+  @Override
+  public String loadName() {
+    return "traffic";
+  }
+
+  @Override
+  public List<String> holders(ShardState shard) {
+    return shard.leader() instanceof String leader ? List.of(leader) : List.of();
+  }
+
+  @Override
+  public boolean mayMove(ShardState shard, String from, String to) {
+    return successors(shard).contains(to);
+  }
+
+  @Override
+  public List<String> intermediaries(ShardState shard) {
+    return successors(shard);
+  }
+
   /** Moves the leadership away from a drained node. */
   Optional<Step> drain(ShardState shard) {
     String leader = shard.leader();

@@ -1,5 +1,6 @@
 package io.phenixdb.cluster.balance;
 
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.ShardSetting;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +44,8 @@ final class LoadRules {
         those(
             state,
             shard ->
-                state.maySplit()
+                !state.rowsAreMoving()
+                    && state.shards().size() < ShardMap.MAX_SHARDS
                     && shard.load().ringShare() * state.shards().size() >= MIN_RELATIVE_SHARE
                     && (isLarge(shard, state) || shard.load().writesPerSecond() > hot)),
         nowMillis);

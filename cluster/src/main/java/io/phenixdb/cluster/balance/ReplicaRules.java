@@ -14,7 +14,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param targets the nodes that may get another voter
  */
-record ReplicaRules(Occupancy occupancy, List<String> targets) {
+record ReplicaRules(Occupancy occupancy, List<String> targets) implements Role {
+  @Override
+  public Step.Action move() {
+    return Step.Action.MOVE_REPLICA;
+  }
+
+  @Override
+  public String loadName() {
+    return "data volume";
+  }
+
+  @Override
+  public List<String> holders(ShardState shard) {
+    return shard.voters();
+  }
+
+  @Override
+  public boolean mayMove(ShardState shard, String from, String to) {
+    return !shard.has(to) && crowding(shard, from, to) <= 0 && targets.contains(to);
+  }
+
+  /** None: a third copy costs too much, and replicas can move between most nodes directly. */
+  @Override
+  public List<String> intermediaries(ShardState shard) {
+    return List.of();
+  }
+
   /**
    * Replaces or removes a member. There is no step while the shard needs it and no node can take
    * over.
@@ -61,7 +87,7 @@ record ReplicaRules(Occupancy occupancy, List<String> targets) {
   }
 
   /** Moves a voter to the emptiest node from the fullest one that the zones allow. */
-  Optional<Step> level(List<ShardState> shards) {
+  Optional<Step> level(List<ShardState> shards, NodeLoads loads) {
     Map<String, List<ShardState>> byVoter = new TreeMap<>();
     shards.forEach(shard ->
         shard
@@ -74,16 +100,18 @@ record ReplicaRules(Occupancy occupancy, List<String> targets) {
         if (occupancy.voters(from) - occupancy.voters(to) < 2) {
           break;
         }
-        Optional<ShardState> cheapest =
+        Optional<ShardState> best =
             byVoter.getOrDefault(from, List.of()).stream()
-                .filter(shard -> !shard.has(to) && crowding(shard, from, to) <= 0)
+                .filter(shard -> mayMove(shard, from, to))
                 .min(
-                    Comparator.comparing((ShardState shard) -> from.equals(shard.leader()))
+                    loads
+                        .fitting(from, to)
+                        .thenComparing(shard -> from.equals(shard.leader()))
                         .thenComparingLong(shard -> shard.load().bytes()));
-        if (cheapest.isPresent()) {
+        if (best.isPresent()) {
           return Optional.of(
               give(
-                  cheapest.get(),
+                  best.get(),
                   from,
                   to,
                   "node %s has %d voting replicas and node %s has %d"

@@ -11,21 +11,28 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Drives the policy against a model of a cluster. */
 class BalancePolicyTest {
+  private static final BiPredicate<ShardState, String> LEADS =
+      (shard, node) -> node.equals(shard.leader());
+
   private final BalancePolicy policy = new BalancePolicy();
   private final List<NodeState> nodes = new ArrayList<>();
   private final List<ShardState> shards = new ArrayList<>();
   private final Map<String, String> settings = new HashMap<>();
+  private boolean rowsAreMoving;
   private long now;
 
   @Test
@@ -42,6 +49,78 @@ class BalancePolicyTest {
     for (NodeState node : nodes) {
       assertEquals(24, count(shard -> shard.has(node.id())), 24 * 0.15);
       assertEquals(8, count(shard -> node.id().equals(shard.leader())), 8 * 0.15);
+    }
+  }
+
+  @Test
+  void aNewNodeGetsItsShareOfTheLoadOfUnequalShards() {
+    for (int seed = 0; seed < 50; seed++) {
+      Random random = new Random(seed);
+      int nodeCount = random.nextInt(3, 10);
+      start(nodeCount, nodeCount, 8 * nodeCount);
+      for (int i = 0; i < shards.size(); i++) {
+        long bytes = random.nextLong(20L << 30, 60L << 30);
+        load(i, new ShardState.Load(1.0 / shards.size(), bytes, random.nextInt(10_000, 30_000), 0));
+      }
+      after(3_600);
+      nodes.add(new NodeState("new", "", true, true, false));
+      long copies =
+          settle().stream().filter(step -> step.action() == Step.Action.MOVE_REPLICA).count();
+      assertTrue(copies <= 1.3 * 3 * shards.size() / nodes.size(), "seed " + seed + ": " + copies);
+      assertEquals(0, deviation(ShardState::has, ShardState.Load::bytes), 0.15, "seed " + seed);
+      assertEquals(0, deviation(LEADS, ShardState.Load::readsPerSecond), 0.15, "seed " + seed);
+      assertSpread();
+    }
+  }
+
+  @Test
+  void anIdleClusterIsLeveledByTheHashRing() {
+    startWithNarrowShardsOnOneLeader();
+    assertEquals(
+        List.of(
+            "node n3 has 114 % of the mean traffic and node n0 has 57 %", "swapped for shard 4"),
+        settle().stream().map(Step::reason).toList());
+    assertEquals(1 / 7.0, deviation(LEADS, ShardState.Load::ringShare), 1e-9);
+  }
+
+  @Test
+  void swapsWaitForMovingRowsAndForHeldShards() {
+    startWithNarrowShardsOnOneLeader();
+    rowsAreMoving = true;
+    assertEquals(List.of(), settle());
+    rowsAreMoving = false;
+    policy.hold(1, now);
+    policy.hold(5, now);
+    assertEquals(List.of(), after(599));
+    assertEquals(2, after(1).size());
+  }
+
+  @Test
+  void aSwapThatFailedIsNeitherCompletedNorRepeatedSoon() {
+    startWithNarrowShardsOnOneLeader();
+    policy.failed(requireNonNull(policy.next(state(), now)), now);
+    assertEquals(List.of(), after(299));
+    assertEquals(2, after(1).size());
+  }
+
+  @Test
+  void aSwapIsNotCompletedOnANodeThatWentDown() {
+    startWithNarrowShardsOnOneLeader();
+    apply(requireNonNull(policy.next(state(), now)));
+    nodes.set(3, new NodeState("n3", "z3", true, false, false));
+    assertTrue(settle().stream().noneMatch(step -> "n3".equals(step.to())));
+  }
+
+  @Test
+  void noisyTrafficMovesNoLeader() {
+    start(4, 4, 16);
+    settle();
+    Random random = new Random(1);
+    for (int round = 0; round < 720; round++) {
+      for (int i = 0; i < shards.size(); i++) {
+        load(i, new ShardState.Load(1 / 16.0, 0, random.nextInt(10_000, 30_000), 0));
+      }
+      assertEquals(List.of(), after(5));
     }
   }
 
@@ -131,7 +210,8 @@ class BalancePolicyTest {
   void fullNodesGetNoFurtherShard() {
     start(3, 3, ShardMap.MAX_SHARDS_PER_NODE);
     load(0, new ShardState.Load(0.5, 400L << 30, 0, 0));
-    assertEquals(List.of(), after(60));
+    after(60);
+    assertEquals(ShardMap.MAX_SHARDS_PER_NODE, shards.size());
     assertEquals(
         SqlState.PROGRAM_LIMIT_EXCEEDED,
         assertThrows(DatabaseException.class, () -> BalancePolicy.place(state(), 1)).state());
@@ -143,6 +223,33 @@ class BalancePolicyTest {
     IntStream.range(0, nodeCount)
         .forEach(i -> nodes.add(new NodeState("n" + i, "z" + i % zones, true, true, false)));
     BalancePolicy.place(state(), shardCount).forEach(voters -> addShard(voters, 1.0 / shardCount));
+  }
+
+  /** Each of four nodes leads two shards. Those of n0, 1 and 5, are half as wide as the others. */
+  private void startWithNarrowShardsOnOneLeader() {
+    start(4, 4, 0);
+    for (int i = 0; i < 8; i++) {
+      int third = i < 4 ? 2 : 3;
+      addShard(
+          List.of("n" + i % 4, "n" + (i + 1) % 4, "n" + (i + third) % 4),
+          i % 4 == 0 ? 1 / 14.0 : 1 / 7.0);
+    }
+  }
+
+  /** The greatest deviation of a node's load from the mean, as a part of the mean. */
+  private double deviation(
+      BiPredicate<ShardState, String> holds, ToDoubleFunction<ShardState.Load> weight) {
+    DoubleSummaryStatistics loads =
+        nodes.stream()
+            .mapToDouble(node ->
+                shards.stream()
+                    .filter(shard -> holds.test(shard, node.id()))
+                    .map(ShardState::load)
+                    .mapToDouble(weight)
+                    .sum())
+            .summaryStatistics();
+    double mean = loads.getAverage();
+    return Math.max(loads.getMax() - mean, mean - loads.getMin()) / mean;
   }
 
   private void addShard(List<String> voters, double share) {
@@ -164,7 +271,7 @@ class BalancePolicyTest {
   }
 
   private ClusterState state() {
-    return new ClusterState(nodes, shards, settings, true);
+    return new ClusterState(nodes, shards, settings, rowsAreMoving);
   }
 
   private int count(Predicate<ShardState> condition) {
