@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,38 +14,29 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A commit on two shards is atomic, and its outcome is reported truthfully, whichever step fails.
  */
 @Tag("long")
-class ShardCommitFaultsTest {
+class ShardCommitFaultsTest extends ShardedClusterFixture {
   /** Each of two participants is sent a lock, a log and a commit request. */
   private static final int MESSAGES = 6;
 
-  private static ShardedCluster cluster;
-  private static long from;
-  private static long to;
+  private long from;
+  private long to;
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws IOException {
-    cluster = new ShardedCluster(folder);
+  void createAccounts() {
     cluster.createAccounts("account");
     from = cluster.idOn("account", 1);
     to = cluster.idOn("account", 2);
   }
 
-  @AfterAll
-  static void stop() {
-    cluster.close();
-  }
-
-  private static CompletableFuture<String> transfer(int node, int message, Runnable fault) {
+  private CompletableFuture<String> transfer(int node, int message, Runnable fault) {
     return inThread(() -> {
       try (Session session =
           cluster.connect(
@@ -61,12 +51,12 @@ class ShardCommitFaultsTest {
     });
   }
 
-  private static long received(int node) {
+  private long received(int node) {
     assertEquals(6_000, cluster.read(node, "SELECT CAST(SUM(balance) AS BIGINT) FROM account"));
     return cluster.read(node, "SELECT balance FROM account WHERE id = " + to);
   }
 
-  private static void assertTruthful(long transferred, String state) {
+  private void assertTruthful(long transferred, String state) {
     assertTrue(transferred == 0 || transferred == 1);
     assertTrue(Set.of(transferred == 1 ? "" : "40001", "08007").contains(state), state);
   }
@@ -76,7 +66,7 @@ class ShardCommitFaultsTest {
     List<Long> outcomes = new ArrayList<>();
     for (int message = 1; message <= MESSAGES; message++) {
       int coordinator = cluster.leadingNone(1, 2);
-      int observer = cluster.nodes.shardLeader(1);
+      int observer = nodes.shardLeader(1);
       long before = received(observer);
       CompletableFuture<Void> cut = new CompletableFuture<>();
       CompletableFuture<String> commit =
@@ -100,9 +90,9 @@ class ShardCommitFaultsTest {
     for (int message = 1; message <= MESSAGES; message++) {
       int coordinator = cluster.leadingNone(1, 2);
       long before = received(coordinator);
-      Set<String> taken = Set.of("n" + (coordinator + 1), "n" + (cluster.nodes.shardLeader(1) + 1));
+      Set<String> taken = Set.of("n" + (coordinator + 1), "n" + (nodes.shardLeader(1) + 1));
       String next =
-          cluster.nodes.shards(coordinator).replicas(1).stream()
+          nodes.shards(coordinator).replicas(1).stream()
               .filter(node -> !taken.contains(node))
               .findFirst()
               .orElseThrow();
@@ -114,12 +104,11 @@ class ShardCommitFaultsTest {
                   () -> {
                     moved.set(
                         inThread(() ->
-                            cluster.nodes.run(
-                                cluster.nodes.leader(),
+                            nodes.run(
+                                nodes.leader(),
                                 "ALTER DATABASE MOVE SHARD 1 LEADER TO '" + next + "'")));
                     LocalNodes.waitUntil(() ->
-                        moved.get().isDone()
-                            || next.equals("n" + (cluster.nodes.shardLeader(1) + 1)));
+                        moved.get().isDone() || next.equals("n" + (nodes.shardLeader(1) + 1)));
                   })
               .join();
       moved.get().join();
@@ -132,8 +121,8 @@ class ShardCommitFaultsTest {
     for (int message : new int[] {4, 5}) {
       int coordinator = cluster.leadingNone(1, 2);
       long before = received(coordinator);
-      int leader = cluster.nodes.shardLeader(1);
-      long decidedIndex = cluster.nodes.hosting(leader).log(1).lastApplied();
+      int leader = nodes.shardLeader(1);
+      long decidedIndex = nodes.hosting(leader).log(1).lastApplied();
       CompletableFuture<Void> cut = new CompletableFuture<>();
       CompletableFuture<String> commit =
           transfer(
@@ -145,21 +134,21 @@ class ShardCommitFaultsTest {
                 cut.complete(null);
               });
       CompletableFuture.anyOf(cut, commit).join();
-      cluster.nodes.close();
+      nodes.close();
       IntStream.range(0, ShardedCluster.NODES).forEach(node -> cluster.faults(node).heal());
-      cluster.nodes.openTogether(0, 1, 2, 3, 4);
-      cluster.nodes.waitForShards(0, ShardedCluster.SHARDS);
+      nodes.openTogether(0, 1, 2, 3, 4);
+      nodes.waitForShards(0, ShardedCluster.SHARDS);
       assertEquals(message - 4, received(coordinator) - before);
       assertTruthful(message - 4, commit.join());
       // The undecided commit has not kept Raft from compacting the entries before it.
-      var machine = cluster.nodes.hosting(leader).log(1).client().division().getStateMachine();
+      var machine = nodes.hosting(leader).log(1).client().division().getStateMachine();
       assertTrue(machine.getLatestSnapshot().getIndex() >= decidedIndex);
     }
   }
 
   @Test
   void wrongClocksTearNoSnapshot() {
-    cluster.skew(cluster.nodes.shardLeader(1), Duration.ofHours(1));
+    cluster.skew(nodes.shardLeader(1), Duration.ofHours(1));
     cluster.skew(cluster.leadingNone(1), Duration.ofHours(-1));
     long before = received(0);
     CompletableFuture<Long> committed =
@@ -170,8 +159,7 @@ class ShardCommitFaultsTest {
     for (int i = 0; !committed.isDone(); i++) {
       assertEquals(
           6_000,
-          cluster.nodes.run(
-              i % ShardedCluster.NODES, "SELECT CAST(SUM(balance) AS BIGINT) FROM account"));
+          nodes.run(i % ShardedCluster.NODES, "SELECT CAST(SUM(balance) AS BIGINT) FROM account"));
     }
     assertEquals(20, committed.join());
     assertEquals(before + 20, received(0));

@@ -5,36 +5,17 @@ import static io.phenixdb.cluster.LocalNodes.waitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.session.Session;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Property graphs on the nodes of a cluster with shards. */
 @Tag("long")
-class ShardGraphsTest {
-  private static ShardedCluster cluster;
-  private static LocalNodes nodes;
-
-  @BeforeAll
-  static void start(@TempDir Path folder) throws IOException {
-    cluster = new ShardedCluster(folder);
-    nodes = cluster.nodes;
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
-  }
-
+class ShardGraphsTest extends ShardedClusterFixture {
   /** The vertices 1 to 20, and an edge from vertex 1 to each other one. */
-  private static void createStar(String name, String distribution, String options) {
+  private void createStar(String name, String distribution, String options) {
     nodes.write("CREATE TABLE %s_v (id INT PRIMARY KEY, n INT) %s".formatted(name, distribution));
     nodes.write("CREATE TABLE %s_e (id INT PRIMARY KEY, s INT) %s".formatted(name, distribution));
     nodes.write("INSERT INTO %s_v SELECT x, x FROM generate_series(1, 20) g (x)".formatted(name));
@@ -90,7 +71,7 @@ class ShardGraphsTest {
     assertEquals(18, cluster.read(reader, paths));
   }
 
-  private static void restartAllBut(int survivor) {
+  private void restartAllBut(int survivor) {
     int[] others = IntStream.range(0, ShardedCluster.NODES).filter(n -> n != survivor).toArray();
     IntStream.of(others).forEach(node -> nodes.run(node, "CHECKPOINT"));
     IntStream.of(others).forEach(nodes::close);

@@ -8,37 +8,19 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.batch.BytesColumn;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot that one node of a cluster with shards exports is imported on all of them. */
 @Tag("long")
-class ShardSnapshotExportTest {
+class ShardSnapshotExportTest extends ShardedClusterFixture {
   private static final String BEGIN = "BEGIN ISOLATION LEVEL REPEATABLE READ";
-  private static ShardedCluster cluster;
-  private static LocalNodes nodes;
 
-  @BeforeAll
-  static void start(@TempDir Path folder) throws IOException {
-    cluster = new ShardedCluster(folder);
-    nodes = cluster.nodes;
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
-  }
-
-  private static Session exporter(int node, String begin) {
+  private Session exporter(int node, String begin) {
     return cluster.connect(node, "SET read_consistency = linearizable", begin);
   }
 
@@ -51,7 +33,7 @@ class ShardSnapshotExportTest {
     }
   }
 
-  private static void checkpointAll() {
+  private void checkpointAll() {
     for (int node = 0; node < ShardedCluster.NODES; node++) {
       nodes.run(node, "CHECKPOINT");
     }
@@ -117,7 +99,7 @@ class ShardSnapshotExportTest {
     }
   }
 
-  private static void assertRefused(String state, String begin, String adopt) {
+  private void assertRefused(String state, String begin, String adopt) {
     try (Session importer = cluster.connect(1, begin)) {
       assertEquals(state, state(importer, adopt), adopt);
     }

@@ -16,7 +16,6 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.report.SegmentLoad;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -29,30 +28,14 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sessions on different nodes of a cluster with shards behave as on one database. */
 @Tag("long")
-class ShardTransactionsTest {
-  private static ShardedCluster cluster;
-  private static LocalNodes nodes;
-
-  @BeforeAll
-  static void start(@TempDir Path folder) throws IOException {
-    cluster = new ShardedCluster(folder);
-    nodes = cluster.nodes;
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
-  }
-
-  private static String deposit(String table, int shard) {
+class ShardTransactionsTest extends ShardedClusterFixture {
+  private String deposit(String table, int shard) {
     return "UPDATE "
         + table
         + " SET balance = balance + 1 WHERE id = "
@@ -177,7 +160,7 @@ class ShardTransactionsTest {
   /**
    * Runs two statements in overlapping transactions, and returns the SQLSTATE of the later commit.
    */
-  private static String race(String level, String first, String second) {
+  private String race(String level, String first, String second) {
     try (Session left = cluster.connect(0, "BEGIN ISOLATION LEVEL " + level, first);
         Session right = cluster.connect(1, "BEGIN ISOLATION LEVEL " + level, second)) {
       run(left, "COMMIT");
@@ -378,7 +361,7 @@ class ShardTransactionsTest {
             .code());
   }
 
-  private static List<Path> logsOf(IntPredicate wanted) {
+  private List<Path> logsOf(IntPredicate wanted) {
     return IntStream.range(0, ShardedCluster.NODES)
         .filter(wanted)
         .mapToObj(node -> nodes.data(node).resolve("wal"))
