@@ -2,6 +2,7 @@ package io.phenixdb.torture.cluster;
 
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -156,7 +157,14 @@ final class Laboratory implements AutoCloseable {
     return times;
   }
 
-  /** Returns when they have written them so many times. */
+  /** Fails a case in which a replica diverged. Its automatic repair would otherwise hide that. */
+  void checkNoDivergence(Tally tally) throws IOException {
+    if (timesLogged("has diverged from the leader") > 0) {
+      tally.fail("DIVERGED", "a replica could not apply a commit of its leader; see the logs");
+    }
+  }
+
+  /** Returns when the nodes have logged some words so many times. */
   void awaitLogged(String words, long times) throws IOException, InterruptedException {
     long end = System.nanoTime() + Client.PATIENCE_NANOS;
     while (timesLogged(words) < times) {

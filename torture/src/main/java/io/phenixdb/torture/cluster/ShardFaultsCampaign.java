@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
  *   <li>the bank is consistent in every snapshot, and the list histories have no anomaly;
  *   <li>no acknowledged commit is lost, no aborted one is applied, and none is applied twice;
  *   <li>each row is on exactly one shard, which is the one that its key selects;
+ *   <li>no replica diverges, and all replicas of a shard end with the same number of rows;
  *   <li>the cluster commits while one node is gone, and every node does after each fault.
  * </ul>
  */

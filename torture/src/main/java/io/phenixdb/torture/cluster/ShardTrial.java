@@ -4,6 +4,7 @@ import io.phenixdb.server.demo.NodeProcess;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.isolation.HistoryChecker.Level;
 import io.phenixdb.torture.isolation.ListHistory;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -141,7 +142,7 @@ final class ShardTrial {
     laboratory.note(url + " commits on all shards");
   }
 
-  private void judge() throws SQLException, InterruptedException {
+  private void judge() throws IOException, SQLException, InterruptedException {
     atLeader("ALTER DATABASE REBALANCE SHARDS");
     awaitProgress();
     await("the lists are read", () -> history.judge(tally));
@@ -150,5 +151,20 @@ final class ShardTrial {
       await(url + " checks its files", () -> SqlClient.runAt(url, "CHECK DATABASE"))
           .forEach(problem -> tally.fail("DAMAGED", url + ": " + problem));
     }
+    tally.count(
+        "shards with equal replicas", await("the replicas are equal", this::compareReplicas));
+    laboratory.checkNoDivergence(tally);
+  }
+
+  /** The number of shards; fails while the replicas of one have different numbers of rows. */
+  private int compareReplicas() throws SQLException {
+    List<String> counts =
+        SqlClient.runAt(
+            leaderUrl,
+            "SELECT STRING_AGG(DISTINCT CAST(row_count AS VARCHAR), '/') FROM sys.shard_replicas GROUP BY shard ORDER BY shard");
+    if (counts.stream().anyMatch(shard -> shard.contains("/"))) {
+      throw new SQLException("the row counts of the shards' replicas are " + counts);
+    }
+    return counts.size();
   }
 }

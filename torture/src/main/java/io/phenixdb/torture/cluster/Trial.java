@@ -75,6 +75,7 @@ record Trial(Laboratory laboratory, Client client, ListHistory history, Random r
     } else {
       tally.fail("UNEQUAL", hashes.toString());
     }
+    laboratory.checkNoDivergence(tally);
     // What shows that the faults were felt.
     tally.count("leaders elected", laboratory.timesLogged("this node leads the cluster"));
     tally.count("torn writes removed", laboratory.timesLogged("removed a torn write"));
