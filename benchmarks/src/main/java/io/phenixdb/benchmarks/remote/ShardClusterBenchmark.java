@@ -8,6 +8,7 @@ import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.LocalCluster.Place;
+import io.phenixdb.server.demo.NodeProcess;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -15,8 +16,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -31,6 +30,14 @@ public final class ShardClusterBenchmark implements Benchmark {
   private static final int NODES = 4;
   private static final double MIN_EVENNESS = 0.85;
   private static final Duration MAX_BALANCING = Duration.ofMinutes(3);
+  private static final Duration QUICK_BALANCING = Duration.ofSeconds(30);
+  private static final double MAX_DEVIATION_PERCENT = 15;
+  private static final int WARM_UP_FACTOR = 3;
+
+  private static final String REPLICAS = "COUNT(*)";
+  private static final String ROWS = "SUM(row_count)";
+  private static final String LEADERS = "COUNT(*) FILTER (WHERE r.role = 'leader')";
+  private static final String LED_ROWS = "SUM(row_count) FILTER (WHERE r.role = 'leader')";
 
   @Override
   public String name() {
@@ -66,7 +73,8 @@ public final class ShardClusterBenchmark implements Benchmark {
         admin.execute(
             "ALTER DATABASE ADD NODE '%d' AT '%s'"
                 .formatted(NODES, places.getLast().peerAddress()));
-        figures.addAll(moves(admin, client));
+        figures.addAll(moves(admin, client, quick ? QUICK_BALANCING : MAX_BALANCING));
+        figures.add(cpuLoad(cluster.nodes(), client, Duration.ofMillis(quick ? 500 : 30_000)));
         client.verify();
       }
     }
@@ -102,43 +110,67 @@ public final class ShardClusterBenchmark implements Benchmark {
   }
 
   /** Moves the replica that leads shard 2, and then lets the balancer work. */
-  private static List<Measurement> moves(Statement admin, ShardClient client) throws Exception {
+  private static List<Measurement> moves(Statement admin, ShardClient client, Duration limit)
+      throws Exception {
     List<Measurement> figures =
         new ArrayList<>(
             figures(
                 "moving",
                 client.during(() ->
                     admin.execute("ALTER DATABASE MOVE SHARD 2 FROM '2' TO '" + NODES + "'"))));
-    figures.addAll(figures("balancing", client.during(() -> balance(admin))));
-    Goal level = Goal.atLeast(MIN_EVENNESS);
-    figures.add(
-        figure("replicas of a node, fewest / most", evenness(admin, false), "x").withGoal(level));
-    figures.add(
-        figure("leaders of a node, fewest / most", evenness(admin, true), "x").withGoal(level));
+    figures.addAll(figures("balancing", client.during(() -> balance(admin, limit))));
+    figures.addAll(placement(admin));
     return figures;
   }
 
-  private static void balance(Statement admin) throws SQLException, InterruptedException {
+  private static void balance(Statement admin, Duration limit)
+      throws SQLException, InterruptedException {
     admin.execute("ALTER DATABASE SET shard_balancing = on");
     long start = System.nanoTime();
-    while (Math.min(evenness(admin, false), evenness(admin, true)) < MIN_EVENNESS
-        && System.nanoTime() - start < MAX_BALANCING.toNanos()) {
+    while (!isLevel(admin) && System.nanoTime() - start < limit.toNanos()) {
       Thread.sleep(500);
     }
   }
 
-  /** The least number of replicas, or of leaders, on a node, divided by the greatest. */
-  private static double evenness(Statement admin, boolean leaders) throws SQLException {
-    List<Integer> nodes =
-        numbers(
-            admin,
-            "SELECT node_id FROM sys.shard_replicas WHERE shard > 0"
-                + (leaders ? " AND role = 'leader'" : ""));
-    IntSummaryStatistics counts =
-        IntStream.rangeClosed(1, NODES)
-            .map(node -> Collections.frequency(nodes, node))
-            .summaryStatistics();
-    return counts.getMin() / (double) Math.max(1, counts.getMax());
+  private static boolean isLevel(Statement admin) throws SQLException {
+    return NodeLoad.of(admin, REPLICAS).evenness() >= MIN_EVENNESS
+        && NodeLoad.of(admin, LEADERS).evenness() >= MIN_EVENNESS
+        && NodeLoad.of(admin, ROWS).deviationPercent() <= MAX_DEVIATION_PERCENT
+        && NodeLoad.of(admin, LED_ROWS).deviationPercent() <= MAX_DEVIATION_PERCENT;
+  }
+
+  /** With uniform keys, the rows that a node leads are its share of the requests. */
+  private static List<Measurement> placement(Statement admin) throws SQLException {
+    return List.of(
+        evenness("replicas", NodeLoad.of(admin, REPLICAS)),
+        evenness("leaders", NodeLoad.of(admin, LEADERS)),
+        deviation("stored rows", NodeLoad.of(admin, ROWS)),
+        deviation("led rows", NodeLoad.of(admin, LED_ROWS)));
+  }
+
+  /** The CPU time of the nodes under updates, after the new one has compiled their code. */
+  private static Measurement cpuLoad(List<NodeProcess> nodes, ShardClient client, Duration time)
+      throws Exception {
+    client.during(() -> Thread.sleep(time.multipliedBy(WARM_UP_FACTOR)));
+    List<Duration> before = nodes.stream().map(NodeProcess::cpuTime).toList();
+    client.during(() -> Thread.sleep(time));
+    return deviation(
+        "CPU time",
+        new NodeLoad(
+            IntStream.range(0, nodes.size())
+                .mapToDouble(
+                    node -> nodes.get(node).cpuTime().minus(before.get(node)).toNanos() / 1e9)
+                .summaryStatistics()));
+  }
+
+  private static Measurement evenness(String name, NodeLoad load) {
+    return figure(name + " of a node, fewest / most", load.evenness(), "x")
+        .withGoal(Goal.atLeast(MIN_EVENNESS));
+  }
+
+  private static Measurement deviation(String name, NodeLoad load) {
+    return figure(name + " of a node, deviation from the mean", load.deviationPercent(), "%")
+        .withGoal(Goal.atMost(MAX_DEVIATION_PERCENT));
   }
 
   private static List<Integer> numbers(Statement admin, String sql) throws SQLException {
