@@ -12,6 +12,7 @@ import io.phenixdb.storage.transaction.Branches;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Writes to a table that every shard has a copy of. Shard 0 takes the locks, checks the constraints
@@ -100,12 +101,25 @@ record ReplicatedWrites(Branches branches, Router router) {
   }
 
   private void releaseCopies(Batch keys, boolean removesKeys) {
-    for (BranchOperations branch : router.others().mapToObj(branches::consult).toList()) {
+    for (int shard : router.others().toArray()) {
+      BranchOperations branch = branches.consult(shard);
       long[] rowIds = branch.rows().lookup(table(), primaryKey()).find(keys);
-      if (Arrays.stream(rowIds).anyMatch(rowId -> rowId == 0)) {
-        throw withoutKey(); // The key is a new column, which is still NULL.
+      for (int row = 0; row < rowIds.length; row++) {
+        if (rowIds[row] == 0) {
+          throw missingCopy(keys, row, shard);
+        }
       }
       branch.release(table(), rowIds, removesKeys);
     }
+  }
+
+  private DatabaseException missingCopy(Batch keys, int row, int shard) {
+    if (IntStream.range(0, keys.width()).anyMatch(column -> keys.column(column).isNull(row))) {
+      return withoutKey(); // The key is a new column, which is still NULL.
+    }
+    return new DatabaseException(
+        SqlState.DATA_CORRUPTED,
+        "shard %d lacks its copy of a row of replicated table %s; recreate the table with CREATE TABLE ... AS"
+            .formatted(shard, table().name()));
   }
 }
