@@ -1,9 +1,11 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.batch.ArrayColumn;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
@@ -24,6 +26,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Writes the values of a key as users write them, for messages. Stateless. */
 final class KeyText {
@@ -41,7 +45,7 @@ final class KeyText {
   static String of(ColumnVector[] columns, int row) {
     StringJoiner values = new StringJoiner(", ", "(", ")");
     for (ColumnVector column : columns) {
-      String text = column.isNull(row) ? "NULL" : of(column, row);
+      String text = of(column, row);
       values.add(
           text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS) + "...");
     }
@@ -49,6 +53,9 @@ final class KeyText {
   }
 
   private static String of(ColumnVector column, int row) {
+    if (column.isNull(row)) {
+      return "NULL";
+    }
     return switch (column) {
       case LongColumn longs -> of(column.type(), longs.get(row));
       case DoubleColumn doubles ->
@@ -56,8 +63,16 @@ final class KeyText {
               ? Float.toString((float) doubles.get(row))
               : Double.toString(doubles.get(row));
       case BytesColumn bytes -> of(bytes, row);
-      default -> column.type().toString();
+      case ArrayColumn arrays -> of(arrays, row);
+      case VectorColumn _ -> column.type().toString();
     };
+  }
+
+  private static String of(ArrayColumn column, int row) {
+    return IntStream.range(column.offsets()[row], column.offsets()[row + 1])
+        .limit(MAX_CHARACTERS)
+        .mapToObj(element -> of(column.elements(), element))
+        .collect(Collectors.joining(",", "{", "}"));
   }
 
   private static String of(DataType type, long value) {
