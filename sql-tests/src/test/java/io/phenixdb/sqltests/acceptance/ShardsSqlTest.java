@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,6 +67,34 @@ class ShardsSqlTest {
     try (Connection connection = open(name)) {
       assertEquals(state, Answers.rows(connection, STATE));
       assertEquals(List.of(), Answers.rows(connection, "CHECK DATABASE"));
+    }
+  }
+
+  @Test
+  void aMissingCopyOfAReplicatedRowIsReportedAsCorruption() throws Exception {
+    try (Connection connection = open("db")) {
+      Answers.run(
+          connection,
+          "ALTER DATABASE ADD SHARDS 1",
+          "CREATE TABLE rate (id INT PRIMARY KEY, n INT) DISTRIBUTED REPLICATED");
+    }
+    Path shard = Sharding.folder(folder.resolve("db"), 1);
+    Path stale = folder.resolve("stale");
+    try (Stream<Path> files = Files.walk(shard)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, stale.resolve(shard.relativize(file)));
+      }
+    }
+    try (Connection connection = open("db")) {
+      Answers.run(connection, "INSERT INTO rate VALUES (1, 7)");
+      refused("0A000", () -> Answers.run(connection, "ALTER TABLE rate ALTER id TYPE VARCHAR"));
+    }
+    Files.move(shard, folder.resolve("lost"));
+    Files.move(stale, shard);
+    try (Connection connection = open("db")) {
+      refused("XX001", () -> Answers.run(connection, "UPDATE rate SET n = 8"));
+      Answers.run(connection, "CREATE TABLE saved AS SELECT * FROM rate");
+      assertEquals("7", one(connection, "SELECT n FROM saved"));
     }
   }
 
