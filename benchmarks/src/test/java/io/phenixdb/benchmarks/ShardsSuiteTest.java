@@ -18,6 +18,6 @@ class ShardsSuiteTest {
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();
-    assertEquals(38, run.measurements().size());
+    assertEquals(46, run.measurements().size());
   }
 }

@@ -26,6 +26,7 @@ import io.phenixdb.benchmarks.remote.PinningBenchmark;
 import io.phenixdb.benchmarks.remote.PostgresPortBenchmark;
 import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
+import io.phenixdb.benchmarks.remote.ShardBalancingBenchmark;
 import io.phenixdb.benchmarks.remote.ShardClusterBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
@@ -168,6 +169,7 @@ public final class BenchmarkSuites {
             List.of(
                 new ShardsBenchmark(),
                 new ShardClusterBenchmark(),
+                new ShardBalancingBenchmark(),
                 new SimilarityShardsBenchmark())),
         new BenchmarkSuite(
             "ycsb",
