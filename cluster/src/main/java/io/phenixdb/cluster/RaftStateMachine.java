@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -171,8 +172,9 @@ final class RaftStateMachine extends BaseStateMachine {
     super.notifyTermIndexUpdated(term, index);
     notices.set(0);
     times.applied(index);
-    reader.begin(term);
-    fate.follows();
+    if (callReader(() -> reader.begin(term))) {
+      fate.follows();
+    }
   }
 
   @Override
@@ -181,13 +183,8 @@ final class RaftStateMachine extends BaseStateMachine {
       return refusal(); // What comes after something missing must not be applied.
     }
     LogEntryProto entry = transaction.getLogEntry();
-    try {
-      reader.accept(
-          entry.getTerm(),
-          entry.getIndex(),
-          entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-    } catch (RuntimeException | Error e) {
-      fail(e);
+    ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+    if (!callReader(() -> reader.accept(entry.getTerm(), entry.getIndex(), data))) {
       return refusal();
     }
     notices.set(0);
@@ -198,12 +195,27 @@ final class RaftStateMachine extends BaseStateMachine {
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
+  /**
+   * Runs a call of the reader. If it fails, the replica is taken out of service and the result is
+   * false. The exception must not reach Ratis, which would repeat the call forever in a group that
+   * is closing, and so block the replica's recovery.
+   */
+  private boolean callReader(Runnable call) {
+    try {
+      call.run();
+      return true;
+    } catch (RuntimeException | Error e) {
+      fail(e);
+      return false;
+    }
+  }
+
   private void fail(Throwable cause) {
     failed = true;
     if (cause instanceof DatabaseException known) {
       fate.failed(known);
     } else {
-      LOGGER.error("an entry of the log was not applied", cause);
+      LOGGER.error("the database cannot follow the log", cause);
       fate.failed(new DatabaseException(SqlState.INTERNAL_ERROR, cause.toString(), cause));
     }
   }
@@ -236,15 +248,28 @@ final class RaftStateMachine extends BaseStateMachine {
     if (failed || last == null || last.getIndex() < 0 || isNeeded(last)) {
       return noted;
     }
-    if (!reader.keep()) {
-      if (!(reader.keepDecided(noted) instanceof SharedLog.EntryId earlier)) {
-        return noted;
-      }
-      last = TermIndex.valueOf(earlier.term(), earlier.index());
+    TermIndex durable = syncUpTo(last, noted);
+    if (durable == null) {
+      return noted;
     }
     bytesSinceNote = 0;
-    note(last);
-    return last.getIndex();
+    note(durable);
+    return durable.getIndex();
+  }
+
+  /**
+   * Syncs the database, and returns the last entry that it then has on disk; null if none is new.
+   */
+  private @Nullable TermIndex syncUpTo(TermIndex last, long noted) {
+    AtomicReference<@Nullable TermIndex> durable = new AtomicReference<>();
+    callReader(() -> {
+      if (reader.keep()) {
+        durable.set(last);
+      } else if (reader.keepDecided(noted) instanceof SharedLog.EntryId earlier) {
+        durable.set(TermIndex.valueOf(earlier.term(), earlier.index()));
+      }
+    });
+    return durable.get();
   }
 
   /** With a note Ratis lets go of the entries up to it. */
@@ -333,13 +358,14 @@ final class RaftStateMachine extends BaseStateMachine {
     } catch (IOException e) {
       throw new IllegalStateException("the log of the cluster has gone", e);
     }
-    reader.lead(term);
-    LOGGER.info("this node leads {} (term {})", membership.site().group(), term);
+    if (callReader(() -> reader.lead(term))) {
+      LOGGER.info("this node leads {} (term {})", membership.site().group(), term);
+    }
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
-    reader.follow();
+    callReader(reader::follow);
     LOGGER.info("this node does not lead {} any more", membership.site().group());
   }
 }
