@@ -3,13 +3,9 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.SharedLog;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 
 /**
  * Injects faults into the calls that one node makes to others. Raft is not affected. Thread-safe.
@@ -21,28 +17,16 @@ final class FaultyCalls {
 
   /** The log with which the node must be opened. */
   SharedLog around(SharedLog log) {
-    return intercept(
-        SharedLog.class,
-        log,
-        result ->
-            result instanceof ShardHosting hosting
-                ? intercept(
-                    ShardHosting.class,
-                    hosting,
-                    inner -> inner instanceof NodeChannel channel ? watched(channel) : inner)
-                : result);
+    return Interceptor.intercept(SharedLog.class, log, (_, _, target) -> wrap(target.get()));
   }
 
-  private static <T> T intercept(Class<T> type, T target, UnaryOperator<Object> results) {
-    InvocationHandler handler =
-        (_, method, arguments) -> {
-          try {
-            return results.apply(method.invoke(target, arguments));
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  private Object wrap(Object result) {
+    return switch (result) {
+      case ShardHosting hosting ->
+          Interceptor.intercept(ShardHosting.class, hosting, (_, _, target) -> wrap(target.get()));
+      case NodeChannel channel -> watched(channel);
+      case null, default -> result;
+    };
   }
 
   private NodeChannel watched(NodeChannel channel) {

@@ -7,24 +7,24 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node stops and recovers if its database fails in a call from Ratis. */
 @Tag("long")
 class ReaderFailureTest {
   private static final int KEPT_ENTRIES = 64;
+  private static final Interceptor NO_FAULT = (_, _, target) -> target.get();
 
   /**
    * The fault ends after so many calls, so that an endless loop fails the test and does not hang.
@@ -32,18 +32,15 @@ class ReaderFailureTest {
   private static final int MAX_FAILURES = 10;
 
   private final AtomicInteger failures = new AtomicInteger();
-  private volatile Interceptor fault = (_, _) -> {};
+  private volatile Interceptor fault = NO_FAULT;
   private LocalNodes nodes;
-
-  private interface Interceptor {
-    void before(String method, Object[] arguments) throws Throwable;
-  }
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
     nodes = new LocalNodes(folder, 1, KEPT_ENTRIES);
     nodes.configure((_, options) ->
-        options.sharedBy(intercept(SharedLog.class, options.shared(), this::wrapReader)));
+        options.sharedBy(
+            Interceptor.intercept(SharedLog.class, options.shared(), this::wrapReader)));
     nodes.openTogether(0);
     nodes.write("CREATE TABLE t AS SELECT 1 AS id");
   }
@@ -53,27 +50,32 @@ class ReaderFailureTest {
     nodes.close();
   }
 
-  static Stream<Throwable> causes() {
+  static Stream<Arguments> faults() {
     return Stream.of(
-        diskFailure(), new IllegalStateException("injected"), new StackOverflowError("injected"));
+        Arguments.of("keep", diskFailure()),
+        Arguments.of("keep", new IllegalStateException("injected")),
+        Arguments.of("keep", new StackOverflowError("injected")),
+        Arguments.of("keepDecided", diskFailure()),
+        Arguments.of("follow", diskFailure()));
   }
 
   @ParameterizedTest
-  @MethodSource("causes")
-  void aSyncThatFailsWhileTheNodeStopsIsNotRepeated(Throwable cause) {
-    failIn("keep", cause);
+  @MethodSource("faults")
+  void aCallThatFailsWhileTheNodeStopsIsNotRepeated(String method, Throwable cause) {
+    failIn(method, cause);
     nodes.close(0);
     assertEquals(1, failures.get());
-    fault = (_, _) -> {};
+    fault = NO_FAULT;
     nodes.openTogether(0);
     nodes.write("INSERT INTO t VALUES (2)");
     assertEquals(2, nodes.run(0, "SELECT COUNT(*) FROM t"));
   }
 
-  @Test
-  void aNodeThatFailsToTakeTheLeadReopensItsDatabase() {
+  @ParameterizedTest
+  @ValueSource(strings = {"begin", "lead"})
+  void aNodeThatFailsAfterAnElectionReopensItsDatabase(String method) {
     nodes.close(0);
-    failIn("lead", diskFailure());
+    failIn(method, diskFailure());
     nodes.openTogether(0);
     LocalNodes.waitUntil(() -> {
       Health health = nodes.database(0).engine().health();
@@ -89,33 +91,24 @@ class ReaderFailureTest {
 
   private void failIn(String failing, Throwable cause) {
     fault =
-        (method, _) -> {
+        (method, _, target) -> {
           if (method.equals(failing) && failures.incrementAndGet() <= MAX_FAILURES) {
             throw cause;
           }
+          // Only a database with undecided commits is asked for keepDecided.
+          return failing.equals("keepDecided") && method.equals("keep") ? false : target.get();
         };
   }
 
-  private void wrapReader(String method, Object[] arguments) {
+  private Object wrapReader(String method, Object[] arguments, ThrowingSupplier<Object> log)
+      throws Throwable {
     if (method.equals("start")) {
       arguments[0] =
-          intercept(
+          Interceptor.intercept(
               SharedLog.Reader.class,
               (SharedLog.Reader) arguments[0],
-              (called, with) -> fault.before(called, with));
+              (called, with, reader) -> fault.call(called, with, reader));
     }
-  }
-
-  private static <T> T intercept(Class<T> type, T target, Interceptor interceptor) {
-    InvocationHandler handler =
-        (_, method, arguments) -> {
-          interceptor.before(method.getName(), arguments);
-          try {
-            return method.invoke(target, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    return log.get();
   }
 }
