@@ -175,6 +175,11 @@ final class RaftShards implements ShardHosting {
   }
 
   @Override
+  public int votingNodes() {
+    return parts().host().first().knownNodes().nodes().size();
+  }
+
+  @Override
   public List<String> replicas(int shard) {
     return directory.group(shard) instanceof GroupState group ? group.members() : List.of();
   }

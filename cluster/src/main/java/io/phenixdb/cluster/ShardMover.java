@@ -53,10 +53,10 @@ final class ShardMover {
     long start = clock.millis();
     String failure = null;
     try {
-      if (step.action() == Step.Action.SPLIT) {
-        host.engines().split(step.shard(), step.reason());
-      } else {
-        drive(step, alive);
+      switch (step.action()) {
+        case SPLIT -> host.engines().split(step.shard(), step.reason());
+        case RESHARD -> host.engines().reshard(step.shard(), step.reason());
+        case MOVE_REPLICA, ADD_VOTER, ADD_LISTENER, DROP_REPLICA, MOVE_LEADER -> drive(step, alive);
       }
     } catch (RuntimeException e) {
       failure = String.valueOf(e.getMessage());

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Spread each shard's voters over the zones.
  *   <li>Add and remove listeners by read load.
  *   <li>Level the voters, then the leaders, by number and by load.
+ *   <li>Reshard if the nodes have changed and whole shards cannot level them.
  *   <li>Split a shard that is large or hot with writes.
  * </ol>
  *
@@ -59,11 +60,6 @@ public final class BalancePolicy {
       }
     }
     return groups;
-  }
-
-  private static boolean hasRoomForAShard(ClusterState state) {
-    Occupancy occupancy = new Occupancy(state);
-    return occupancy.placeNew().stream().allMatch(node -> occupancy.room(node) >= 0);
   }
 
   /**
@@ -119,7 +115,7 @@ public final class BalancePolicy {
         .or(() -> leveling.next(state, replicas, leaders, movable))
         .or(() ->
             healthy.size() == state.shards().size()
-                ? load.split(healthy, state).filter(_ -> hasRoomForAShard(state))
+                ? leveling.reshard(state, replicas, leaders).or(() -> load.split(healthy, state))
                 : Optional.empty())
         .orElse(null);
   }

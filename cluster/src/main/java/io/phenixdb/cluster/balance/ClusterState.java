@@ -22,4 +22,8 @@ public record ClusterState(
     shards = List.copyOf(shards);
     settings = Map.copyOf(settings);
   }
+
+  int votingNodes() {
+    return (int) nodes.stream().filter(NodeState::votes).count();
+  }
 }

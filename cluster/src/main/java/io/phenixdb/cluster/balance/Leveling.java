@@ -8,13 +8,14 @@ import java.util.Set;
 
 /**
  * Levels the voters and then the leaders, each first by their numbers and then by their {@link
- * ShardWeights}. Confined to one thread.
+ * ShardWeights}. {@link Resharding} is the last resort. Confined to one thread.
  */
 final class Leveling {
   /** The rules that count undo an incomplete swap, so one that fails must not repeat soon. */
   private static final long FAILED_SWAP_MILLIS = 300_000;
 
   private final ShardWeights weights = new ShardWeights();
+  private final Resharding resharding = new Resharding();
 
   /** The steps of the last swap that are still to be taken. */
   private final Deque<Step> planned = new ArrayDeque<>();
@@ -26,13 +27,14 @@ final class Leveling {
   /**
    * The shards that may be moved.
    *
-   * @param led those with a leader, which can move
-   * @param healthy those of them whose voters all serve, and can move too
+   * @param led those with a leader; their leadership may move
+   * @param healthy those whose voters are also all in service; their replicas may move
    */
   record Movable(List<ShardState> led, List<ShardState> healthy) {}
 
   void observe(ClusterState state, long nowMillis) {
     weights.observe(state, nowMillis);
+    resharding.observe(state, nowMillis);
     maySwap =
         nowMillis >= pausedUntilMillis
             && !state.rowsAreMoving()
@@ -56,8 +58,20 @@ final class Leveling {
         .or(() -> beginSwap(traffic, shards.healthy()));
   }
 
+  /** Call it when {@link #next} has no step. It waits for swaps, which are cheaper. */
+  Optional<Step> reshard(ClusterState state, ReplicaRules replicas, LeaderRules leaders) {
+    return maySwap
+        ? resharding.next(
+            state,
+            new NodeLoads(state, leaders, weights::traffic),
+            new NodeLoads(state, replicas, weights::size))
+        : Optional.empty();
+  }
+
   void failed(Step step, long nowMillis) {
-    if (lastSwap.contains(step)) {
+    if (step.action() == Step.Action.RESHARD) {
+      resharding.postpone();
+    } else if (lastSwap.contains(step)) {
       planned.clear();
       pausedUntilMillis = nowMillis + FAILED_SWAP_MILLIS;
     }

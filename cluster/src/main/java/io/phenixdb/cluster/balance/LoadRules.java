@@ -59,9 +59,7 @@ final class LoadRules {
             .mapToDouble(shard -> shard.load().writesPerSecond())
             .average()
             .orElse(0);
-    return state.shards().size() < 2 * state.nodes().stream().filter(NodeState::votes).count()
-        ? limit
-        : Math.max(limit, 2 * mean);
+    return state.shards().size() < 2 * state.votingNodes() ? limit : Math.max(limit, 2 * mean);
   }
 
   private static Stream<Integer> those(ClusterState state, Predicate<ShardState> condition) {
@@ -105,6 +103,7 @@ final class LoadRules {
     return shards.stream()
         .filter(shard -> overloaded.hasLasted(shard.shard(), SPLIT_MILLIS))
         .max(Comparator.comparingDouble(shard -> shard.load().ringShare()))
+        .filter(_ -> Occupancy.hasRoom(state, 1))
         .map(shard ->
             new Step(
                 Step.Action.SPLIT,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,20 @@ final class NodeLoads {
     return List.of();
   }
 
+  /**
+   * Describes the node whose load is farthest from the mean, if that is more than a part of the
+   * mean although the numbers of shards are level.
+   */
+  Optional<String> outlier(double tolerance) {
+    IntSummaryStatistics counts =
+        lightestFirst.stream().mapToInt(node -> shards(node).size()).summaryStatistics();
+    return lightestFirst.stream()
+        .max(Comparator.comparingDouble(this::deviation))
+        .filter(node -> deviation(node) > tolerance * meanLoad)
+        .filter(_ -> counts.getMax() - counts.getMin() <= 1)
+        .map(this::describe);
+  }
+
   /** Whether a step that was planned earlier moves this role of a shard, and is still possible. */
   boolean allows(Step step, ShardState shard) {
     return step.action() == role.move()
@@ -150,9 +165,7 @@ final class NodeLoads {
   }
 
   private List<Step> steps(List<Move> swap, String from, String to) {
-    String reason =
-        "node %s has %d %% of the mean %s and node %s has %d %%"
-            .formatted(from, percent(from), role.loadName(), to, percent(to));
+    String reason = "%s and node %s has %d %%".formatted(describe(from), to, percent(to));
     return swap.stream()
         .map(move ->
             new Step(
@@ -167,7 +180,15 @@ final class NodeLoads {
   }
 
   private boolean isLevel(String node) {
-    return Math.abs(load(node) - meanLoad) <= TOLERANCE * meanLoad;
+    return deviation(node) <= TOLERANCE * meanLoad;
+  }
+
+  private double deviation(String node) {
+    return Math.abs(load(node) - meanLoad);
+  }
+
+  private String describe(String node) {
+    return "node %s has %d %% of the mean %s".formatted(node, percent(node), role.loadName());
   }
 
   private long percent(String node) {

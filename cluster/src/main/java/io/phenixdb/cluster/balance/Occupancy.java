@@ -25,11 +25,20 @@ final class Occupancy {
 
   Occupancy(ClusterState state) {
     state.nodes().forEach(node -> nodes.put(node.id(), node));
-    this.wantedVoters = (int) Math.min(VOTERS, nodes().filter(NodeState::votes).count());
+    this.wantedVoters = Math.min(VOTERS, state.votingNodes());
     for (ShardState shard : state.shards()) {
       count(shard.voters(), shard.leader());
       shard.listeners().forEach(node -> listeners.merge(node, 1, Integer::sum));
     }
+  }
+
+  /** Whether some new shards would leave their nodes within the limit of replicas. */
+  static boolean hasRoom(ClusterState state, int newShards) {
+    Occupancy occupancy = new Occupancy(state);
+    return Stream.generate(occupancy::placeNew)
+        .limit(newShards)
+        .flatMap(List::stream)
+        .allMatch(node -> occupancy.room(node) >= 0);
   }
 
   private void count(List<String> group, @Nullable String leader) {

@@ -19,7 +19,9 @@ public record Step(
     ADD_LISTENER,
     DROP_REPLICA,
     MOVE_LEADER,
-    SPLIT;
+    SPLIT,
+    /** The shards up to this one get equal parts of the hash ring. Missing ones are created. */
+    RESHARD;
 
     /** As {@code sys.shard_moves} shows it. */
     public String text() {

@@ -11,30 +11,12 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.DoubleSummaryStatistics;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Drives the policy against a model of a cluster. */
-class BalancePolicyTest {
-  private static final BiPredicate<ShardState, String> LEADS =
-      (shard, node) -> node.equals(shard.leader());
-
-  private final BalancePolicy policy = new BalancePolicy();
-  private final List<NodeState> nodes = new ArrayList<>();
-  private final List<ShardState> shards = new ArrayList<>();
-  private final Map<String, String> settings = new HashMap<>();
-  private boolean rowsAreMoving;
-  private long now;
-
+class BalancePolicyTest extends ClusterModel {
   @Test
   void aNewNodeGetsItsShareWithTheFewestMoves() {
     start(99, 3, 800);
@@ -215,129 +197,5 @@ class BalancePolicyTest {
     assertEquals(
         SqlState.PROGRAM_LIMIT_EXCEEDED,
         assertThrows(DatabaseException.class, () -> BalancePolicy.place(state(), 1)).state());
-  }
-
-  private void start(int nodeCount, int zones, int shardCount) {
-    nodes.clear();
-    shards.clear();
-    IntStream.range(0, nodeCount)
-        .forEach(i -> nodes.add(new NodeState("n" + i, "z" + i % zones, true, true, false)));
-    BalancePolicy.place(state(), shardCount).forEach(voters -> addShard(voters, 1.0 / shardCount));
-  }
-
-  /** Each of four nodes leads two shards. Those of n0, 1 and 5, are half as wide as the others. */
-  private void startWithNarrowShardsOnOneLeader() {
-    start(4, 4, 0);
-    for (int i = 0; i < 8; i++) {
-      int third = i < 4 ? 2 : 3;
-      addShard(
-          List.of("n" + i % 4, "n" + (i + 1) % 4, "n" + (i + third) % 4),
-          i % 4 == 0 ? 1 / 14.0 : 1 / 7.0);
-    }
-  }
-
-  /** The greatest deviation of a node's load from the mean, as a part of the mean. */
-  private double deviation(
-      BiPredicate<ShardState, String> holds, ToDoubleFunction<ShardState.Load> weight) {
-    DoubleSummaryStatistics loads =
-        nodes.stream()
-            .mapToDouble(node ->
-                shards.stream()
-                    .filter(shard -> holds.test(shard, node.id()))
-                    .map(ShardState::load)
-                    .mapToDouble(weight)
-                    .sum())
-            .summaryStatistics();
-    double mean = loads.getAverage();
-    return Math.max(loads.getMax() - mean, mean - loads.getMin()) / mean;
-  }
-
-  private void addShard(List<String> voters, double share) {
-    shards.add(
-        new ShardState(
-            shards.size() + 1,
-            voters.getFirst(),
-            voters,
-            List.of(),
-            Set.of(),
-            new ShardState.Load(share, 0, 0, 0)));
-  }
-
-  private void load(int index, ShardState.Load load) {
-    ShardState old = shards.get(index);
-    shards.set(
-        index,
-        new ShardState(old.shard(), old.leader(), old.voters(), old.listeners(), Set.of(), load));
-  }
-
-  private ClusterState state() {
-    return new ClusterState(nodes, shards, settings, rowsAreMoving);
-  }
-
-  private int count(Predicate<ShardState> condition) {
-    return (int) shards.stream().filter(condition).count();
-  }
-
-  private void assertSpread() {
-    for (ShardState shard : shards) {
-      assertEquals(3, shard.voters().size());
-      assertEquals(
-          3,
-          nodes.stream()
-              .filter(node -> shard.has(node.id()))
-              .map(NodeState::zone)
-              .distinct()
-              .count());
-    }
-  }
-
-  private List<Step> after(int seconds) {
-    List<Step> steps = settle();
-    now += seconds * 1000L;
-    steps.addAll(settle());
-    return steps;
-  }
-
-  private List<Step> settle() {
-    List<Step> steps = new ArrayList<>();
-    while (policy.next(state(), now) instanceof Step step) {
-      steps.add(step);
-      assertTrue(steps.size() < 1000, step::toString);
-      apply(step);
-    }
-    return steps;
-  }
-
-  /** A split halves the bytes and leaves all writes where they are. */
-  private void apply(Step step) {
-    ShardState old = shards.get(step.shard() - 1);
-    ShardState.Load load = old.load();
-    List<String> voters = new ArrayList<>(Occupancy.without(old.voters(), step.from()));
-    List<String> listeners = new ArrayList<>(Occupancy.without(old.listeners(), step.from()));
-    String leader = old.leader();
-    switch (step.action()) {
-      case MOVE_REPLICA, ADD_VOTER -> voters.add(requireNonNull(step.to()));
-      case ADD_LISTENER -> listeners.add(requireNonNull(step.to()));
-      case DROP_REPLICA -> {}
-      case MOVE_LEADER -> {
-        voters = old.voters();
-        leader = step.to();
-      }
-      case SPLIT -> {
-        load =
-            new ShardState.Load(load.ringShare() / 2, load.bytes() / 2, 0, load.writesPerSecond());
-        addShard(BalancePolicy.place(state(), 1).getFirst(), 0);
-        load(shards.size() - 1, new ShardState.Load(load.ringShare(), load.bytes(), 0, 0));
-      }
-    }
-    shards.set(
-        step.shard() - 1,
-        new ShardState(
-            old.shard(),
-            voters.contains(leader) ? leader : voters.getFirst(),
-            voters,
-            listeners,
-            Set.of(),
-            load));
   }
 }

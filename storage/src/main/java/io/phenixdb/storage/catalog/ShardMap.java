@@ -83,7 +83,19 @@ public record ShardMap(List<Range> ranges) {
    * @throws DatabaseException 22023 for fewer than one shard, 54000 above {@link #MAX_SHARDS}
    */
   public ShardMap adding(int more) {
-    int total = requireRoom(more);
+    return equalShares(requireRoom(more));
+  }
+
+  /**
+   * The map with at least some number of shards, in which all own the same share.
+   *
+   * @throws DatabaseException 54000 as {@link #adding}
+   */
+  public ShardMap resharding(int atLeast) {
+    return atLeast > count() ? adding(atLeast - count()) : equalShares(count());
+  }
+
+  private ShardMap equalShares(int total) {
     long[] wanted = new long[total + 1];
     for (int shard = 1; shard <= total; shard++) {
       wanted[shard] = RING * shard / total - RING * (shard - 1) / total;

@@ -21,7 +21,11 @@ public enum ShardSetting {
   /** The row versions written a second above which a shard is split. */
   SHARD_SPLIT_WRITES(50_000, 1, Integer.MAX_VALUE),
   /** How long a replica may be out of service before another node gets one in its place. */
-  SHARD_REPLACE_SECONDS(300, 1, Integer.MAX_VALUE);
+  SHARD_REPLACE_SECONDS(300, 1, Integer.MAX_VALUE),
+  /** How long the voting nodes must have stayed the same before resharding; 0 turns it off. */
+  SHARD_RESHARD_SECONDS(60, 0, Integer.MAX_VALUE),
+  /** The number of voting nodes at the last {@code ADD SHARDS} or resharding, which set it. */
+  SHARD_PLANNED_NODES(1, 1, Integer.MAX_VALUE);
 
   private final int standard;
   private final int min;

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardHosting;
@@ -38,14 +39,13 @@ final class ClusterShards implements ShardControl {
   private final ClusterShardSet set;
   private final ClusterMoveHistory history;
 
-  /** Held while the number of shards changes. */
-  private final Object growing = new Object();
+  /** Held while the shard map changes. */
+  private final Object remapping = new Object();
 
   ClusterShards(StorageDatabase first, ShardHosting hosting) {
     this.first = first;
     this.hosting = hosting;
-    this.local =
-        new LocalReplicas(first, (shard, reason) -> grow(map -> map.splitting(shard), reason));
+    this.local = new LocalReplicas(first, this);
     this.set = new ClusterShardSet(first, this);
     this.history =
         new ClusterMoveHistory(set.node().peers(), hosting::decisions, set.moves()::history);
@@ -115,19 +115,30 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void add(int count) {
-    grow(map -> map.adding(count), "ADD SHARDS " + count);
+    equalize(map -> map.adding(count), "ADD SHARDS " + count);
   }
 
   @Override
   public void split(int shard) {
-    grow(map -> map.splitting(shard), "SPLIT SHARD " + shard);
+    split(shard, "SPLIT SHARD " + shard);
   }
 
-  private void grow(UnaryOperator<ShardMap> change, String reason) {
-    synchronized (growing) {
+  void split(int shard, String reason) {
+    remap(map -> map.splitting(shard), reason, List.of());
+  }
+
+  /** Commits a map with equal shares, and the number of nodes that it was chosen for. */
+  void equalize(UnaryOperator<ShardMap> change, String reason) {
+    CatalogChange planned =
+        new CatalogChange.SetShardSetting(ShardSetting.SHARD_PLANNED_NODES, hosting.votingNodes());
+    remap(change, reason, List.of(planned));
+  }
+
+  private void remap(UnaryOperator<ShardMap> change, String reason, List<CatalogChange> settings) {
+    synchronized (remapping) {
       for (int attempt = 1; ; attempt++) {
         try {
-          tryGrow(change, reason);
+          tryRemap(change, reason, settings);
           return;
         } catch (DatabaseException e) {
           if (e.state() != SqlState.SERIALIZATION_FAILURE || attempt == ATTEMPTS) {
@@ -139,17 +150,19 @@ final class ClusterShards implements ShardControl {
   }
 
   /** Creates groups with the current catalog, and commits the map on the old and the new ones. */
-  private void tryGrow(UnaryOperator<ShardMap> change, String reason) {
+  private void tryRemap(
+      UnaryOperator<ShardMap> change, String reason, List<CatalogChange> settings) {
     first.checkWritable();
     first.cluster().requireLeader();
     DatabaseState.Published start = set.settledState();
     ShardMap before = start.catalog().sharding().map();
     ShardMap after = change.apply(before);
     hosting.create(before.count() + 1, after.count(), local.seed(start));
-    set.coordinated(() -> commit(new CatalogChange.SetShardMap(after, reason), start));
+    set.coordinated(() -> commit(new CatalogChange.SetShardMap(after, reason), settings, start));
   }
 
-  private void commit(CatalogChange change, DatabaseState.Published start) {
+  private void commit(
+      CatalogChange change, List<CatalogChange> settings, DatabaseState.Published start) {
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
       if (transaction.catalog().version() != start.catalog().version()) {
         throw new DatabaseException(
@@ -157,6 +170,7 @@ final class ClusterShards implements ShardControl {
             "the catalog was changed while the shards were created; run the statement again");
       }
       transaction.change(change);
+      settings.forEach(transaction::change);
       transaction.commit();
     }
   }

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The open replicas of shards on one node of a cluster. Thread-safe. */
@@ -30,11 +29,11 @@ final class LocalReplicas implements ReplicaEngines {
 
   private final StorageDatabase first;
   private final ShardFiles files;
-  private final BiConsumer<Integer, String> splitter;
+  private final ClusterShards shards;
   private final Encryption encryption;
   private final Map<Integer, StorageDatabase> open = new ConcurrentSkipListMap<>();
 
-  LocalReplicas(StorageDatabase first, BiConsumer<Integer, String> splitter) {
+  LocalReplicas(StorageDatabase first, ClusterShards shards) {
     this.first = first;
     this.files = new ShardFiles(first.parts());
     this.encryption =
@@ -42,7 +41,7 @@ final class LocalReplicas implements ReplicaEngines {
             .parts()
             .encryption()
             .forReplicas(requireNonNull(first.directory()).resolve(Sharding.FOLDER));
-    this.splitter = splitter;
+    this.shards = shards;
     open.put(0, first);
   }
 
@@ -62,7 +61,12 @@ final class LocalReplicas implements ReplicaEngines {
 
   @Override
   public void split(int shard, String reason) {
-    splitter.accept(shard, reason);
+    shards.split(shard, reason);
+  }
+
+  @Override
+  public void reshard(int count, String reason) {
+    shards.equalize(map -> map.resharding(count), reason);
   }
 
   private static int shardCount(StorageDatabase engine) {

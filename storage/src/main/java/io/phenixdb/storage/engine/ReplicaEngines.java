@@ -22,6 +22,9 @@ public interface ReplicaEngines {
   /** Splits a shard as {@link ShardControl#split} does, with a reason for the rows that move. */
   void split(int shard, String reason);
 
+  /** Gives all shards equal parts of the hash ring, and adds shards up to a number. */
+  void reshard(int count, String reason);
+
   /** Whether a committed shard map on this node names a shard, so that it may hold rows. */
   boolean isCommitted(int shard);
 

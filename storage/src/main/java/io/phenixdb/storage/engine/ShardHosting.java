@@ -19,6 +19,9 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
    */
   void create(int firstShard, int lastShard, byte[] seed);
 
+  /** The number of nodes that can be voters of shards. */
+  int votingNodes();
+
   /** The nodes that were last known to have a replica of a shard. It does not block. */
   List<String> replicas(int shard);
 

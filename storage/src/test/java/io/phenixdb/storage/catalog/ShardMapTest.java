@@ -61,6 +61,17 @@ class ShardMapTest {
   }
 
   @Test
+  void reshardingMovesOnlyWhatTheNarrowShardsLackAndRemovesNoShard() {
+    ShardMap map = ShardMap.NONE.adding(7).splitting(1);
+    ShardMap equal = map.resharding(8);
+    IntStream.rangeClosed(1, 8)
+        .forEach(shard -> assertEquals(ShardMap.RING / 8, equal.positions(shard)));
+    assertEquals(ShardMap.RING / 4 - map.positions(1) - map.positions(8), moved(map, equal));
+    assertEquals(equal, map.resharding(5));
+    assertEquals(map.adding(2), map.resharding(10));
+  }
+
+  @Test
   void addingEvensOutEarlierSplits() {
     ShardMap map = ShardMap.NONE.adding(2).splitting(1).splitting(1).splitting(1).adding(3);
     assertEquals(

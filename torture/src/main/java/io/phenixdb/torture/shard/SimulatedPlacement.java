@@ -30,6 +30,10 @@ final class SimulatedPlacement {
   private static final long STEP_MILLIS = 1_000;
   private static final long LOOK_MILLIS = 5_000;
 
+  /** The simulation does not model rows that move between shards. */
+  private static final Map<String, String> FIXED_SHARDS =
+      Map.of(ShardSetting.SHARD_RESHARD_SECONDS.label(), "0");
+
   private final BalancePolicy policy = new BalancePolicy();
   private final ShardMap map;
   private final List<NodeState> nodes = new ArrayList<>();
@@ -60,7 +64,7 @@ final class SimulatedPlacement {
   }
 
   ClusterState state() {
-    return new ClusterState(nodes, shards, Map.of(), false);
+    return new ClusterState(nodes, shards, FIXED_SHARDS, false);
   }
 
   private void join() {
@@ -133,7 +137,7 @@ final class SimulatedPlacement {
         shards.set(index, with(shard, voters, shard.leader()));
         nowMillis += shard.load().bytes() / COPY_BYTES_PER_MILLI;
       }
-      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, SPLIT ->
+      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, SPLIT, RESHARD ->
           throw new IllegalStateException("three voters without load call for no " + step);
     }
   }

@@ -1,0 +1,93 @@
+package io.phenixdb.cluster;
+
+import static io.phenixdb.cluster.LocalNodes.waitUntil;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.phenixdb.storage.error.DatabaseException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The balancer reshards an encrypted cluster for a fourth node while rows are written. */
+@Tag("long")
+class ClusterReshardingTest {
+  private static final int ROWS = 4_000;
+  private static final String PLANNED_NODES =
+      "SELECT CAST(setting AS BIGINT) FROM sys.shard_settings WHERE name = 'shard_planned_nodes'";
+  private static final String LEVEL_NODES =
+      "SELECT COUNT(DISTINCT leader) FROM sys.shards WHERE ring_share = 0.25";
+  private static final String MOVING_TABLES = "SELECT COUNT(moving) FROM sys.distributed_tables";
+
+  private LocalNodes nodes;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    nodes = new LocalNodes(folder, 4, 4096);
+    nodes.useElectionMillis(1500);
+    String key = Base64.getEncoder().encodeToString(new byte[32]);
+    for (int node = 0; node < 4; node++) {
+      nodes.useKey(node, Files.writeString(folder.resolve(node + ".key"), key));
+    }
+    nodes.openTogether(0, 1, 2);
+    List.of(
+            "ALTER DATABASE ADD SHARDS 3",
+            "ALTER DATABASE SET shard_reshard_seconds = 1",
+            "CREATE TABLE kind (id INT PRIMARY KEY) DISTRIBUTED REPLICATED",
+            "INSERT INTO kind VALUES (1)",
+            "CREATE TABLE item (id INT PRIMARY KEY, code INT UNIQUE, kind INT REFERENCES kind, n INT) WITH SYSTEM VERSIONING DISTRIBUTED BY (id)",
+            "INSERT INTO item SELECT x, -x, 1, 0 FROM generate_series(1, " + ROWS + ") g (x)")
+        .forEach(nodes::write);
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.close();
+  }
+
+  /** After a split there are enough shards, so that only their ranges change. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eachNodeLeadsAQuarterOfTheRows(boolean afterSplit) {
+    if (afterSplit) {
+      nodes.write("ALTER DATABASE SPLIT SHARD 1");
+    }
+    assertEquals(3, query(PLANNED_NODES));
+    nodes.open(3, 0, 3);
+    nodes.write("ALTER DATABASE ADD NODE 'n4' AT '" + nodes.address(3).address() + "'");
+    int[] updates = {0};
+    waitUntil(() -> {
+      nodes.write("UPDATE item SET n = n + 1 WHERE id = " + (1 + updates[0]++ % ROWS));
+      return query(LEVEL_NODES) == 4 && query(MOVING_TABLES) == 0;
+    });
+    nodes.write("ALTER DATABASE SET shard_balancing = off");
+
+    assertEquals(4, query(PLANNED_NODES));
+    assertEquals(
+        1,
+        query("SELECT COUNT(*) FROM sys.shard_moves WHERE action = 'reshard' AND failure IS NULL"));
+    assertEquals(updates[0], query("SELECT SUM(n) FROM item JOIN kind ON kind.id = item.kind"));
+    assertEquals(ROWS + updates[0], query("SELECT COUNT(*) FROM item FOR SYSTEM_TIME ALL"));
+    for (int shard = 1; shard <= 4; shard++) {
+      long rows = query("SELECT COUNT(*) FROM item WHERE SHARD_OF(item) = " + shard);
+      assertEquals(1, rows * 4.0 / ROWS, 0.15, "shard " + shard);
+    }
+    assertEquals(
+        "23505",
+        assertThrows(
+                DatabaseException.class, () -> nodes.write("INSERT INTO item VALUES (0, -7, 1, 0)"))
+            .code());
+  }
+
+  private long query(String sql) {
+    return nodes.run(nodes.leader(), sql);
+  }
+}
