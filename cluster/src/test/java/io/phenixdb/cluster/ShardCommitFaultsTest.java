@@ -12,19 +12,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A commit on two shards is atomic, and its outcome is reported truthfully, whichever step fails.
  */
 @Tag("long")
 class ShardCommitFaultsTest extends ShardedClusterFixture {
-  /** Each of two participants is sent a lock, a log and a commit request. */
-  private static final int MESSAGES = 6;
+  /** Shard 1 locks, shard 2 locks and logs, shard 1 logs, and both commit. */
+  private static final int MESSAGES = 5;
 
   private long from;
   private long to;
@@ -36,7 +39,8 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
     to = cluster.idOn("account", 2);
   }
 
-  private CompletableFuture<String> transfer(int node, int message, Runnable fault) {
+  private CompletableFuture<String> transfer(
+      int node, int message, Runnable fault, String... more) {
     return inThread(() -> {
       try (Session session =
           cluster.connect(
@@ -45,6 +49,7 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
               "BEGIN",
               "UPDATE account SET balance = balance - 1 WHERE id = " + from,
               "UPDATE account SET balance = balance + 1 WHERE id = " + to)) {
+        List.of(more).forEach(sql -> LocalNodes.run(session, sql));
         cluster.faults(node).beforeMessage(message, fault);
         return state(session, "COMMIT");
       }
@@ -82,17 +87,43 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
       cluster.faults(coordinator).heal();
       assertTruthful(outcomes.getLast(), commit.join());
     }
-    assertEquals(List.of(0L, 0L, 0L, 0L, 1L, 1L), outcomes);
+    assertEquals(List.of(0L, 0L, 0L, 1L, 1L), outcomes);
   }
 
+  /** A unique key without the distribution key makes the participants validate together. */
   @Test
-  void aParticipantMayGetAnotherLeaderAtAnyStep() {
+  void aCrossCheckedCommitMayLoseItsConnectionsAtAnyStep() {
+    nodes.write("CREATE TABLE receipt (id BIGINT, code INT UNIQUE) DISTRIBUTED BY (id)");
+    int coordinator = cluster.leadingNone(1, 2);
+    AtomicInteger cuts = new AtomicInteger();
+    Runnable fault =
+        () -> {
+          cuts.incrementAndGet();
+          cluster.faults(coordinator).cut();
+          cluster.faults(coordinator).heal();
+        };
+    for (int message = 1; cuts.get() == message - 1; message++) {
+      long before = received(coordinator);
+      String insert = "INSERT INTO receipt VALUES (%d, %d)".formatted(to, message);
+      String state = transfer(coordinator, message, fault, insert).join();
+      long transferred = received(coordinator) - before;
+      assertTruthful(transferred, state);
+      assertEquals(
+          transferred,
+          cluster.read(coordinator, "SELECT COUNT(*) FROM receipt WHERE code = " + message));
+    }
+    assertTrue(cuts.get() > MESSAGES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aParticipantMayGetAnotherLeaderAtAnyStep(int shard) {
     for (int message = 1; message <= MESSAGES; message++) {
       int coordinator = cluster.leadingNone(1, 2);
       long before = received(coordinator);
-      Set<String> taken = Set.of("n" + (coordinator + 1), "n" + (nodes.shardLeader(1) + 1));
+      Set<String> taken = Set.of("n" + (coordinator + 1), "n" + (nodes.shardLeader(shard) + 1));
       String next =
-          nodes.shards(coordinator).replicas(1).stream()
+          nodes.shards(coordinator).replicas(shard).stream()
               .filter(node -> !taken.contains(node))
               .findFirst()
               .orElseThrow();
@@ -106,9 +137,10 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
                         inThread(() ->
                             nodes.run(
                                 nodes.leader(),
-                                "ALTER DATABASE MOVE SHARD 1 LEADER TO '" + next + "'")));
+                                "ALTER DATABASE MOVE SHARD %d LEADER TO '%s'"
+                                    .formatted(shard, next))));
                     LocalNodes.waitUntil(() ->
-                        moved.get().isDone() || next.equals("n" + (nodes.shardLeader(1) + 1)));
+                        moved.get().isDone() || next.equals("n" + (nodes.shardLeader(shard) + 1)));
                   })
               .join();
       moved.get().join();
@@ -118,11 +150,11 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
 
   @Test
   void aCommitInDoubtSurvivesTheRestartOfAllNodes() throws IOException {
-    for (int message : new int[] {4, 5}) {
+    for (int message : new int[] {3, 4}) {
       int coordinator = cluster.leadingNone(1, 2);
       long before = received(coordinator);
-      int leader = nodes.shardLeader(1);
-      long decidedIndex = nodes.hosting(leader).log(1).lastApplied();
+      int leader = nodes.shardLeader(2);
+      long decidedIndex = nodes.hosting(leader).log(2).lastApplied();
       CompletableFuture<Void> cut = new CompletableFuture<>();
       CompletableFuture<String> commit =
           transfer(
@@ -138,10 +170,10 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
       IntStream.range(0, ShardedCluster.NODES).forEach(node -> cluster.faults(node).heal());
       nodes.openTogether(0, 1, 2, 3, 4);
       nodes.waitForShards(0, ShardedCluster.SHARDS);
-      assertEquals(message - 4, received(coordinator) - before);
-      assertTruthful(message - 4, commit.join());
+      assertEquals(message - 3, received(coordinator) - before);
+      assertTruthful(message - 3, commit.join());
       // The undecided commit has not kept Raft from compacting the entries before it.
-      var machine = nodes.hosting(leader).log(1).client().division().getStateMachine();
+      var machine = nodes.hosting(leader).log(2).client().division().getStateMachine();
       assertTrue(machine.getLatestSnapshot().getIndex() >= decidedIndex);
     }
   }

@@ -53,8 +53,24 @@ interface BranchService {
    */
   CompletableFuture<Void> log(Intent intent);
 
-  /** All participants have logged. It completes when the branch is applied. */
-  CompletableFuture<Void> commit(Intent intent);
+  /**
+   * Locks, validates and logs in one call, as the last participant.
+   *
+   * @param others the agreement of the other participants, which are locked
+   * @return the intent, which they have to log too
+   */
+  Intent lockAndLog(CommitProtocol.Agreement others);
+
+  /** Completes when a quorum has the intent of the next {@link #lockAndLog}. */
+  @Pipelined
+  CompletableFuture<Void> logged();
+
+  /** All participants have logged. */
+  @Pipelined
+  void commit(Intent intent);
+
+  /** Completes when the committed branch is applied. */
+  CompletableFuture<Void> applied();
 
   /** Ends the branch. One that is logged keeps its locks until it is decided. */
   CompletableFuture<Void> end();

@@ -64,22 +64,17 @@ record ClusterCommit(
   private long commitJointly() {
     List<Leader> leaders =
         commit.participants().stream()
-            .map(branch ->
-                new Leader(branch.shard(), services.apply(branch), !commit.crossChecked()))
+            .map(branch -> new Leader(branch, services.apply(branch), !commit.crossChecked()))
             .toList();
     CommitProtocol protocol = new CommitProtocol(leaders);
-    CommitProtocol.Agreement agreement =
-        QuorumWait.join(protocol.lock(ThreadLocalRandom.current().nextLong() | 1));
-    validateAgainst(agreement.catalogVersion());
-    if (commit.crossChecked()) {
-      List<CommitParty> parties = leaders.stream().map(leader -> leader.service().party()).toList();
-      for (int i = 0; i < leaders.size(); i++) {
-        leaders.get(i).service().validate(CommitParty.others(parties, i));
-      }
-    }
-    Intent intent = agreement.intent();
+    long intentId = ThreadLocalRandom.current().nextLong() | 1;
+    CommitProtocol.Logging logging =
+        commit.crossChecked()
+            ? protocol.log(crossCheck(QuorumWait.join(protocol.lock(intentId)), leaders))
+            : QuorumWait.join(protocol.lockAndLog(intentId, this::validateAgainst));
+    Intent intent = logging.intent();
     try {
-      QuorumWait.join(protocol.log(intent));
+      QuorumWait.join(logging.logged());
     } catch (DatabaseException failure) {
       leaders.forEach(leader -> CommitProtocol.started(leader.service()::end));
       node.recovery().requireCommitted(intent, failure);
@@ -89,9 +84,24 @@ record ClusterCommit(
     return intent.timestamp();
   }
 
+  /** Validates each locked participant against the others. */
+  private Intent crossCheck(CommitProtocol.Agreement agreement, List<Leader> leaders) {
+    validateAgainst(agreement.catalogVersion());
+    List<CommitParty> parties = leaders.stream().map(leader -> leader.service().party()).toList();
+    for (int i = 0; i < leaders.size(); i++) {
+      leaders.get(i).service().validate(CommitParty.others(parties, i));
+    }
+    return agreement.intent();
+  }
+
   /** Locking blocks, because a branch is confined to the thread of its transaction. */
-  private record Leader(int shard, BranchService service, boolean validatesAlone)
+  private record Leader(Branch branch, BranchService service, boolean validatesAlone)
       implements CommitProtocol.Participant {
+    @Override
+    public int shard() {
+      return branch.shard();
+    }
+
     @Override
     public boolean isLocal() {
       return service instanceof HostedBranch;
@@ -108,8 +118,22 @@ record ClusterCommit(
     }
 
     @Override
-    public CompletableFuture<Void> commit(Intent intent) {
-      return service.commit(intent);
+    public CompletableFuture<CommitProtocol.Logging> lockAndLog(CommitProtocol.Agreement others) {
+      CompletableFuture<Void> logged = service.logged();
+      return CompletableFuture.completedFuture(
+          new CommitProtocol.Logging(service.lockAndLog(others), logged));
+    }
+
+    @Override
+    public CompletableFuture<Void> commit(Intent intent, boolean awaited) {
+      service.commit(intent);
+      if (awaited) {
+        return service.applied();
+      }
+      if (branch instanceof RemoteBranch remote) {
+        remote.conversation().flush();
+      }
+      return CompletableFuture.completedFuture(null);
     }
   }
 }

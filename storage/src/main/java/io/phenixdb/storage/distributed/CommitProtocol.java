@@ -8,11 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
  * The three rounds of a commit across shards, of which only the second needs consensus. It has no
  * threads and no clock, so it also runs in simulated time.
+ *
+ * <p>No participant logs before all are locked. The last one to lock can therefore log at once,
+ * which saves a round trip. A coordinator uses either {@link #lockAndLog}, or {@link #lock} and
+ * {@link #log}.
  *
  * @param participants in the order of their shards
  */
@@ -33,8 +38,15 @@ public record CommitProtocol(List<? extends Participant> participants) {
      */
     CompletableFuture<Void> log(Intent intent);
 
-    /** Says that all participants have logged. It completes when the part is applied. */
-    CompletableFuture<Void> commit(Intent intent);
+    /** Locks, adds its vote to the agreement of all others, and logs, in one request. */
+    CompletableFuture<Logging> lockAndLog(Agreement others);
+
+    /**
+     * Says that all participants have logged.
+     *
+     * @param awaited whether it completes when the part is applied, or at once and without a reply
+     */
+    CompletableFuture<Void> commit(Intent intent, boolean awaited);
   }
 
   /**
@@ -46,39 +58,62 @@ public record CommitProtocol(List<? extends Participant> participants) {
   public record Vote(long timestamp, long catalogVersion, long decidedThrough) {}
 
   /** What the locked participants have agreed on. */
-  public record Agreement(Intent intent, long catalogVersion) {}
-
-  /** Round 1: locks one participant after the other. The largest vote is the commit timestamp. */
-  public CompletableFuture<Agreement> lock(long intentId) {
-    Map<Integer, Vote> votes = new HashMap<>();
-    CompletableFuture<Void> locked = CompletableFuture.completedFuture(null);
-    for (Participant participant : participants) {
-      locked =
-          locked
-              .thenCompose(_ -> participant.lock(intentId))
-              .thenAccept(vote -> votes.put(participant.shard(), vote));
-    }
-    return locked.thenApply(_ -> agree(intentId, votes));
-  }
-
-  private static Agreement agree(long intentId, Map<Integer, Vote> votes) {
-    long catalogVersion = votes.values().iterator().next().catalogVersion();
-    long timestamp = 0;
-    for (Vote vote : votes.values()) {
-      if (vote.catalogVersion() != catalogVersion) {
+  public record Agreement(Intent intent, long catalogVersion) {
+    /** With one more participant. The largest vote is the commit timestamp. */
+    public Agreement with(int shard, Vote vote) {
+      if (!intent.participants().isEmpty() && vote.catalogVersion() != catalogVersion) {
         // Only a shard that is being added can have missed a change.
         throw ShardParticipant.catalogChanged();
       }
-      timestamp = Math.max(timestamp, vote.timestamp());
+      Map<Integer, Long> decided = new HashMap<>(intent.participants());
+      decided.put(shard, vote.decidedThrough());
+      long timestamp = Math.max(intent.timestamp(), vote.timestamp());
+      return new Agreement(new Intent(intent.id(), timestamp, decided), vote.catalogVersion());
     }
-    Map<Integer, Long> decided = new HashMap<>();
-    votes.forEach((shard, vote) -> decided.put(shard, vote.decidedThrough()));
-    return new Agreement(new Intent(intentId, timestamp, decided), catalogVersion);
   }
 
-  /** Round 2: all participants log at once. The transaction is committed when this completes. */
-  public CompletableFuture<Void> log(Intent intent) {
-    return onAll(participant -> participant.log(intent));
+  /**
+   * An intent on its way into logs.
+   *
+   * @param logged completes when a quorum of each log has it
+   */
+  public record Logging(Intent intent, CompletableFuture<Void> logged) {}
+
+  /** Round 1: locks one participant after the other. */
+  public CompletableFuture<Agreement> lock(long intentId) {
+    CompletableFuture<Agreement> agreed =
+        CompletableFuture.completedFuture(new Agreement(new Intent(intentId, 0, Map.of()), 0));
+    for (Participant participant : participants) {
+      agreed =
+          agreed.thenCompose(earlier ->
+              participant
+                  .lock(intentId)
+                  .thenApply(vote -> earlier.with(participant.shard(), vote)));
+    }
+    return agreed;
+  }
+
+  /** Round 2: all participants log at once. The transaction is committed when all logs have it. */
+  public Logging log(Intent intent) {
+    return new Logging(intent, onAll(participant -> participant.log(intent)));
+  }
+
+  /**
+   * Rounds 1 and 2, for two or more participants that do not need each other to validate. If it
+   * fails, all but the last have not logged, so nothing is committed.
+   *
+   * @param validation given the participants' catalog version before any logs
+   */
+  public CompletableFuture<Logging> lockAndLog(long intentId, LongConsumer validation) {
+    CommitProtocol others = new CommitProtocol(participants.subList(0, participants.size() - 1));
+    return others
+        .lock(intentId)
+        .thenCompose(agreement -> {
+          validation.accept(agreement.catalogVersion());
+          return participants.getLast().lockAndLog(agreement);
+        })
+        .thenApply(last ->
+            new Logging(last.intent(), all(last.logged(), others.log(last.intent()).logged())));
   }
 
   /**
@@ -87,17 +122,20 @@ public record CommitProtocol(List<? extends Participant> participants) {
    * read without a snapshot.
    */
   public CompletableFuture<Void> commit(Intent intent) {
-    CompletableFuture<Void> applied = onAll(participant -> participant.commit(intent));
-    return intent.participants().containsKey(0) ? applied : CompletableFuture.completedFuture(null);
+    return onAll(participant -> participant.commit(intent, intent.participants().containsKey(0)));
   }
 
-  /** Completes when all calls have, or fails with the first. Other nodes start before this one. */
+  /** Calls all participants. Other nodes start before this one. */
   private CompletableFuture<Void> onAll(Function<Participant, CompletableFuture<Void>> call) {
-    CompletableFuture<?>[] calls =
+    return all(
         participants.stream()
             .sorted(Comparator.comparing(Participant::isLocal))
             .map(participant -> started(() -> call.apply(participant)))
-            .toArray(CompletableFuture[]::new);
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Completes when all calls have, or fails with the first. */
+  private static CompletableFuture<Void> all(CompletableFuture<?>... calls) {
     CompletableFuture<Void> result = CompletableFuture.allOf(calls);
     for (CompletableFuture<?> each : calls) {
       var unused =

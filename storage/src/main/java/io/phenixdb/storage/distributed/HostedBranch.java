@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostedBranch implements BranchService, Conversation.Owned {
   private final ClusterNode node;
+  private final CompletableFuture<Void> logged = new CompletableFuture<>();
   private @Nullable Begun begun;
   private @Nullable BranchCommit commit;
   private ShardParticipant.@Nullable Pending pending;
@@ -177,7 +178,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   @Override
   public CompletableFuture<Void> log(Intent intent) {
-    CompletableFuture<Void> logged = begun().participant().commits().whenLogged(intent);
+    begun().participant().commits().completeWhenLogged(intent, logged);
     try {
       var unused =
           append(intent.timestamp(), intent.toRecord())
@@ -190,6 +191,18 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     } finally {
       unlock();
     }
+    return logged;
+  }
+
+  @Override
+  public Intent lockAndLog(CommitProtocol.Agreement others) {
+    Intent intent = others.with(branch().shard(), lock(others.intent().id(), true)).intent();
+    var unused = log(intent);
+    return intent;
+  }
+
+  @Override
+  public CompletableFuture<Void> logged() {
     return logged;
   }
 
@@ -211,9 +224,13 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   }
 
   @Override
-  public CompletableFuture<Void> commit(Intent intent) {
+  public void commit(Intent intent) {
     release();
     var unused = begun().participant().commits().decide(intent, true);
+  }
+
+  @Override
+  public CompletableFuture<Void> applied() {
     return requireNonNull(appended).applied();
   }
 

@@ -61,13 +61,12 @@ public final class DistributedCommits {
   }
 
   /**
-   * Completes when a quorum has an intent and the part behind it. The caller fails it otherwise.
+   * Completes a future when a quorum has an intent and the part behind it. The caller fails it
+   * otherwise.
    */
-  public CompletableFuture<Void> whenLogged(Intent intent) {
-    CompletableFuture<Void> logged = new CompletableFuture<>();
+  public void completeWhenLogged(Intent intent, CompletableFuture<Void> logged) {
     awaited.put(intent.id(), logged);
     var unused = logged.whenComplete((_, _) -> awaited.remove(intent.id()));
-    return logged;
   }
 
   /**

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@link ByReference}: the proxy is returned at once, and the call travels with the next
  *       message. Its error is raised when the proxy is used. The result must not be null.
- *   <li>{@code CompletableFuture<Void>}: the call is sent at once. It must make no callback.
+ *   <li>{@code CompletableFuture<Void>}: the call is sent at once, unless the method is {@link
+ *       Pipelined}. It must make no callback.
  *   <li>Otherwise the caller waits, unless the method is {@link Pipelined}.
  * </ul>
  *
@@ -208,7 +209,7 @@ public final class Conversation implements AutoCloseable {
     if (protocol.reference(type) instanceof ByReference<?, ?> reference) {
       return imported(reference, resultId);
     } else if (method.isAnnotationPresent(Pipelined.class)) {
-      return null;
+      return type == CompletableFuture.class ? mailbox.expect(resultId) : null;
     }
     send();
     if (type == CompletableFuture.class) {
@@ -280,7 +281,9 @@ public final class Conversation implements AutoCloseable {
     Method method = protocol.method(in.getInt());
     long resultId = in.getVarLong();
     @Nullable Object[] arguments = readArguments(method, in);
-    if (objects.hasFailed(target) && method.isAnnotationPresent(Pipelined.class)) {
+    if (objects.hasFailed(target)
+        && method.getReturnType() == void.class
+        && method.isAnnotationPresent(Pipelined.class)) {
       return; // The next call that waits raises the error.
     }
     try {

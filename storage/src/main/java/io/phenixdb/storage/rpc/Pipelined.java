@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a void method whose remote call is not waited for, and travels with the next message. If it
- * fails, the conversation ends with its error.
+ * Marks a method whose remote call is not waited for, and travels with the next message. It returns
+ * a future or nothing. If a void method fails, the conversation ends with its error.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

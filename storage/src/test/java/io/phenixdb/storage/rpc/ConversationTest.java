@@ -44,6 +44,9 @@ class ConversationTest {
     @Pipelined
     void requirePositive(long value);
 
+    @Pipelined
+    CompletableFuture<Void> checked(long value);
+
     CompletableFuture<Void> after(CompletableFuture<Void> signal);
   }
 
@@ -64,6 +67,12 @@ class ConversationTest {
       if (value <= 0) {
         throw new DatabaseException(SqlState.INVALID_ARGUMENT, "not positive");
       }
+    }
+
+    @Override
+    public CompletableFuture<Void> checked(long value) {
+      requirePositive(value);
+      return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -175,6 +184,17 @@ class ConversationTest {
     service.requirePositive(0);
     assertEquals(SqlState.INVALID_ARGUMENT, stateOf(() -> service.plusOne(() -> 1)));
     released.join();
+  }
+
+  @Test
+  void aPipelinedFutureTravelsWithTheNextCallAndHoldsItsOwnError() {
+    Service service = open();
+    CompletableFuture<Void> failed = service.checked(0);
+    CompletableFuture<Void> passed = service.checked(1);
+    assertEquals(5, service.constant(5).getAsLong());
+    assertEquals(1, wire.sent.size());
+    passed.join();
+    assertEquals(SqlState.INVALID_ARGUMENT, stateOf(() -> QuorumWait.join(failed)));
   }
 
   @Test

@@ -37,7 +37,7 @@ final class SimulatedBranch implements CommitProtocol.Participant {
               timestamp = least;
               reply.run();
             }))
-        .thenApply(_ -> new CommitProtocol.Vote(timestamp, 0, 0));
+        .thenApply(_ -> vote());
   }
 
   @Override
@@ -46,11 +46,31 @@ final class SimulatedBranch implements CommitProtocol.Participant {
   }
 
   @Override
-  public CompletableFuture<Void> commit(Intent intent) {
-    return call(reply -> {
-      shard.decide(intent);
-      var unused = applied.thenRun(reply);
-    });
+  public CompletableFuture<CommitProtocol.Logging> lockAndLog(CommitProtocol.Agreement others) {
+    CompletableFuture<Void> logged = new CompletableFuture<>();
+    Runnable signal = () -> nodes.signal(shard.leader(), coordinator, () -> logged.complete(null));
+    return call(reply ->
+            shard.lock(least -> {
+              timestamp = least;
+              Intent intent = others.with(shard(), vote()).intent();
+              applied = shard.log(intent.timestamp(), intent, signal);
+              reply.run();
+            }))
+        .thenApply(_ -> new CommitProtocol.Logging(others.with(shard(), vote()).intent(), logged));
+  }
+
+  @Override
+  public CompletableFuture<Void> commit(Intent intent, boolean awaited) {
+    CompletableFuture<Void> replied =
+        call(reply -> {
+          shard.decide(intent);
+          var unused = applied.thenRun(reply);
+        });
+    return awaited ? replied : CompletableFuture.completedFuture(null);
+  }
+
+  private CommitProtocol.Vote vote() {
+    return new CommitProtocol.Vote(timestamp, 0, 0);
   }
 
   private CompletableFuture<Void> call(SimulatedNodes.Task task) {

@@ -77,6 +77,11 @@ final class SimulatedNodes {
     }
   }
 
+  /** A second reply to a call, whose cost includes it. */
+  void signal(String from, String to, Runnable arrived) {
+    time.after(from.equals(to) ? 0 : hardware.hopMicros(), arrived);
+  }
+
   void fetchRow(Runnable done) {
     time.after(hardware.fetchMicros(), done);
   }

@@ -18,8 +18,8 @@ final class SimulatedTraffic {
   /** The calls of an update to a remote branch: begin, look up, lock and write. */
   private static final int UPDATE_CALLS = 4;
 
-  /** Those, and the three rounds of the commit. */
-  static final int CALLS_PER_REMOTE_BRANCH = UPDATE_CALLS + 3;
+  /** Those, and the commit's: three, or two for the half of the branches that lock last. */
+  static final double CALLS_PER_REMOTE_BRANCH = UPDATE_CALLS + 2.5;
 
   /** Of each client on average; the first third warms up. */
   private static final int TRANSACTIONS = 45;
@@ -144,9 +144,9 @@ final class SimulatedTraffic {
             participants.stream().map(shard -> new SimulatedBranch(nodes, home, shard)).toList());
     var unused =
         protocol
-            .lock(random.nextLong())
-            .thenApply(CommitProtocol.Agreement::intent)
-            .thenCompose(intent -> protocol.log(intent).thenCompose(_ -> protocol.commit(intent)))
+            .lockAndLog(random.nextLong(), _ -> {})
+            .thenCompose(
+                logging -> logging.logged().thenCompose(_ -> protocol.commit(logging.intent())))
             .thenRun(done);
   }
 }
