@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ShardWorkload implements AutoCloseable {
   static final int FIRST_SHARDS = 2;
-  private static final int MAX_SHARDS = 4;
+  private static final int MAX_SPLIT_SHARDS = 4;
   private static final int MAX_RETRY_PAUSE_MILLIS = 600;
   private static final int MAX_PAUSE_MILLIS = 6_000;
 
@@ -86,7 +86,7 @@ final class ShardWorkload implements AutoCloseable {
   private void administer(SqlClient client, Random random) throws SQLException {
     int shards = Integer.parseInt(client.run("SELECT MAX(shard) FROM sys.shards").getFirst());
     int shard = random.nextInt(1, shards + 1);
-    switch (random.nextInt(shards < MAX_SHARDS ? 9 : 8)) {
+    switch (random.nextInt(shards <= MAX_SPLIT_SHARDS ? 9 : 8)) {
       case 0, 1 -> move(client, shard, random);
       case 2 -> run(client, "checkpoints", "CHECKPOINT");
       case 3 ->
@@ -106,9 +106,19 @@ final class ShardWorkload implements AutoCloseable {
                       ? "ADD COLUMN IF NOT EXISTS extra INT DEFAULT 1"
                       : "DROP COLUMN IF EXISTS extra"));
       case 7 -> run(client, "replicated writes", "UPDATE currency SET rate = rate + 1");
-      default -> run(client, "splits", "ALTER DATABASE SPLIT SHARD " + shard);
+      default -> grow(client, shard, shards);
     }
     pause(random, MAX_PAUSE_MILLIS);
+  }
+
+  /** Splits a shard. After the last split, it makes the balancer reshard as after a new node. */
+  private void grow(SqlClient client, int shard, int shards) throws SQLException {
+    if (shards < MAX_SPLIT_SHARDS) {
+      run(client, "splits", "ALTER DATABASE SPLIT SHARD " + shard);
+    } else {
+      run(client, "DDL", "ALTER DATABASE SET shard_reshard_seconds = 1");
+      run(client, "DDL", "ALTER DATABASE SET shard_planned_nodes = DEFAULT");
+    }
   }
 
   private void move(SqlClient client, int shard, Random random) throws SQLException {
