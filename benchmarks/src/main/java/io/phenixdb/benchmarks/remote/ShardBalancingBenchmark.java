@@ -7,6 +7,7 @@ import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.server.demo.NodeProcess;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -14,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How level the load is after a fourth node has joined three nodes with equal shards. */
+/** How level the load is after a fourth node has joined three nodes with two shards each. */
 public final class ShardBalancingBenchmark implements Benchmark {
-  private static final int SHARDS = 8;
+  /** Four nodes cannot lead equal numbers of them, so the balancer has to reshard. */
+  private static final int SHARDS = 6;
+
   private static final double MIN_EVENNESS = 0.85;
   private static final Duration MAX_BALANCING = Duration.ofMinutes(3);
   private static final Duration QUICK_BALANCING = Duration.ofSeconds(30);
@@ -41,7 +44,7 @@ public final class ShardBalancingBenchmark implements Benchmark {
         cluster -> {
           bench.say("adding a node");
           cluster.addNode();
-          return figures(cluster, bench.scale().isQuick(), "balancing equal shards");
+          return figures(cluster, bench.scale().isQuick(), "balancing six shards");
         });
   }
 
@@ -76,7 +79,15 @@ public final class ShardBalancingBenchmark implements Benchmark {
     return NodeLoad.of(admin, REPLICAS).evenness() >= MIN_EVENNESS
         && NodeLoad.of(admin, LEADERS).evenness() >= MIN_EVENNESS
         && NodeLoad.of(admin, ROWS).deviationPercent() <= MAX_DEVIATION_PERCENT
-        && NodeLoad.of(admin, LED_ROWS).deviationPercent() <= MAX_DEVIATION_PERCENT;
+        && NodeLoad.of(admin, LED_ROWS).deviationPercent() <= MAX_DEVIATION_PERCENT
+        && !rowsAreMoving(admin);
+  }
+
+  private static boolean rowsAreMoving(Statement admin) throws SQLException {
+    try (ResultSet tables =
+        admin.executeQuery("SELECT 1 FROM sys.distributed_tables WHERE moving IS NOT NULL")) {
+      return tables.next();
+    }
   }
 
   /** The CPU seconds of the nodes under updates, after a warm-up for the JIT compiler. */
