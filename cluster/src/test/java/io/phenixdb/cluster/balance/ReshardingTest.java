@@ -48,6 +48,21 @@ class ReshardingTest extends ClusterModel {
   }
 
   @Test
+  void leadersAreLevelInUnequalZonesAndVotersOnceTheZonesAreEqual() {
+    for (int shardCount = 1; shardCount <= 12; shardCount++) {
+      start(3, 3, shardCount);
+      for (int node = 3; node < 9; node++) {
+        nodes.add(new NodeState("n" + node, "z" + node % 3, true, true, false));
+        after(60);
+        String label = shardCount + " shards, node " + node;
+        assertEquals(0, deviation(LEADS, ShardState.Load::ringShare), 0.15, label);
+        assertSpread();
+      }
+      assertLevel(shardCount + " shards");
+    }
+  }
+
+  @Test
   void enoughShardsAreOnlyMadeEqual() {
     start(3, 3, 7);
     split(1);
