@@ -145,10 +145,7 @@ final class ShardTrial {
   private void judge() throws IOException, SQLException, InterruptedException {
     atLeader("ALTER DATABASE SET shard_reshard_seconds = 0");
     atLeader("ALTER DATABASE REBALANCE SHARDS");
-    tally.count(
-        "reshardings",
-        atLeader("SELECT 1 FROM sys.shard_moves WHERE action = 'reshard' AND failure IS NULL")
-            .size());
+    tally.count("reshardings", atLeader(ShardWorkload.WAS_RESHARDED).size());
     awaitProgress();
     await("the lists are read", () -> history.judge(tally));
     tally.count("owners checked", await("all rows are read", () -> bank.checkOwners(leaderUrl)));

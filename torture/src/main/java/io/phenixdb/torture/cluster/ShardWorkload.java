@@ -18,6 +18,10 @@ final class ShardWorkload implements AutoCloseable {
   private static final int MAX_RETRY_PAUSE_MILLIS = 600;
   private static final int MAX_PAUSE_MILLIS = 6_000;
 
+  /** Has a row after a resharding. A power failure clears the list in {@code sys.shard_moves}. */
+  static final String WAS_RESHARDED =
+      "SELECT 1 FROM sys.shards WHERE shard = " + (MAX_SPLIT_SHARDS + 1);
+
   private final Laboratory laboratory;
   private final ClusterBank bank;
   private final Tally tally;
